@@ -134,7 +134,7 @@ final class CdnServerArguments {
   }
 
   /**
-   * How payloads are kept available, if it was said.
+   * Returns the availability that {@code --da-committee} selects, or empty without that option.
    *
    * @throws ProgramException if the committee is larger than the network
    */

@@ -43,7 +43,10 @@ public record DerivedProgram(
         Programs.commandLine(spec, ProgramNames.likeSequencer(name), all, environment));
   }
 
-  /** Only the sequencer chooses its own port and data directory. */
+  /**
+   * Makes {@code --port} required and shortens the help of {@code --storage}, because only the
+   * sequencer chooses its own port and data directory.
+   */
   private static void requirePort(CommandSpec spec) {
     OptionSpec port = spec.findOption("--port");
     OptionSpec storage = spec.findOption("--storage");

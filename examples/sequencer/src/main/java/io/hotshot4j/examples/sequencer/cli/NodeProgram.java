@@ -55,7 +55,10 @@ public abstract class NodeProgram extends Program {
     return Programs.runUntil(sequencer.ended(), sequencer);
   }
 
-  /** Unknown variables are ignored, so one that was meant to name the key would give a new key. */
+  /**
+   * Refuses likely misspellings of the variables for the key and the data directory. Like all
+   * unknown variables they would be ignored, and the node would generate a new key.
+   */
   private void refuseMisspeltVariables(SequencerSettings settings) {
     if (settings.key().isPresent()
         || settings.storage().filter(Directories::holdsState).isPresent()) {
@@ -125,7 +128,7 @@ public abstract class NodeProgram extends Program {
     return Optional.ofNullable(arguments.stakeTable);
   }
 
-  /** Returns a fixed time between reads of L1, or empty to follow its pace. */
+  /** Returns a fixed interval between polls of L1, or empty to adapt it to L1's pace. */
   protected Optional<Duration> l1Poll() {
     // The property is for tests, whose L1 finalizes at once.
     return Optional.ofNullable(Long.getLong("hotshot4j.test.l1PollMillis")).map(Duration::ofMillis);

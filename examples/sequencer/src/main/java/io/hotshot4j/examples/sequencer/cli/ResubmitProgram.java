@@ -99,7 +99,7 @@ final class ResubmitProgram extends StateProgram {
     return all;
   }
 
-  /** Returns how many transactions were not decided, once the node has accepted them. */
+  /** Submits the undecided transactions, and returns their number once the node accepts them. */
   private int submit(HotShotClient client, Map<Hash, Transaction> accepted) throws DecodeException {
     MembersNode member = new MembersNode(Objects.requireNonNull(url), ProgramNames.SEQUENCER);
     requireReady(member);
@@ -115,7 +115,10 @@ final class ResubmitProgram extends StateProgram {
     return answers.size();
   }
 
-  /** A node that is behind does not know what is decided, and that would be decided again. */
+  /**
+   * Fails unless the node is ready. A lagging node would report decided transactions as undecided,
+   * and they would be decided twice.
+   */
   private void requireReady(MembersNode member) {
     if (!member.isReady()) {
       throw new ProgramException(

@@ -45,7 +45,10 @@ final class SequencerCheck extends CheckProgram {
     checkAcceptedLog(home, chain);
   }
 
-  /** The chain can be checked where SQLite cannot run, as with a noexec temporary directory. */
+  /**
+   * Returns the damage found in the query database. If the check cannot run, as with a noexec
+   * temporary directory, it only prints why, so that the chain can still be checked.
+   */
   private List<String> damagedQueryFiles(NodeHome home) {
     try {
       return QueryStore.check(home.path().resolve("query"));
@@ -55,7 +58,10 @@ final class SequencerCheck extends CheckProgram {
     }
   }
 
-  /** A running node checks the file itself, and its writes in progress would look like damage. */
+  /**
+   * Fails if {@code accepted.log} is damaged and the node is stopped. A running node checks the
+   * file itself, and its writes in progress would look like damage.
+   */
   private static void checkAcceptedLog(NodeHome home, String chain) {
     Path file = home.path().resolve("accepted.log");
     try {

@@ -151,7 +151,10 @@ public final class SequencerProgram extends NodeProgram {
     }
   }
 
-  /** Only interchangeable nodes may take whichever data directory is free. */
+  /**
+   * Returns the parent of the numbered data directories. Refuses a node that is not interchangeable
+   * with others, because it would get whichever directory is free.
+   */
   private Path networkDirectory(SequencerSettings settings) {
     if (settings.network().cdn().isEmpty()
         || settings.key().isPresent()

@@ -27,9 +27,9 @@ final class StatePrograms {
   private StatePrograms() {}
 
   /**
-   * Runs the one that the first argument names.
+   * Runs the subcommand that the first argument names.
    *
-   * @return its exit code, or nothing if none is named
+   * @return its exit code, or empty if the argument names no subcommand
    */
   static Optional<Integer> run(
       ProgramNames names,
@@ -49,7 +49,7 @@ final class StatePrograms {
         .map(program -> streams.apply(program).execute(rest));
   }
 
-  /** The program of a name. */
+  /** Returns the command line of the subcommand with this name, if there is one. */
   static Optional<CommandLine> commandLine(
       ProgramNames names,
       String name,
@@ -75,7 +75,10 @@ final class StatePrograms {
     return program.map(found -> Programs.commandLine(found, names, variables, environment));
   }
 
-  /** A {@link DerivedProgram} executes its blocks, and so cannot use a database server. */
+  /**
+   * Returns the kind of state that the program may keep outside its data directory. A {@link
+   * DerivedProgram} executes its blocks, and so cannot use a database server.
+   */
   private static ExternalState externalState(ProgramNames names) {
     return names.equals(ProgramNames.SEQUENCER)
         ? ExternalState.QUERY_DATABASE

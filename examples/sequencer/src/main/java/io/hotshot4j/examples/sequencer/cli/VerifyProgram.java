@@ -216,8 +216,9 @@ public final class VerifyProgram extends Program {
   }
 
   /**
-   * Takes all ends, also those after the document's epoch began: they show whether its committee
-   * was still in charge. A source that fails is reported, and the others may be enough.
+   * Gives the verifier the epoch ends from {@code --ends} and {@code --url}. Ends after the
+   * document's epoch began are included, because they show whether its committee was still in
+   * charge. A failing source only causes a warning, because the others may be enough.
    */
   private void learnEpochs(FinalityVerifier finality) {
     List<String> problems = new ArrayList<>();
@@ -239,7 +240,10 @@ public final class VerifyProgram extends Program {
     problems.forEach(problem -> tell("warning: " + problem));
   }
 
-  /** Why a document is not about what was asked for. */
+  /**
+   * Returns how the document fails to match {@code --height}, {@code --namespace} or {@code
+   * --transaction}, or empty if it matches.
+   */
   private Optional<String> objection(ProofDocument document) {
     long about = document.height();
     if (height != null && about != height) {
@@ -258,7 +262,7 @@ public final class VerifyProgram extends Program {
     return Optional.empty();
   }
 
-  /** Makes something of a file's content. */
+  /** Parses a file's content. */
   private interface Parser<T> {
     T parse(byte[] json) throws DocumentException;
   }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 public final class Demo {
   private static final int NODES = 5;
 
-  /** The CDN server, the sequencers, and one for what a rollup may want to run beside them. */
+  /** The number of ports: one for the CDN server, one per sequencer, and a spare for a rollup. */
   private static final int PORTS = NODES + 2;
 
   private static final int TICKS_A_SECOND = 5;
@@ -39,7 +39,7 @@ public final class Demo {
   private volatile boolean stopping;
   private Optional<Boolean> fastFinality = Optional.of(false);
 
-  /** Until this is set, the listed processes are those of another run of the demo. */
+  /** Whether this run may stop the listed processes. Until then, they belong to another run. */
   private volatile boolean ownsProcesses;
 
   /**
@@ -86,7 +86,7 @@ public final class Demo {
     T run() throws IOException, InterruptedException;
   }
 
-  /** Runs a step, and turns its failure into one for the user. */
+  /** Runs a step, and turns an I/O failure or interrupt into a {@code DemoException}. */
   public static <T> T attempt(Step<T> step) {
     try {
       return step.run();
@@ -260,12 +260,13 @@ public final class Demo {
       throw new DemoException("the demo was stopped");
     }
     List<String> command = new ArrayList<>();
-    // A session of its own: Ctrl-C reaches the demo, which stops the rest in order.
+    // Start it in its own session, so that Ctrl-C reaches only the demo, which then stops the
+    // processes in an orderly way.
     onPath("setsid").ifPresent(setsid -> command.add(setsid.toString()));
     command.add(program.toString());
     command.addAll(arguments);
     ProcessBuilder builder = new ProcessBuilder(command);
-    // Many nodes share this machine, and only for a short time.
+    // Skip the warm-up: many nodes share this machine, and run only for a short time.
     builder.environment().putIfAbsent("ESPRESSO_SEQUENCER_WARM_UP", "false");
     builder.environment().putAll(environment);
     File log = files.log(name).toFile();
@@ -393,7 +394,10 @@ public final class Demo {
     return node.get("/readyz").filter(answer -> answer.status() == 200).isPresent();
   }
 
-  /** Omits the advice to operators after the semicolon: the demo starts every process itself. */
+  /**
+   * Returns why a node is not ready, without the advice to operators after the semicolon: the demo
+   * starts every process itself.
+   */
   private static String waiting(NodeClient.Answer answer) {
     String cause = answer.body().path("message").asText().split(";", 2)[0];
     return answer.status() == 200 ? "" : " (" + cause + ")";

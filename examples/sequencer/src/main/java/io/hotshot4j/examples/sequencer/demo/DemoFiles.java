@@ -11,7 +11,7 @@ import java.util.List;
 
 /** The demo's files: the list of its processes, their logs and their state. */
 record DemoFiles(Path state) {
-  /** State of a sequencer of a demo with this name; kept from one demo to the next. */
+  /** Returns a sequencer's data directory, which is kept between runs of the named demo. */
   Path sequencer(String demo, int number) {
     return state.resolve(demo + "-sequencer-" + number);
   }

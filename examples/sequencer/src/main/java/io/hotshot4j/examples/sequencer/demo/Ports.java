@@ -11,7 +11,7 @@ final class Ports {
 
   private Ports() {}
 
-  /** The first of 20000, 20100, ... from which so many ports are free. */
+  /** Returns the first of 20000, 20100, ... at which {@code count} consecutive ports are free. */
   static int firstOfFree(int count) {
     for (int base = FIRST; base < LAST; base += STEP) {
       if (PortFault.inRange(base, count).isEmpty()) {
@@ -23,7 +23,7 @@ final class Ports {
             .formatted(count, FIRST, FIRST + STEP, LAST));
   }
 
-  /** The port that was asked for, if so many from it on are free. */
+  /** Returns {@code base}, or fails unless {@code count} consecutive ports are free from there. */
   static int requireFree(int base, int count) {
     if (base + count - 1 > HIGHEST) {
       throw new DemoException(

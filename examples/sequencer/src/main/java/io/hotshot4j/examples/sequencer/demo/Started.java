@@ -16,7 +16,7 @@ import java.util.Optional;
 record Started(String name, long pid, long startMillis, int port, long startTicks) {
   private static final long TOLERANCE_MILLIS = 1_000;
 
-  /** Where the ticks stand among the words behind the name in {@code /proc/PID/stat}. */
+  /** The index of the start time among the fields after the name in {@code /proc/PID/stat}. */
   private static final int TICKS = 19;
 
   static Started of(String name, Process process, int port) {
@@ -40,7 +40,7 @@ record Started(String name, long pid, long startMillis, int port, long startTick
     return name + " " + pid + " " + startMillis + " " + port + " " + startTicks;
   }
 
-  /** Lines of older versions end with the port. */
+  /** Parses a line of the process list. Lines of older versions lack the ticks after the port. */
   static Started parse(String line) {
     String[] words = line.trim().split(" ");
     try {
@@ -59,7 +59,10 @@ record Started(String name, long pid, long startMillis, int port, long startTick
     return handle.info().startInstant().map(Instant::toEpochMilli).orElse(0L);
   }
 
-  /** The name may hold spaces and parentheses. */
+  /**
+   * Returns a process's start time in ticks since boot, or 0 if unknown. Fields are counted from
+   * the last parenthesis, because the process name may contain spaces and parentheses.
+   */
   private static long ticksOf(long pid) {
     try {
       String stat = Files.readString(Path.of("/proc", "" + pid, "stat"));

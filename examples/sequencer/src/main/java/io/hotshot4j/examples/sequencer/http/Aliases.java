@@ -10,10 +10,10 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Serves {@code /v1/node/...} and {@code /node/...} as {@code /v0/node/...}, and so on for each
- * module: clients of later versions of the original ask there, and of these routes there is one
- * version here. Under {@link EspressoRoutes#PREFIX} it does the same, and serves our own route
- * where Espresso's needs no other format.
+ * Serves {@code /v1/node/...} and {@code /node/...} as {@code /v0/node/...}, and likewise for each
+ * module. Clients of later Espresso versions use those paths, and this server has only one version
+ * of each route. Paths under {@link EspressoRoutes#PREFIX} get the same aliases, and lead to our
+ * own route where Espresso's format is the same.
  */
 final class Aliases extends Handler.Wrapper {
   /** The API's modules. */
@@ -31,7 +31,10 @@ final class Aliases extends Handler.Wrapper {
   private static final Pattern ALIAS =
       Pattern.compile("(?:/v1)?(/(?:" + String.join("|", MODULES) + ")(?:/.*)?)");
 
-  /** The Rust client asks for {@code /healthcheck} at the root, whatever its base URL. */
+  /**
+   * Matches the paths of Espresso's clients. The Rust client asks for {@code /healthcheck} at the
+   * root, whatever its base URL.
+   */
   private static final Pattern ESPRESSO =
       Pattern.compile("(?:" + EspressoRoutes.PREFIX + "(?:/v[01])?|(?=/healthcheck$))(/.*)");
 

@@ -23,7 +23,7 @@ import org.eclipse.jetty.server.Server;
 public final class ApiServer implements AutoCloseable {
   private static final String BASE = "/v0";
 
-  /** Answers at once for which a whole payload is in memory. */
+  /** The maximum number of concurrent responses that hold a whole payload in memory. */
   private static final int LARGE_ANSWERS = 8;
 
   /**
@@ -51,13 +51,13 @@ public final class ApiServer implements AutoCloseable {
   }
 
   /**
-   * Starts to serve.
+   * Starts the server.
    *
-   * @param settings where and how
-   * @param chain what was decided
+   * @param settings the address to listen on and the access rules
+   * @param chain reads the decided blocks
    * @param node the node, running or not
-   * @param execution what a node that executes blocks adds
-   * @throws ProgramException if the address or port cannot be bound, or a file not be used
+   * @param execution the additions of a node that executes blocks
+   * @throws ProgramException if the address or port cannot be bound, or a file cannot be used
    */
   public static ApiServer start(
       ApiSettings settings,
@@ -121,7 +121,7 @@ public final class ApiServer implements AutoCloseable {
     }
   }
 
-  /** Behind the bounds, before anybody looks for a route. */
+  /** Installs the path aliases after the handlers that enforce limits, and before routing. */
   private static void addAliases(Server server) {
     server.getDescendant(ReaderTimeout.class).setHandler(new Aliases());
   }
@@ -131,7 +131,7 @@ public final class ApiServer implements AutoCloseable {
     server.bindTo(registry);
   }
 
-  /** Certificate and tokens. */
+  /** Returns the TLS certificate and the submit tokens. */
   Guards guards() {
     return guards;
   }

@@ -11,16 +11,16 @@ import java.io.IOException;
 /**
  * The routes for decided leaves, headers, blocks and payloads.
  *
- * @param lasting marks what never changes
- * @param large bounds answers for which a whole payload is read
+ * @param lasting marks immutable responses as cacheable
+ * @param large limits concurrent responses that read a whole payload
  */
 record Availability(Chain chain, BlockAnswers answers, ImmutableCaching lasting, Throttle large) {
   static final int SMALL_RANGE = 500;
   static final int LARGE_RANGE = 100;
 
   /**
-   * Fixed paths come first: the first match wins. Which block is the first with some payload may
-   * change as payloads arrive or blocks are pruned.
+   * Registers the routes. Fixed paths come first, because the first match wins. Look-ups by payload
+   * hash are not cacheable: their first match may change as payloads arrive or blocks are pruned.
    */
   void register(RoutesConfig routes, String base) {
     String path = base + "/availability";
@@ -70,10 +70,10 @@ record Availability(Chain chain, BlockAnswers answers, ImmutableCaching lasting,
   }
 
   /**
-   * Most objects of a range.
+   * The maximum number of objects in a range request.
    *
-   * @param smallObjectRangeLimit leaves and headers
-   * @param largeObjectRangeLimit blocks and payloads
+   * @param smallObjectRangeLimit for leaves and headers
+   * @param largeObjectRangeLimit for blocks and payloads
    */
   record Limits(int smallObjectRangeLimit, int largeObjectRangeLimit) {}
 

@@ -4,7 +4,7 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.program.internal.http.ApiError;
 import java.util.List;
 
-/** The limits of a batch, and the errors that both of its forms share. */
+/** The limits of a batch submission, and the errors that its JSON and binary forms share. */
 final class BatchLimits {
   static final int TRANSACTIONS = 4096;
   static final int BINARY_BYTES = 4 << 20;

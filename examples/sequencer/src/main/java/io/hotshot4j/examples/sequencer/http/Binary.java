@@ -9,15 +9,15 @@ import io.javalin.http.Context;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Answers in canonical encodings, for who asks for bytes. */
+/** Writes responses in the canonical binary encodings, for clients that ask for them. */
 final class Binary {
   private static final String TYPE = "application/octet-stream";
 
   private Binary() {}
 
   /**
-   * Whether a request prefers bytes to JSON, or names them and likes both equally. Tells caches
-   * that the answer depends on it.
+   * Returns whether the request prefers binary to JSON, or names binary and ranks both equally.
+   * Also adds {@code Accept} to the response's {@code Vary} header.
    */
   static boolean isWanted(Context context) {
     @Nullable String others = context.res().getHeader("Vary");
@@ -29,14 +29,14 @@ final class Binary {
     return new Preferences(context, "Accept").prefersBinary();
   }
 
-  /** Answers bytes; sent at once, not after the handler, so that a throttle covers them. */
+  /** Sends a binary response now, not after the handler, so that a throttle covers the write. */
   static void write(Context context, Bytes bytes) throws IOException {
     context.res().setCharacterEncoding(null);
     context.contentType(TYPE);
     WholeBody.write(context, bytes.toByteArray());
   }
 
-  /** A block without its payload: leaf, header, and the commit proof behind its length. */
+  /** Writes a block without its payload: leaf, header, and the length-prefixed commit proof. */
   static CanonicalWriter leaf(CanonicalWriter writer, ArchivedBlock block) {
     return block.block().write(writer).bytes(block.encodedProof().orElse(Bytes.EMPTY));
   }

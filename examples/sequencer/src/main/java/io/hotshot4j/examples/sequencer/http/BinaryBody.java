@@ -31,7 +31,7 @@ final class BinaryBody {
     return next(body, body.remaining());
   }
 
-  /** Reads transactions, each behind its length. */
+  /** Reads a batch of length-prefixed transactions. */
   static List<Transaction> batch(ByteBuffer body) {
     List<Transaction> batch = new ArrayList<>();
     while (body.hasRemaining()) {
@@ -50,7 +50,10 @@ final class BinaryBody {
     return BatchLimits.requireAny(batch);
   }
 
-  /** A slice would keep the whole body in memory, while a pool counts only its length. */
+  /**
+   * Reads the next transaction, and copies it unless it fills the array. A slice would keep the
+   * whole body in memory, while the pool counts only the transaction's length.
+   */
   private static Transaction next(ByteBuffer body, int length) {
     byte[] all = body.array();
     int from = body.arrayOffset() + body.position();

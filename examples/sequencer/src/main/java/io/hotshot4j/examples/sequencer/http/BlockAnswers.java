@@ -28,12 +28,12 @@ record BlockAnswers(Chain chain) {
     return Shapes.BlockBody.of(block.block(), chain.payload(block), chain.epochs());
   }
 
-  /** A block without what its transactions say; its payload is not read. */
+  /** Returns a block's summary, without reading its payload. */
   Shapes.BlockSummary summary(ArchivedBlock block) {
     return Shapes.BlockSummary.of(block.block(), indexed(block).table(), chain.epochs());
   }
 
-  /** A block with its namespaces; refused while its payload is missing. */
+  /** Returns a block with its namespace table, or throws an API error if its payload is missing. */
   NamespaceReader.Indexed indexed(ArchivedBlock block) {
     long height = block.height();
     chain.requirePayloads(height, height + 1);
@@ -57,13 +57,16 @@ record BlockAnswers(Chain chain) {
    * One namespace's part of a block.
    *
    * @param block the block
-   * @param proof that it is all; absent if what its leader committed to is no payload
-   * @param transactions of the namespace
+   * @param proof proves that the transactions are complete; empty for a void block
+   * @param transactions the namespace's transactions
    */
   record OfNamespace(
       ArchivedBlock block, Optional<NamespaceProof> proof, List<Transaction> transactions) {}
 
-  /** From what is kept beside the block: its payload is read only if it has some. */
+  /**
+   * Returns a namespace's part of a block from the stored namespace table. Reads the payload only
+   * if the namespace has transactions in it.
+   */
   OfNamespace namespace(ArchivedBlock block, long namespace) {
     NamespaceReader.Indexed indexed = indexed(block);
     return new OfNamespace(
@@ -77,7 +80,7 @@ record BlockAnswers(Chain chain) {
         found.block(), found.proof(), found.transactions(), chain.epochs());
   }
 
-  /** Where there is no proof, nothing follows the block. */
+  /** Encodes the block, followed by the proof and the transactions if there is a proof. */
   Bytes bytes(OfNamespace found) {
     CanonicalWriter writer = Binary.leaf(new CanonicalWriter(4096), found.block());
     found

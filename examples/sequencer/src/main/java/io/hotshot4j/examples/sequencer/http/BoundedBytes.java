@@ -8,7 +8,8 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 
 /**
- * Collects a payload, behind room for its namespace, and refuses the first byte beyond the limit.
+ * Collects a transaction's payload, leaving space in front for its namespace. Throws as soon as the
+ * payload exceeds the limit.
  */
 final class BoundedBytes extends ByteArrayOutputStream {
   private final int limit;
@@ -30,7 +31,10 @@ final class BoundedBytes extends ByteArrayOutputStream {
     super.write(bytes, offset, length);
   }
 
-  /** Copies only if the buffer has room left: a pool counts the length of what it keeps. */
+  /**
+   * Returns the transaction. Copies the buffer only if it has spare capacity, which the pool would
+   * hold without counting it.
+   */
   Transaction toTransaction(long namespace) {
     ByteBuffer.wrap(buf).putLong(namespace);
     return Transaction.of(Bytes.wrap(count == buf.length ? buf : toByteArray()));

@@ -16,7 +16,8 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /**
- * Looks up what a path names; what is not there is an error that says whether it may still come.
+ * Looks up the blocks that requests name. For missing data it throws an API error that says whether
+ * the data may still arrive.
  */
 final class Chain {
   private final ChainReader reader;
@@ -71,8 +72,8 @@ final class Chain {
   }
 
   /**
-   * The block at a height, with its payload if that is needed; absent while it may still come.
-   * Refused if it will not.
+   * Returns the block at a height, or empty while the block or its required payload may still
+   * arrive. Throws an API error if it never will.
    */
   Optional<ArchivedBlock> arrived(long height, boolean withPayload) {
     requireKept(height);
@@ -92,8 +93,9 @@ final class Chain {
   }
 
   /**
-   * Answers the range in the path, whose last height is excluded. Clients count heights by
-   * position, so a range that is too long or incomplete is refused before the answer begins.
+   * Writes the objects for the path's range of heights, whose end is exclusive. Clients infer
+   * heights from positions, so a range that is too long or incomplete is refused before the
+   * response begins.
    */
   void writeRange(Context context, int limit, boolean needsPayloads, LongFunction<?> answer)
       throws IOException {
@@ -125,12 +127,12 @@ final class Chain {
     }
   }
 
-  /** The payload of a block that is not missing. */
+  /** Returns a block's payload, or throws an API error if it is missing. */
   Payload payload(ArchivedBlock block) {
     return block.payload().orElseThrow(() -> missing(block.height()));
   }
 
-  /** The encoding of such a payload. */
+  /** Returns a block's encoded payload, or throws an API error if it is missing. */
   Bytes encodedPayload(ArchivedBlock block) {
     return block.encodedPayload().get().orElseThrow(() -> missing(block.height()));
   }
@@ -160,7 +162,7 @@ final class Chain {
             });
   }
 
-  /** Refuses a range of heights, the last one excluded, that holds forgotten blocks. */
+  /** Refuses a range of heights that contains pruned blocks. {@code until} is exclusive. */
   void requireKept(long from, long until) {
     if (from < until) {
       requireKept(Math.min(Math.max(from, 1), until - 1));
@@ -201,24 +203,24 @@ final class Chain {
     return ApiError.notFound("missing_payload", "the payload of block " + height + " " + reason);
   }
 
-  /** Height of the block whose leaf has the hash of the path. */
+  /** Returns the height of the block whose leaf hash is the path parameter {@code hash}. */
   long heightOfBlock(Context context) {
     return heightOfBlock(context, Parameters.hash(context));
   }
 
-  /** The same for a hash that the path has in another notation. */
+  /** Returns the height of the block with this leaf hash, which the caller has parsed. */
   long heightOfBlock(Context context, Hash hash) {
     return lookups
         .inBlocks(() -> reader.heightOfBlock(hash))
         .orElseThrow(() -> unknownHash("block", context));
   }
 
-  /** Height of the first block whose payload has the hash of the path. */
+  /** Returns the height of the first block with the payload hash that the path gives. */
   long heightOfPayload(Context context) {
     return heightOfPayload(context, Parameters.hash(context));
   }
 
-  /** The same for a hash that the path has in another notation. */
+  /** Returns the height of the first block with this payload hash, which the caller has parsed. */
   long heightOfPayload(Context context, Hash hash) {
     return lookups
         .inBlocks(() -> reader.heightOfPayload(hash))

@@ -33,7 +33,7 @@ record ClientInfoRoutes(ChainReader chain, NodeGateway node) {
     }
   }
 
-  /** How far a transaction is; in binary by ordinal. */
+  /** The progress of a transaction. Binary responses contain the ordinal. */
   enum Progress {
     UNKNOWN,
     PENDING,
@@ -50,7 +50,8 @@ record ClientInfoRoutes(ChainReader chain, NodeGateway node) {
 
   private void status(Context context) throws IOException {
     Hash hash = Parameters.hash(context);
-    // In this order, or one that is decided between the two questions would be unknown.
+    // Ask the pool before the chain. Otherwise a transaction that is decided between the two
+    // look-ups would be reported as unknown.
     boolean pending = node.isPending(hash);
     Optional<Long> height =
         (pending ? chain.transaction(hash) : new Lookups(chain, node).transaction(hash))

@@ -65,7 +65,7 @@ record Deferred(Context context, Executor threads) {
             });
   }
 
-  /** Runs a handler inside a stage. */
+  /** Runs a handler inside a future's stage, wrapping its checked exceptions. */
   void run(Handler handler) {
     try {
       handler.handle(context);

@@ -28,21 +28,21 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
-/** Shares of payloads: those that the node keeps, else made anew from the payload. */
+/** The routes for payload shares. Serves the stored share, or recomputes it from the payload. */
 final class Dispersals {
   private final Chain chain;
   private final NodeGateway node;
   private final Throttle large;
 
-  /** Costly to make, so the last one used is kept. Guarded by this. */
+  /** The most recently used VID scheme, cached because it is costly to build. Guarded by this. */
   private @Nullable Scheme scheme;
 
   private record Scheme(Epoch epoch, VidScheme vid) {}
 
   /**
-   * With what they are about.
+   * Creates the routes.
    *
-   * @param large bounds answers for which a whole payload is read
+   * @param large limits concurrent responses that read a whole payload
    */
   Dispersals(Chain chain, NodeGateway node, Throttle large) {
     this.chain = chain;
@@ -65,7 +65,7 @@ final class Dispersals {
     }
   }
 
-  /** The bytes of a namespace. */
+  /** The range of bytes that a namespace occupies in a payload. */
   record RangeBody(BigInteger namespace, String namespaceText, int offset, int length) {
     static RangeBody of(NamespaceRanges.Range range) {
       return new RangeBody(
@@ -76,7 +76,7 @@ final class Dispersals {
     }
   }
 
-  /** All shares of a member, and their path. */
+  /** All shares of one member, and their Merkle path. */
   record ShareBody(int member, byte[] data, List<String> path) {
     static ShareBody of(VidShare share) {
       return new ShareBody(
@@ -123,7 +123,7 @@ final class Dispersals {
     }
   }
 
-  /** A share as this node keeps it, or as it would. */
+  /** This node's share and the common data, either stored or recomputed. */
   private record Kept(VidCommon common, VidShare share) {
     static Kept of(Dispersal dispersal, int member) {
       return new Kept(dispersal.common(), dispersal.share(member));

@@ -21,7 +21,10 @@ import java.util.concurrent.TimeUnit;
  */
 record Duplicates(
     ChainReader chain, NodeGateway node, ScheduledExecutorService timer, Executor lookups) {
-  /** The pool sees a block decided a moment before the node's status has its height. */
+  /**
+   * The pause between checks. It covers the moment after the pool sees a block decided and before
+   * the node's status has its height.
+   */
   private static final long PAUSE_MILLIS = 250;
 
   private static final long UNKNOWN = Long.MAX_VALUE;
@@ -45,7 +48,10 @@ record Duplicates(
     }
   }
 
-  /** The transaction is in a block up to the height {@code decided}. */
+  /**
+   * Completes the result if the transaction's block is found or is certainly pruned, and otherwise
+   * schedules another check. That block is at or below the height {@code decided}.
+   */
   private void check(Hash hash, CompletableFuture<Waiters.Decided> result, long decided) {
     if (result.isDone() || node.isPending(hash)) {
       return;
@@ -73,7 +79,7 @@ record Duplicates(
       }
       next = Math.min(decided, node.status().map(it -> it.decidedHeight().value()).orElse(UNKNOWN));
     } catch (QueryException e) {
-      // The database reports its trouble itself, and may be back before the timeout.
+      // The database logs its own failures, and may be back before the timeout.
     }
     later(hash, result, next);
   }

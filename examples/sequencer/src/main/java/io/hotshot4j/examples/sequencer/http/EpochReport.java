@@ -31,10 +31,10 @@ record EpochReport(
     @Nullable Change change) {
 
   /**
-   * A change that is due.
+   * A pending change of members or protocol version.
    *
-   * @param members the named committee
-   * @param missing the keys of the current and named members that are not ready
+   * @param members the next committee
+   * @param missing the keys of the current and next members that are not ready
    */
   record Change(
       long dueSinceMillis, int protocolVersion, List<Shapes.Seat> members, List<String> missing) {

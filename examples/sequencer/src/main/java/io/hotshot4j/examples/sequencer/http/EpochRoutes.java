@@ -18,11 +18,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The routes for the members of each epoch, the chain of ends and the node's current epoch. */
+/** The routes for each epoch's members, the list of epoch ends and the node's current epoch. */
 record EpochRoutes(Chain chain, NodeGateway node, Throttle large) {
   private static final int PAGE_ENDS = 64;
 
-  /** A page stops after the end that makes it this long. */
+  /** The size limit of a page of epoch ends. The end that reaches the limit is still included. */
   private static final int PAGE_BYTES = 1 << 20;
 
   void register(RoutesConfig routes, String base) {
@@ -63,7 +63,7 @@ record EpochRoutes(Chain chain, NodeGateway node, Throttle large) {
                         .formatted(epoch, known.latest().epoch())));
   }
 
-  /** Also for a pruned block. */
+  /** Returns the membership at the path's height, even if that block is pruned. */
   private Membership atHeight(Context context) {
     long height = Parameters.height(context, "height");
     chain.requireDecided(height);

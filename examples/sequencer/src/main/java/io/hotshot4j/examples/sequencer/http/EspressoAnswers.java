@@ -35,7 +35,10 @@ record EspressoAnswers(Chain chain, BlockAnswers own, NodeGateway node) {
     return new L1Positions(chain.reader()).after(block.block()).map(L1Position::block);
   }
 
-  /** Reads the payload only if the block has several namespaces, or one that does not fit. */
+  /**
+   * Returns a block's namespace table in Espresso's format. Reads the payload only if the block has
+   * several namespaces, or one that exceeds 32 bits.
+   */
   private byte[] table(ArchivedBlock block) {
     int count = block.block().header().transactionCount();
     List<NamespaceEntry> entries = count == 0 ? List.of() : entries(block);

@@ -29,7 +29,7 @@ final class EspressoEncoding {
 
   private EspressoEncoding() {}
 
-  /** The value behind {@code TX~}. */
+  /** Returns Espresso's hash of a transaction, which its clients write with the tag {@code TX~}. */
   static Hash hash(Transaction transaction) {
     Bytes payload = payload(transaction);
     ByteBuffer input = buffer(HASH_PREFIX.length + 2 * Long.BYTES + payload.length());
@@ -46,8 +46,9 @@ final class EspressoEncoding {
   }
 
   /**
-   * A submission begins with a major and a minor version of 2 little-endian bytes each, which are
-   * small and not both 0. So no transaction with a namespace below 2^40 is mistaken for it.
+   * Returns whether a body is a binary submission in Espresso's format. That begins with a major
+   * and a minor version of 2 little-endian bytes each, which are small and not both 0. So no
+   * transaction with a namespace below 2^40 is mistaken for one.
    */
   static boolean isSubmission(ByteBuffer body) {
     if (body.remaining() < SUBMISSION_HEAD) {
@@ -105,7 +106,7 @@ final class EspressoEncoding {
                 NamespacedTransaction::namespaceOf, LinkedHashMap::new, Collectors.toList()));
   }
 
-  /** The number of namespaces, then each one with the offset at which it ends in the payload. */
+  /** Encodes a namespace table: the count, then each namespace with its payload end offset. */
   static byte[] table(Map<Long, List<Transaction>> namespaces) {
     ByteBuffer table = buffer(Integer.BYTES * (1 + 2 * namespaces.size()));
     table.putInt(namespaces.size());
@@ -124,7 +125,10 @@ final class EspressoEncoding {
     return buffer(3 * Integer.BYTES).putInt(1).putInt((int) namespace).putInt(end).array();
   }
 
-  /** For each namespace: the number of transactions, the offset at which each ends, their bytes. */
+  /**
+   * Encodes a payload in Espresso's layout. Each namespace has the number of its transactions,
+   * their end offsets, and their bytes.
+   */
   static byte[] rawPayload(Map<Long, List<Transaction>> namespaces) {
     ByteBuffer raw = buffer(namespaces.values().stream().mapToInt(EspressoEncoding::length).sum());
     for (List<Transaction> transactions : namespaces.values()) {

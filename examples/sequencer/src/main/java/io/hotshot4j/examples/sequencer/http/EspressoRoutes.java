@@ -42,9 +42,9 @@ final class EspressoRoutes {
   private final SecondHashes hashes;
 
   /**
-   * With what they are about.
+   * Creates the routes.
    *
-   * @param large bounds answers for which a whole payload is read
+   * @param large limits concurrent responses that read a whole payload
    */
   EspressoRoutes(Chain chain, BlockAnswers own, NodeGateway node, Throttle large) {
     this.chain = chain;
@@ -55,7 +55,10 @@ final class EspressoRoutes {
     this.hashes = chain.reader().bySecondHash(EspressoEncoding::hash);
   }
 
-  /** Answers are JSON whatever the request accepts: the Rust client goes by their content type. */
+  /**
+   * Registers the routes. They respond in JSON whatever the request accepts, because the Rust
+   * client goes by the response's content type.
+   */
   void register(RoutesConfig routes, Streams streams) {
     routes.get(
         BASE + "/healthcheck",
@@ -72,7 +75,7 @@ final class EspressoRoutes {
     streams(routes, streams);
   }
 
-  /** One kind of object by block hash, by payload hash, by range and by height. */
+  /** Registers the routes for one kind of object: by block hash, payload hash, range and height. */
   private void blocks(
       RoutesConfig routes,
       String kind,
@@ -130,7 +133,10 @@ final class EspressoRoutes {
             (block, index) -> ExplorerAnswer.of(block.block(), answers.transaction(block, index))));
   }
 
-  /** The look-up may wait for the index, so it is outside the throttle. */
+  /**
+   * Returns a handler that finds a transaction by its hash. The look-up may wait for the index, so
+   * it runs outside the throttle.
+   */
   private Handler byHash(BiFunction<ArchivedBlock, Integer, ?> answer) {
     return context -> {
       TransactionPlace place = place(context);
@@ -184,7 +190,7 @@ final class EspressoRoutes {
           long namespace = Parameters.namespace(c.pathParam("namespace"));
           return feed("namespace " + namespace, at -> answers.each(at, namespace));
         });
-    // The Rust client reports a ping as an error, and the Go SDK answers one only while it reads.
+    // No pings: the Rust client reports them as errors, and the Go SDK replies only while reading.
     feeds.forEach(
         (path, feed) -> streams.route(routes, AVAILABILITY + "/stream/" + path, false, feed));
   }

@@ -48,7 +48,7 @@ final class EspressoShapes {
 
   record FeeInfo(String account, String amount) {}
 
-  /** The time is a 256-bit number of seconds, which Espresso writes in hexadecimal. */
+  /** An L1 block. Its time is a 256-bit number of seconds, which Espresso writes in hexadecimal. */
   record L1BlockInfo(long number, String timestamp, String hash) {
     static L1BlockInfo of(L1Block block) {
       return new L1BlockInfo(
@@ -173,7 +173,10 @@ final class EspressoShapes {
           null, found.transactions().stream().map(TransactionBody::of).toList());
     }
 
-    /** For a single block the Go SDK rejects transactions without a proof, but does not read it. */
+    /**
+     * Returns the response for a single block, with a proof if there are transactions. The Go SDK
+     * requires that proof, although it does not read it.
+     */
     static NamespaceAnswer of(BlockAnswers.OfNamespace found) {
       return new NamespaceAnswer(
           found

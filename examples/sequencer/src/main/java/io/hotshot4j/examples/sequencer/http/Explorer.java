@@ -26,7 +26,7 @@ final class Explorer {
   private static final int IN_SUMMARY = 10;
   private static final int IN_HISTOGRAMS = 50;
 
-  /** Namespaces are free to make: who wants more of them counts for himself. */
+  /** The limit up to which the summary counts namespaces, since anyone can create them for free. */
   private static final int MAX_NAMESPACES = 10_000;
 
   private final Chain chain;
@@ -34,9 +34,9 @@ final class Explorer {
   private final Throttle large;
 
   /**
-   * With what is shown.
+   * Creates the routes.
    *
-   * @param large bounds answers for which a whole payload is read
+   * @param large limits concurrent responses that read a whole payload
    */
   Explorer(Chain chain, Throttle large) {
     this.chain = chain;
@@ -107,7 +107,7 @@ final class Explorer {
     }
   }
 
-  /** Where a list goes on. */
+  /** The position at which the next page of a list starts. */
   record Next(long height, int offset) {}
 
   record Blocks(List<BlockLine> blockSummaries) {}
@@ -117,13 +117,15 @@ final class Explorer {
   /** The chain's totals. */
   record Overview(long blocks, long transactions, long rollups) {}
 
-  /** Of the same blocks each, the earliest first. */
+  /** Parallel lists with one element per block, oldest first. */
   record Histograms(
       List<Long> blockHeights,
       List<Double> blockTime,
       List<Integer> blockSize,
       List<Integer> blockTransactions) {
-    /** Of all but the last one, which only says how long the one above it took. */
+    /**
+     * Builds the histograms. The oldest block is omitted; it only gives the next one's duration.
+     */
     static Histograms of(List<BlockLine> latestFirst) {
       Histograms all =
           new Histograms(
@@ -166,7 +168,7 @@ final class Explorer {
     return limit;
   }
 
-  /** A height at which there is a block. */
+  /** Returns the height, or throws an API error if its block is pruned or not decided. */
   private long known(long height) {
     chain.requireKept(height, height + 1);
     chain.requireDecided(height);
@@ -220,7 +222,7 @@ final class Explorer {
     return page.transactions().stream().map(TransactionLine::of).toList();
   }
 
-  /** With the index of the last transaction where the whole block is still to come. */
+  /** Returns the next page's position, with the index capped at the block's last transaction. */
   private Next next(TransactionPlace place) {
     int last =
         chain.reader().headerAt(place.height()).orElseThrow().header().transactionCount() - 1;
@@ -249,7 +251,7 @@ final class Explorer {
                 Histograms.of(blocks))));
   }
 
-  /** A number may be a height and a namespace, a hash that of a block, payload or transaction. */
+  /** Searches for a height or namespace, or for the hash of a block, payload or transaction. */
   private void search(Context context) throws IOException {
     String query = context.pathParam("query").trim();
     Results found;

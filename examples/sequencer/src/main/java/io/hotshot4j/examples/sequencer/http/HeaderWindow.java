@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** The headers of a span of time: a rollup derives its blocks from those. */
+/** The routes for the headers in a span of time, from which a rollup derives its blocks. */
 record HeaderWindow(Chain chain, BlockAnswers answers) {
   private static final int MAX_HEADERS = 500;
 
@@ -21,15 +21,15 @@ record HeaderWindow(Chain chain, BlockAnswers answers) {
     routes.get(path + "/{start}/{end}", c -> window(c, firstKept(Parameters.height(c, "start"))));
   }
 
-  /** Most headers of a window. */
+  /** The maximum number of headers in one response. */
   record Limits(int windowLimit) {}
 
   /**
-   * Headers whose timestamp lies below an end.
+   * The headers with timestamps before the requested end.
    *
-   * @param window at most 500 of them
-   * @param prev the one below the first; null if there is none, or none any more
-   * @param next the one behind the last, where a long window goes on; null while there is none
+   * @param window at most 500 headers
+   * @param prev the header before the first; null if there is none, or it is pruned
+   * @param next the header after the last, where a long window continues; null while there is none
    */
   record Window(
       List<Shapes.Header> window, Shapes.@Nullable Header prev, Shapes.@Nullable Header next) {}
@@ -48,7 +48,7 @@ record HeaderWindow(Chain chain, BlockAnswers answers) {
     }
   }
 
-  /** From a height until the end that the path has. */
+  /** Returns the span from the height {@code first} to the end time that the path gives. */
   Span span(Context context, long first) {
     long end = Parameters.height(context, "end");
     chain.requireDecided(first - 1);
@@ -82,7 +82,10 @@ record HeaderWindow(Chain chain, BlockAnswers answers) {
     return first;
   }
 
-  /** The lowest height at or after a second since 1970; timestamps never fall. */
+  /**
+   * Returns the lowest height whose timestamp is at or after a Unix time in seconds. A binary
+   * search works because timestamps never decrease.
+   */
   private long firstFrom(long second) {
     long low = chain.reader().oldest() == 1 ? 0 : chain.reader().oldest();
     long high = chain.reader().height() + 1;

@@ -2,12 +2,15 @@ package io.hotshot4j.examples.sequencer.http;
 
 import io.javalin.http.Handler;
 
-/** Tells caches that an answer stays as it is: what is decided never changes. */
+/** Marks responses about decided blocks as cacheable, because they never change. */
 record ImmutableCaching(NodeGateway node) {
-  /** A year, the most that counts. */
+  /** The {@code Cache-Control} value. A year is the longest lifetime that caches honor. */
   static final String HEADER = "public, max-age=31536000, immutable";
 
-  /** Unless the answer is an error, or headers lack the genesis, which is not known at first. */
+  /**
+   * Wraps a handler so that its responses are cacheable. Errors are not, nor are responses before
+   * the genesis is known, because their block headers lack the chain's configuration.
+   */
   Handler around(Handler handler) {
     return context -> {
       if (node.genesis().isPresent()) {

@@ -80,7 +80,10 @@ final class KnownEpochs {
     return known;
   }
 
-  /** Reads without the lock, so that a slow database does not block other requests. */
+  /**
+   * Adds the source's new epoch ends to {@code known}. Reads without the lock, so that a slow
+   * database does not block other requests.
+   */
   private void copy(BiFunction<Epoch, Integer, List<EpochEnd>> source, Epochs known) {
     List<EpochEnd> page;
     do {

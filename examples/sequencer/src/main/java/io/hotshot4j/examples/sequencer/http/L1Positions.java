@@ -16,9 +16,9 @@ record L1Positions(ChainReader reader) {
   }
 
   /**
-   * Returns the position after a block.
+   * Returns the L1 position after a block, which it may inherit from an earlier one.
    *
-   * @throws ApiError if that block is pruned, on a chain that follows L1
+   * @throws ApiError if the earlier block is pruned, on a chain that follows L1
    */
   Optional<L1Position> after(Block block) {
     try {
@@ -57,7 +57,11 @@ record L1Positions(ChainReader reader) {
     return firstWithState(parent.get());
   }
 
-  /** An idle EVM chain keeps its state for any number of blocks, and no state ever recurs. */
+  /**
+   * Returns the earliest stored block with the same state as this one. It searches in doubling
+   * steps, because an idle EVM chain keeps its state for any number of blocks, and no state ever
+   * recurs.
+   */
   private Block firstWithState(Block block) {
     Block first = block;
     long step = 1;

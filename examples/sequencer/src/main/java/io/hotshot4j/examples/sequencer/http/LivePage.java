@@ -31,17 +31,17 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.eclipse.jetty.websocket.api.Callback;
 import org.jspecify.annotations.Nullable;
 
-/** The page at {@code /}, and what it is told over a WebSocket while somebody looks at it. */
+/** Serves the live page at {@code /}, and sends its viewers updates over a WebSocket. */
 final class LivePage implements AutoCloseable {
   private static final long PERIOD_MILLIS = 500;
   static final int MAX_WATCHERS = 100;
 
-  /** Updates that may wait for a watcher before it is cut off. */
+  /** The number of consecutive updates that a slow viewer may miss before it is disconnected. */
   private static final int MAX_MISSED = 40;
 
   private static final int TRY_AGAIN_LATER = 1013;
 
-  /** Nothing comes from anywhere else, and no other page may frame this one. */
+  /** The Content-Security-Policy: nothing loads from elsewhere, and no page may frame this one. */
   private static final String POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src 'self'"
           + " data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
@@ -84,9 +84,9 @@ final class LivePage implements AutoCloseable {
                 .result(content));
   }
 
-  // ---------------------------------------------------------------- who watches
+  // ---------------------------------------------------------------- viewers
 
-  /** A connection; one update is under way at a time, and those in between are left out. */
+  /** A viewer's connection. Updates are skipped while an earlier one is still being sent. */
   private static final class Watcher {
     private final WsContext socket;
     private final AtomicInteger missed = new AtomicInteger();
@@ -142,7 +142,7 @@ final class LivePage implements AutoCloseable {
     return new String(Json.bytes(state()), StandardCharsets.UTF_8);
   }
 
-  // ---------------------------------------------------------------- what they are told
+  // ---------------------------------------------------------------- content of an update
 
   record MemberState(
       String key,

@@ -12,16 +12,17 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 
 /**
- * Decides whether "not found" is true of all that the node retains. If the query database cannot
- * tell yet, the answer is status 503 instead. Only a look-up that finds nothing does extra work.
+ * Makes sure that "not found" holds for all data that the node retains. If the query database
+ * cannot tell yet, the response has status 503 instead. Only a look-up that finds nothing does
+ * extra work.
  */
 public record Lookups(ChainReader chain, NodeGateway node) {
-  /** How long a request waits for what was decided a moment ago. */
+  /** How long a request waits for the database to store a newly decided block or payload. */
   private static final Duration MAX_WAIT = Duration.ofMillis(500);
 
   private static final Duration POLL = Duration.ofMillis(20);
 
-  /** A payload further back is not just on its way. */
+  /** The number of latest blocks whose payloads may be in transit, and so are worth waiting for. */
   private static final int RECENT_BLOCKS = 16;
 
   /** Looks something up in the headers. An empty result is certain. */
@@ -46,7 +47,8 @@ public record Lookups(ChainReader chain, NodeGateway node) {
   }
 
   /**
-   * The caller must determine the missing data before the look-up, or it could arrive in between.
+   * Repeats a look-up, and refuses the request if it finds nothing while data is missing. The
+   * caller must determine {@code lack} first, or the data could arrive in between.
    */
   private static <T> Optional<T> again(Supplier<Optional<T>> lookUp, Optional<String> lack) {
     Optional<T> found = lookUp.get();
@@ -56,7 +58,10 @@ public record Lookups(ChainReader chain, NodeGateway node) {
     return found;
   }
 
-  /** Returns once the database has the block at a height, or that is certainly not decided here. */
+  /**
+   * Waits briefly for the database to store a block that this node has decided, and refuses the
+   * request if it does not. Returns at once if the block is certainly not decided here.
+   */
   void awaitBlock(long height) {
     Optional<NodeStatus> status = node.status();
     if (status.isEmpty()) {
@@ -90,7 +95,10 @@ public record Lookups(ChainReader chain, NodeGateway node) {
     }
   }
 
-  /** A node without retrieval does not retain the payloads that it lacks. */
+  /**
+   * Waits briefly for recent payloads, and describes the first one that is still missing. Returns
+   * empty on a node without retrieval, which is not expected to have them all.
+   */
   private Optional<String> lackOfPayloads(long decided) {
     if (!node.retrieves()) {
       return Optional.empty();

@@ -28,22 +28,22 @@ import java.util.Optional;
  * that is up to date can wait for the next block, which takes no thread.
  */
 final class NamespaceRange {
-  /** An answer ends behind the block that makes it this long. */
+  /** The size limit of a response. The block that reaches the limit is still included. */
   static final int ENOUGH_BYTES = 1 << 20;
 
-  /** It also ends when so much was read for it, however little of that is in it. */
+  /** The limit on the bytes read for one response, however few of them it contains. */
   private static final int ENOUGH_READ = 32 << 20;
 
-  /** Below the time after which proxies give up on an answer. */
+  /** The longest wait that a client may request. It is below the timeouts of proxies. */
   private static final int MAX_WAIT_MILLIS = 10_000;
 
   private final Chain chain;
   private final Handler answer;
 
   /**
-   * With what they are about.
+   * Creates the route.
    *
-   * @param large bounds answers for which a whole payload is read
+   * @param large limits concurrent responses that read a whole payload
    */
   NamespaceRange(Chain chain, Throttle large) {
     this.chain = chain;
@@ -112,7 +112,7 @@ final class NamespaceRange {
     long from = span.from();
     List<RangeProof.Content> blocks = readStored(span, false);
     if (blocks.isEmpty()) {
-      chain.provable(chain.block(from)); // Says why there is nothing, unless it has just arrived.
+      chain.provable(chain.block(from)); // Throws the reason, unless it has just arrived.
       blocks = readStored(span, false);
     }
     if (blocks.isEmpty()) {
@@ -137,7 +137,7 @@ final class NamespaceRange {
     return blocks;
   }
 
-  /** How long the answer is, and what was read for it. */
+  /** Counts the size of a response, and the bytes read to build it. */
   private static final class Budget {
     private int bytes;
     private int read;
@@ -147,7 +147,7 @@ final class NamespaceRange {
     }
   }
 
-  /** Says whether there may be more. */
+  /** Appends blocks from {@code part}, and returns whether the caller should read further ones. */
   private boolean addTo(
       List<RangeProof.Content> blocks,
       List<NamespaceReader.Indexed> part,

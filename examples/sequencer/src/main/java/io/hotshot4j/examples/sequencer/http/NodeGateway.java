@@ -31,28 +31,28 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
-/** The node as the API sees it, from before the network starts until after it has ended. */
+/** The API's view of the node, from before the network starts until after the node has stopped. */
 public interface NodeGateway extends MemberGateway {
   /**
-   * Offers transactions without blocking; before the start they wait in a pool of their own. Those
-   * that are accepted or duplicates would survive a kill, if the node has storage.
+   * Submits transactions without blocking. Before the network starts, they wait in a separate pool.
+   * Accepted and duplicate transactions survive a kill, if the node has storage.
    *
-   * @return a result for each, in order. It fails with an {@link IllegalStateException} if the node
-   *     takes nothing any more, or with an {@link ApiError}; the node may have taken some. What
-   *     depends on it must not block.
+   * @return a result for each, in order. The future fails with an {@link IllegalStateException} if
+   *     the node no longer accepts transactions, or with an {@link ApiError}; some may have been
+   *     accepted even then. Dependent stages must not block.
    */
   CompletableFuture<List<SubmitResult>> submit(List<Transaction> transactions);
 
   /** Whether queries are so far behind consensus that submitters must wait. */
   boolean isBacklogged();
 
-  /** Counts transactions that were taken from somebody with a token, by name. */
+  /** Counts accepted transactions under the name of the submitter's token. */
   void submittedBy(String name, int count);
 
   /** Whether a transaction waits here to be decided. */
   boolean isPending(Hash transaction);
 
-  /** The running node; absent before the network has started. */
+  /** Returns the node's status, or empty before the network has started. */
   Optional<NodeStatus> status();
 
   /** The network's genesis, once known. */
@@ -61,7 +61,7 @@ public interface NodeGateway extends MemberGateway {
   /** The epochs that the running node knows. */
   Optional<EpochHistory> epochs();
 
-  /** The running node's epoch, and the change that is due. */
+  /** Returns the running node's epoch and any pending change. */
   Optional<EpochStatus> epochStatus();
 
   /** The running node's epoch, otherwise the first one if the genesis is known. */
@@ -80,7 +80,7 @@ public interface NodeGateway extends MemberGateway {
   /** This member's own share of the payload of the decided block at a height, if it has one. */
   Optional<PayloadShare> share(long height);
 
-  /** Whether this node fetches payloads that it does not keep anyway. */
+  /** Returns whether this node fetches the decided payloads that it does not already store. */
   boolean retrieves();
 
   /** Returns the signatures for contracts that this node has on the end of an epoch. */
@@ -126,7 +126,7 @@ public interface NodeGateway extends MemberGateway {
     return Optional.empty();
   }
 
-  /** With which this node signs for contracts, whether or not it is a member. */
+  /** Returns the key with which this node signs for contracts, whether or not it is a member. */
   EthereumKey ethereumKey();
 
   /** How frames reach another node. */
@@ -146,10 +146,10 @@ public interface NodeGateway extends MemberGateway {
   /** Returns the node's recent activity. */
   Activity activity();
 
-  /** Its meters, in the text of Prometheus. */
+  /** Returns the node's metrics in the Prometheus text format. */
   String meters();
 
-  /** Whether the node does its work, and what it waits for if not. */
+  /** Returns whether the node is ready, and otherwise what it is waiting for. */
   Readiness readiness();
 
   /** Returns the error for a request that needs a started network. */
@@ -165,10 +165,10 @@ public interface NodeGateway extends MemberGateway {
   }
 
   /**
-   * Readiness at one moment.
+   * The node's readiness at one moment.
    *
-   * @param ready whether the node does its work
-   * @param detail what it does or what it waits for, in words
+   * @param ready whether the node is working normally
+   * @param detail describes what it is doing or waiting for
    */
   record Readiness(boolean ready, String detail) {}
 

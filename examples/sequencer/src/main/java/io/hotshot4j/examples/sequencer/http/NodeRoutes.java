@@ -48,12 +48,12 @@ final class NodeRoutes {
   /**
    * How complete the query database is.
    *
-   * @param missingBlocks decided blocks it does not hold yet, or not with their payload
-   * @param missingLeaves decided blocks it does not hold yet
-   * @param missingPayloads heights of the lowest blocks it holds without their payload
-   * @param missingVidCommon always 0, nothing is dispersed
-   * @param missingVidShares always 0, nothing is dispersed
-   * @param prunedHeight the highest block that is not kept any more; null if all are
+   * @param missingBlocks the number of decided blocks that it lacks, or lacks the payload of
+   * @param missingLeaves the number of decided blocks that it lacks
+   * @param missingPayloads the lowest heights that it holds without their payload
+   * @param missingVidCommon always 0, because the database stores no shares
+   * @param missingVidShares always 0, for the same reason
+   * @param prunedHeight the highest pruned height; null if nothing is pruned
    */
   record SyncStatus(
       long missingBlocks,
@@ -89,7 +89,7 @@ final class NodeRoutes {
     return height;
   }
 
-  /** The sums up to a height. Those within the pruned part are gone. */
+  /** Returns the totals up to a height. Refuses a height whose totals have been pruned. */
   private Totals upTo(long height) {
     blocks.lookups().requireComplete();
     if (height > 0) {

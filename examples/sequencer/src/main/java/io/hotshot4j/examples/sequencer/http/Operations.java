@@ -79,7 +79,10 @@ record Operations(NodeGateway node, String version, Optional<String> addedRoutes
     return paths;
   }
 
-  /** All errors have the same fields, so the paths of a running node go into the message. */
+  /**
+   * Formats the paths to the members for the "not ready" message. They cannot have their own field,
+   * because all errors have the same fields.
+   */
   private String pathsInWords() {
     List<String> used =
         paths().entrySet().stream()

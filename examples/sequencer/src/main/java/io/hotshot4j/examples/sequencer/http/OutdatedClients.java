@@ -9,8 +9,9 @@ import io.javalin.http.Context;
 
 /**
  * Tells the client library of release 2 to upgrade, where it would otherwise report a correct
- * response as malformed or false. It passes on a node's error message, and is recognized by asking
- * for bytes with the JDK's default user agent. Use this only on routes that are not cached.
+ * response as malformed or false. That client shows a node's error message, and is recognized by
+ * its request for a binary response with the JDK's default user agent. Use this only on routes that
+ * are not cached.
  */
 final class OutdatedClients {
   private OutdatedClients() {}
@@ -39,7 +40,7 @@ final class OutdatedClients {
         && Binary.isWanted(context);
   }
 
-  /** The client shows up to 300 characters. */
+  /** Returns the error that asks for an upgrade. The client shows up to 300 characters of it. */
   private static ApiError upgrade(String reason) {
     return ApiError.of(
         406,

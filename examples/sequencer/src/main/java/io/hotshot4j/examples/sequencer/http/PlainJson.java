@@ -58,7 +58,7 @@ final class PlainJson {
         return null;
       }
     } catch (IllegalArgumentException e) {
-      return null; // No number of 64 bits, or no base64.
+      return null; // The namespace exceeds 64 bits, or the payload is not base64.
     }
     ByteBuffer bytes = ByteBuffer.allocate(NamespacedTransaction.PREFIX_LENGTH + payload.limit());
     return Transaction.of(Bytes.wrap(bytes.putLong(namespace).put(payload).array()));

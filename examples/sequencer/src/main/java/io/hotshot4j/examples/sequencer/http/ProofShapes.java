@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The JSON objects that bring proofs; each holds all that a check needs beside the genesis. */
+/** The JSON objects that carry proofs. Each can be verified with only the genesis. */
 final class ProofShapes {
   private ProofShapes() {}
 
@@ -134,7 +134,7 @@ final class ProofShapes {
     }
   }
 
-  /** That a block lies below another: the path of its leaf. */
+  /** The Merkle path that proves that a block's leaf is in the block tree of a later block. */
   record OfBlock(List<String> path) {}
 
   record BlockStateAnswer(OfBlock proof, Shapes.LeafAnswer block, Shapes.LeafAnswer below) {

@@ -18,10 +18,10 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Answers that can be checked without trust in who gives them.
+ * The routes whose responses carry proofs, so that clients need not trust the node.
  *
- * @param lasting marks what never changes
- * @param large bounds answers for which a whole payload is read
+ * @param lasting marks immutable responses as cacheable
+ * @param large limits concurrent responses that read a whole payload
  * @param headersHaveRoots false if only finalized states have the root of the block tree
  */
 record Proofs(
@@ -63,7 +63,7 @@ record Proofs(
     transaction(context, chain.block(height), index);
   }
 
-  /** The look-up may wait for the database, so it is outside the throttle. */
+  /** Serves a transaction by hash. The look-up may wait, so it runs outside the throttle. */
   private void transactionByHash(Context context) throws Exception {
     Hash hash = Parameters.hash(context);
     TransactionPlace place =
@@ -95,7 +95,7 @@ record Proofs(
     }
   }
 
-  /** That the block at height {@code key} lies below the one at {@code height}. */
+  /** Serves the proof that block {@code key} is an ancestor of block {@code height}. */
   private void blockState(Context context) throws IOException {
     long height = Parameters.height(context);
     long key = Parameters.height(context, "key");

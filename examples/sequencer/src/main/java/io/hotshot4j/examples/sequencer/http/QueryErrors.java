@@ -21,7 +21,7 @@ final class QueryErrors {
         QueryException.class,
         (e, c) -> {
           if (e.isTransient()) {
-            // The log is told once that the server is away, not for each request.
+            // An unreachable database server is logged once elsewhere, not for each request.
             LOG.debug("query of {} failed", ApiError.echo(c.path()), e);
           } else if (!closing.getAsBoolean()) {
             LOG.error(

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The trees of the blocks that were asked for last. Each submitter fetches its own transaction, and
- * would otherwise make the node read and hash the whole block again. Thread-safe.
+ * Caches the namespace trees of recently requested blocks. Each submitter fetches its own
+ * transaction, and would otherwise make the node read and hash the whole block again. Thread-safe.
  */
 final class RecentTrees {
   static final long CAPACITY_BYTES = 8 << 20;

@@ -150,7 +150,10 @@ record SettledRoutes(Chain chain, Verdicts verdicts, NamespaceRange ranges, Thro
     }
   }
 
-  /** No payload is read before the certificate is there, so a waiting request holds none. */
+  /**
+   * Serves one namespace in a range of blocks. No payload is read before the certificate is
+   * available, so a waiting request holds none in memory.
+   */
   private void range(Context context) {
     NamespaceRange.Span asked = NamespaceRange.Span.of(context);
     after(

@@ -61,7 +61,10 @@ final class Shapes {
     }
   }
 
-  /** The header's commitment covers {@code encoded}, from which the other fields follow. */
+  /**
+   * The next epoch, as an ending block names it. The header's commitment covers {@code encoded},
+   * from which the other fields are derived.
+   */
   record NextEpochBody(int protocolVersion, List<Seat> members, String encoded) {
     static NextEpochBody of(NextEpoch next) {
       return new NextEpochBody(
@@ -138,7 +141,7 @@ final class Shapes {
 
   record BlockSummary(
       Header header, String hash, int size, int numTransactions, List<TableEntry> namespaces) {
-    /** If there is no table, what the leader committed to is no payload, and counts as empty. */
+    /** Summarizes a block. One without a table is void, and counts as empty. */
     static BlockSummary of(Block block, Optional<NamespaceTable> table, KnownEpochs epochs) {
       return new BlockSummary(
           Header.of(block, epochs),
@@ -189,7 +192,7 @@ final class Shapes {
     }
   }
 
-  /** Has either a child with its certificate, or a commit certificate. */
+  /** A commit proof. It has either a child with its certificate, or a commit certificate. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Finality(
       List<LeafBody> path,
@@ -206,7 +209,7 @@ final class Shapes {
   }
 
   record LeafAnswer(LeafBody leaf, Header header, @Nullable Finality commitProof) {
-    /** Without the proof that it is final, where another one takes its place. */
+    /** Returns a copy without the commit proof, for responses that prove finality otherwise. */
     LeafAnswer withoutProof() {
       return new LeafAnswer(leaf, header, null);
     }
@@ -223,7 +226,10 @@ final class Shapes {
     return "0x" + bytes.toHex();
   }
 
-  /** Beside it stands the same as text, for JavaScript rounds numbers of more than 53 bits. */
+  /**
+   * Converts an unsigned 64-bit value for JSON. Responses also carry it as text, because JavaScript
+   * rounds numbers of more than 53 bits.
+   */
   static BigInteger unsigned(long value) {
     return new BigInteger(Long.toUnsignedString(value));
   }

@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The messages that readers of streams are being sent: each is made once for all who read it at
- * about the same time, and all together take bounded memory.
+ * Caches stream messages within a memory limit. Each is built once for all readers that need it at
+ * about the same time.
  *
  * <p>Threads: one.
  */
 final class SharedMessages {
-  /** A height without messages takes memory too. */
+  /** The minimum size counted for a height, because one without messages takes memory too. */
   private static final int MIN_BYTES = 128;
 
   private final long maxBytes;
@@ -25,7 +25,7 @@ final class SharedMessages {
 
   private final Map<Key, Message> used = new HashMap<>();
 
-  /** In the order in which their last reader was done with them. */
+  /** The messages that no reader is using, least recently used first. */
   private final Map<Key, Message> unused = new LinkedHashMap<>();
 
   /** The keys that were requested and not found since new data last arrived. */
@@ -35,10 +35,11 @@ final class SharedMessages {
   private long unusedBytes;
 
   /**
-   * With bounds.
+   * Creates an empty cache.
    *
-   * @param maxBytes a message is made only while all have fewer; the last one may exceed it
-   * @param maxUnused of those that nobody is being sent
+   * @param maxBytes a message is built only while the total size is below this; the last one may
+   *     exceed it
+   * @param maxUnused the size limit for the messages that no reader is using
    */
   SharedMessages(long maxBytes, long maxUnused) {
     this.maxBytes = maxBytes;
@@ -69,7 +70,10 @@ final class SharedMessages {
     }
   }
 
-  /** For one more reader, who gives it back; absent if there is none yet, or {@link #isFull}. */
+  /**
+   * Returns the messages of a height, which the caller must give back. Returns empty if they are
+   * not available yet, or would have to be built while the cache {@link #isFull}.
+   */
   Optional<Message> take(StreamFeed feed, long height) {
     Key key = new Key(feed.name(), feed.isBinary(), height);
     Message message = used.get(key);
@@ -94,13 +98,13 @@ final class SharedMessages {
     return Optional.of(message);
   }
 
-  /** Whether no message can be made before readers are done with others. */
+  /** Evicts unused messages as needed, and returns whether those in use still fill the cache. */
   boolean isFull() {
     shrinkUnused(Math.max(0, maxBytes - 1 - (bytes - unusedBytes)));
     return bytes >= maxBytes;
   }
 
-  /** A reader is done with it. */
+  /** Releases a message that a reader has finished with. */
   void giveBack(Message message) {
     if (--message.readers == 0) {
       used.remove(message.key);
@@ -120,7 +124,7 @@ final class SharedMessages {
     }
   }
 
-  /** Something came: what was absent may be there. */
+  /** Forgets which messages were unavailable, because new data has arrived. */
   void expectMore() {
     absent.clear();
   }

@@ -107,7 +107,7 @@ record StateSignatures(Chain chain, Verdicts verdicts, NodeGateway node) {
       throw ApiError.unavailable(
           "not_running", "this node signs no state now; see its /readyz and /v0/status/l1");
     }
-    if (!node.trustsBlockTree()) { // After the read: a snapshot withdraws the trust first.
+    if (!node.trustsBlockTree()) { // Checked after the read: a snapshot revokes the trust first.
       throw Lookups.cannotTell("database", "the members have not confirmed its block tree");
     }
     try {
@@ -154,7 +154,10 @@ record StateSignatures(Chain chain, Verdicts verdicts, NodeGateway node) {
     return EthereumCommittee.ofAddresses(roster.committee(), roster.addresses());
   }
 
-  /** The first members are known even while the node waits for its CDN server. */
+  /**
+   * Returns an epoch's members. Those of the first epoch come from the genesis if necessary, so
+   * they are known even while the node waits for its CDN server.
+   */
   private Roster roster(Genesis genesis, Epoch epoch) {
     return node.roster(epoch)
         .or(() -> Optional.of(genesis).filter(any -> epoch.equals(Epoch.FIRST)).map(Roster::of))

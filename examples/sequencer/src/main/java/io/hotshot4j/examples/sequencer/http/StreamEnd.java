@@ -3,11 +3,11 @@ package io.hotshot4j.examples.sequencer.http;
 import io.hotshot4j.program.internal.http.ApiError;
 
 /**
- * How a stream is ended: with the status of the error a request would get, in the range of codes
- * that WebSockets leave to applications, and the word for programs before the one for people.
+ * The close code and reason of a stream's WebSocket. For an API error, the code is 4000 plus the
+ * HTTP status, and the reason is the error's code followed by its message.
  *
- * @param code of the WebSocket
- * @param reason as much as fits
+ * @param code the WebSocket close code
+ * @param reason the close reason, truncated to fit
  */
 record StreamEnd(int code, String reason) {
   /** The node is closing. */

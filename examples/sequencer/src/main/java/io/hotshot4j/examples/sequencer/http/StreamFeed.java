@@ -9,9 +9,9 @@ import java.util.function.LongFunction;
 /**
  * The content of a stream: the messages of each height.
  *
- * @param name says what the messages are; streams of one name have the same
- * @param isBinary whether they are bytes, not JSON
- * @param messages gives those of a height, which may be none; absent while they may still come, an
- *     {@link ApiError} if they will not
+ * @param name identifies the content; streams with the same name share their messages
+ * @param isBinary whether the messages are binary instead of JSON
+ * @param messages returns a height's messages, which may be none. It returns empty while they may
+ *     still arrive, and throws an {@link ApiError} if they never will
  */
 record StreamFeed(String name, boolean isBinary, LongFunction<Optional<List<Bytes>>> messages) {}

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 final class StreamHub {
   private static final Logger LOG = LoggerFactory.getLogger(StreamHub.class);
 
-  /** A turn ends behind the message that exceeds either. */
+  /** The limits of a reader's turn. The message that reaches either one is still sent. */
   static final int TURN_BYTES = 64 << 10;
 
   static final int TURN_MESSAGES = 32;
@@ -36,7 +36,7 @@ final class StreamHub {
 
   private static final long SEND_TIMEOUT = TimeUnit.SECONDS.toNanos(10);
 
-  /** The same while others get nothing for want of memory. */
+  /** The stricter rate and timeout that apply while other readers wait for memory. */
   private static final long PACE_WHEN_FULL = 1 << 20;
 
   private static final long SEND_TIMEOUT_WHEN_FULL = TimeUnit.SECONDS.toNanos(3);
@@ -44,10 +44,13 @@ final class StreamHub {
   /** A reader that has had nothing to read for this long is pinged. */
   private static final long QUIET = TimeUnit.SECONDS.toNanos(20);
 
-  /** A round takes at most a fifth of the time, so that many readers do not slow down the node. */
+  /**
+   * The pause after a round as a multiple of its duration. Rounds thus take at most a fifth of the
+   * time, so that many readers do not slow down the node.
+   */
   private static final int PAUSE_FACTOR = 4;
 
-  /** A very long round has waited for the database, which costs the node nothing. */
+  /** The longest pause. A very long round has mostly waited for the database, which uses no CPU. */
   private static final long LONGEST_PAUSE = TimeUnit.SECONDS.toNanos(2);
 
   private final LongSupplier height;
@@ -58,22 +61,23 @@ final class StreamHub {
   private final Set<StreamReader> readers = new LinkedHashSet<>();
 
   /**
-   * Set before a new reader looks at the height, so it misses no block. Without it nobody wakes.
+   * Whether new blocks trigger a round. Set before a new reader reads the height, so that it misses
+   * no block.
    */
   private volatile boolean mayHaveReaders;
 
-  /** There may be blocks up to here. */
+  /** The latest known height of the chain. */
   private long latest;
 
   private long nextRound;
 
-  /** Whether somebody got nothing for want of memory since some was given back. */
+  /** Whether a reader is waiting for memory to be released. */
   private boolean isHungry;
 
   /**
-   * With what there is to read.
+   * Creates a hub.
    *
-   * @param height of the latest block
+   * @param height supplies the height of the latest block
    */
   StreamHub(LongSupplier height, SharedMessages messages, StreamTurns turns) {
     this.height = height;
@@ -96,12 +100,12 @@ final class StreamHub {
         });
   }
 
-  /** The reader has left. */
+  /** Removes a reader that has disconnected. */
   void left(StreamReader reader) {
     turns.run(() -> forget(reader));
   }
 
-  /** There is something new; called for each block, however many come at once. */
+  /** Schedules a round because new data has arrived. Calls before that round starts are merged. */
   void announce() {
     if (mayHaveReaders && isRoundDue.compareAndSet(false, true)) {
       turns.run(
@@ -129,7 +133,10 @@ final class StreamHub {
     nextRound = end + Math.min(LONGEST_PAUSE, PAUSE_FACTOR * (end - begin));
   }
 
-  /** If the database fails the readers are told so when they are served. */
+  /**
+   * Returns the chain's height, or the last known one if the database fails. Readers get that error
+   * when they are served.
+   */
   private long currentHeight() {
     try {
       return height.getAsLong();
@@ -161,7 +168,7 @@ final class StreamHub {
       }
       close(reader, ApiError.unavailable("database", "the query database is unavailable"));
     } catch (RuntimeException e) {
-      // A bug of ours must end no other stream.
+      // A bug must end only this stream, not the others.
       LOG.error("cannot build a stream message. Please report this bug with the stack trace", e);
       close(reader, ApiError.of(500, "internal", "internal error; see the node's log"));
     }
@@ -213,7 +220,10 @@ final class StreamHub {
     }
   }
 
-  /** One height may have thousands of messages, which must not all wait in the connection. */
+  /**
+   * Sends the next few messages, and continues once they are written. One height may have thousands
+   * of messages, which must not all queue in the connection.
+   */
   private void sendSome(StreamReader reader, Unsent unsent) {
     if (!unsent.hasNext()) {
       turns.run(() -> taken(reader));
@@ -260,7 +270,10 @@ final class StreamHub {
     giveBack(reader);
   }
 
-  /** Looks after who does not read, and who waited for memory; to be called every second. */
+  /**
+   * Disconnects stalled readers, pings idle ones and serves those that waited for memory. Call it
+   * every second.
+   */
   void look() {
     boolean isShort = isHungry;
     for (StreamReader reader : List.copyOf(readers)) {
@@ -300,7 +313,7 @@ final class StreamHub {
         408, "too_slow", "the client reads too slowly; reconnect after the last height received");
   }
 
-  /** The reader's pending messages stay in memory until its connection has ended. */
+  /** Ends a stream with an error. Its pending messages stay in memory until it disconnects. */
   private void close(StreamReader reader, ApiError why) {
     reader.isGone = true;
     readers.remove(reader);
@@ -316,7 +329,7 @@ final class StreamHub {
     readers.clear();
   }
 
-  /** How many there are; on the thread that does the work. */
+  /** Returns the number of readers. Call it only on the hub's thread. */
   int size() {
     return readers.size();
   }

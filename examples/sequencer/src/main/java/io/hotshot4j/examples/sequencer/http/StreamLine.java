@@ -8,30 +8,30 @@ interface StreamLine {
   /**
    * Sends a message.
    *
-   * @param isLast whether none follows at once, for which this one would wait
-   * @param done once the reader's side has taken it, or cannot any more; on any thread
+   * @param isLast false if another message follows at once, so that this one may be buffered
+   * @param done called on any thread once the message is written, or the write has failed
    */
   void send(Bytes message, boolean isBinary, boolean isLast, Callback done);
 
-  /** False if the line finds out by itself, without pings, that the reader has gone. */
+  /** Returns whether the reader needs pings; false if the connection detects a dead peer itself. */
   default boolean takesPings() {
     return true;
   }
 
-  /** Asks for a sign of life, which adds to what was {@link #heard}. */
+  /** Sends a ping, whose reply increases {@link #heard}. */
   void ping();
 
-  /** How many bytes the reader has sent, ever. */
+  /** Returns the total number of bytes received from the reader. */
   long heard();
 
   /**
-   * Ends the stream in order, and soon in any case.
+   * Closes the stream gracefully, or by force if that does not complete soon.
    *
-   * @param code a WebSocket status
-   * @param reason why, at most 123 ASCII characters
+   * @param code a WebSocket close code
+   * @param reason the close reason, at most 123 ASCII characters
    */
   void close(int code, String reason);
 
-  /** Ends it at once. */
+  /** Drops the connection at once. */
   void cutOff();
 }

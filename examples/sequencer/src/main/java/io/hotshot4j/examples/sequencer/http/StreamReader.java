@@ -17,7 +17,7 @@ final class StreamReader {
   /** The messages that are being sent. */
   List<SharedMessages.Message> sending = List.of();
 
-  /** Since when: to be sent something, or to have nothing to read. */
+  /** The time at which the current send or idle period began. */
   long sinceNanos;
 
   /** The amount received from the reader when it was pinged; negative if it was not. */

@@ -37,7 +37,7 @@ final class StreamThread implements StreamTurns, AutoCloseable {
     executor.scheduleWithFixedDelay(guarded(task), 1, 1, TimeUnit.SECONDS);
   }
 
-  /** A failure must not go unseen, nor end what is to be repeated. */
+  /** Wraps a task to log its exceptions, which would otherwise silently end its repetition. */
   private static Runnable guarded(Runnable task) {
     return () -> {
       try {
@@ -55,7 +55,7 @@ final class StreamThread implements StreamTurns, AutoCloseable {
     return System.nanoTime();
   }
 
-  /** Once what was given before is done, or after a moment. */
+  /** Stops the thread once its queued tasks are done, waiting at most a second. */
   @Override
   public void close() {
     MoreExecutors.shutdownAndAwaitTermination(executor, Duration.ofSeconds(1));

@@ -8,6 +8,6 @@ interface StreamTurns {
   /** Runs a task after a time. */
   void runLater(Runnable task, long nanos);
 
-  /** Counts up, from anywhere. */
+  /** Returns monotonic time in nanoseconds, from an arbitrary origin. */
   long nanoTime();
 }

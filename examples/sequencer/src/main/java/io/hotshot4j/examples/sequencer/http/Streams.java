@@ -20,13 +20,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * WebSockets that send what was decided, from a height on and then as it comes: each height once
- * and in order, in the words of the routes for one.
+ * The WebSocket routes that stream decided blocks, from a given height and then as they arrive.
+ * Each height is sent once and in order, in the format of the corresponding HTTP route.
  */
 final class Streams implements AutoCloseable {
   static final Quota QUOTA = new Quota(768, 240);
 
-  /** A dozen of the largest blocks, or less where the heap is small. */
+  /** The memory limit for messages: a dozen of the largest blocks, or less on a small heap. */
   private static final long MAX_MEMORY = Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 8);
 
   private static final long UNUSED_MEMORY = 4 << 20;
@@ -175,7 +175,7 @@ final class Streams implements AutoCloseable {
     }
   }
 
-  /** Told once or twice of each that was opened. */
+  /** Releases a closed stream. It may be called twice for the same one. */
   private void left(WsContext context) {
     @Nullable AddressRange client = context.attribute(CLIENT);
     @Nullable StreamReader reader = context.attribute(READER);
@@ -186,7 +186,7 @@ final class Streams implements AutoCloseable {
     }
   }
 
-  /** Tells all readers that the node is closing, and waits a moment until they have heard it. */
+  /** Tells all readers that the node is shutting down, and waits briefly for them to disconnect. */
   @Override
   public void close() {
     thread.run(hub::close);

@@ -7,15 +7,15 @@ import java.io.Reader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses control characters inside the strings of a JSON text, and whatever follows the padding of
- * base64. The parser does so too, except in base64, where it takes every one of the first for white
- * space and goes on with the second.
+ * Refuses control characters inside JSON strings, and data after base64 padding. The JSON parser
+ * lets both pass in base64 values: it treats control characters as white space, and continues after
+ * padding.
  */
 final class StrictText extends FilterReader {
   private boolean inString;
   private boolean escaped;
 
-  /** Digits that are still to come of a character by its number, and that number so far. */
+  /** The hex digits that remain of a Unicode escape, whose value so far is {@code number}. */
   private int digits;
 
   private int number;
@@ -35,7 +35,10 @@ final class StrictText extends FilterReader {
     return read(one, 0, 1) < 0 ? -1 : one[0];
   }
 
-  /** Reports a fault only when the parser reaches it, which then knows the transaction. */
+  /**
+   * Reads and checks characters. An error is thrown only when the parser reaches its position, so
+   * that it is attributed to the right transaction.
+   */
   @Override
   public int read(char[] target, int offset, int length) throws IOException {
     if (fault != null) {

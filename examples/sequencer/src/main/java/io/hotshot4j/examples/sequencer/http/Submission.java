@@ -38,10 +38,10 @@ final class Submission {
   static final int MAX_TRANSACTION = PoolLimits.MAX_TRANSACTION_BYTES;
   static final int MAX_PAYLOAD = MAX_TRANSACTION - NamespacedTransaction.PREFIX_LENGTH;
 
-  /** Base64 of the longest payload, with room for the rest of the object. */
+  /** The size limit of a JSON body: the longest payload in base64, plus the rest of the object. */
   private static final int MAX_JSON = 2 << 20;
 
-  /** Up to five characters for each byte of the array. */
+  /** The size limit of a legacy JSON body, whose array takes up to five characters per byte. */
   private static final int MAX_LEGACY_JSON = 6 << 20;
 
   private static final String BINARY = "application/octet-stream";
@@ -67,7 +67,7 @@ final class Submission {
           "namespace %d is reserved for messages from L1: use another; no transaction of this request was accepted"
               .formatted(L1Entry.NAMESPACE));
 
-  /** Fails a future without the stack trace that it would otherwise take for each refusal. */
+  /** Fails a future without the cost of capturing a stack trace for each refusal. */
   private static final class Refusal extends CompletionException {
     private static final long serialVersionUID = 1L;
 
@@ -91,7 +91,10 @@ final class Submission {
   private final Waiters waiters;
   private final List<String> paths = new ArrayList<>();
 
-  /** Takes transactions from everybody, from those who have a token, or if refused, from nobody. */
+  /**
+   * Creates the routes. They require a token if any are configured, and reject every request if
+   * {@code refusal} is present.
+   */
   Submission(
       NodeGateway node,
       ChainReader chain,
@@ -158,7 +161,7 @@ final class Submission {
                     result -> request.exchange().answer(JSON, SubmitAnswers.hash(transaction))));
   }
 
-  /** Espresso's clients have their own binary format, and their own hash of a transaction. */
+  /** Handles a submission in Espresso's format, which has its own encoding and transaction hash. */
   private void espresso(Admitted request) {
     Exchange exchange = request.exchange();
     exchange.read(
@@ -188,7 +191,7 @@ final class Submission {
         MAX_JSON,
         transaction -> {
           exchange.expectSilence(timeout);
-          // Afterwards only the pool holds the transaction.
+          // Release the request's memory once only the pool holds the transaction.
           Function<Transaction, CompletableFuture<SubmitResult>> submitter =
               each -> submit(request, each).whenComplete((result, failure) -> exchange.release());
           exchange.after(
@@ -273,7 +276,7 @@ final class Submission {
     return results;
   }
 
-  /** Checks everything that the head of a request shows. */
+  /** Makes all checks that need only the request's headers, before the body is read. */
   private Admitted admit(Exchange exchange) {
     if (refusal.isPresent()) {
       throw refusal.get();

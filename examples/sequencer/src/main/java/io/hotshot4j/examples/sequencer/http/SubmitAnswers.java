@@ -9,7 +9,7 @@ import java.util.List;
 
 /** The response bodies of the submit routes. None of their strings needs escaping. */
 final class SubmitAnswers {
-  /** At least the length of one result in JSON. */
+  /** An upper limit on the length of one result in JSON. */
   private static final int RESULT_BYTES = 104;
 
   private SubmitAnswers() {}

@@ -26,14 +26,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads submitted transactions in JSON. People send files as they saved them, so a byte order mark
- * counts; else it is strict: UTF-8, each field once, no field that is not asked for.
+ * Reads submitted transactions in JSON. A byte order mark is honored, because people send files as
+ * they saved them. Otherwise parsing is strict: UTF-8, and no duplicate or unknown fields.
  */
 final class SubmitBody {
   /** {@code {"namespace": 1, "payload": "<base64>"}}. */
   static final SubmitBody CURRENT = new SubmitBody(false);
 
-  /** The same, or the form of 2023: {@code {"vm": 1, "payload": [bytes]}}. */
+  /** Also accepts the form of 2023: {@code {"vm": 1, "payload": [bytes]}}. */
   static final SubmitBody LEGACY = new SubmitBody(true);
 
   private static final int MAX_DEPTH = 32;

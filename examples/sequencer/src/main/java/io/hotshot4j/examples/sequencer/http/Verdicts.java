@@ -23,7 +23,10 @@ import java.util.function.LongPredicate;
 
 /** Waits for the node's settlement tree and its certificates, and explains what the node lacks. */
 record Verdicts(Chain chain, NodeGateway node) {
-  /** The least wait for the verdict on a stored block. L1 writers give up after 5 s. */
+  /**
+   * The minimum time to wait until it is known whether a stored block is void. L1 writers time out
+   * after 5 s.
+   */
   private static final Duration MIN_WAIT = Duration.ofSeconds(3);
 
   /** Returns the {@link System#nanoTime} until which a request waits. */
@@ -77,7 +80,7 @@ record Verdicts(Chain chain, NodeGateway node) {
     if (height < tree.first().orElse(0)) {
       throw lacks(height);
     }
-    // Asking for a root makes the tree read the latest verdicts.
+    // Asking for a root makes the tree catch up on which blocks are void.
     if (tree.rootBelow(height + 1).isPresent() && covers(height)) {
       return true;
     }
@@ -171,7 +174,10 @@ record Verdicts(Chain chain, NodeGateway node) {
         height == state ? List.of() : tree().path(height, state).orElseThrow(() -> lacks(height)));
   }
 
-  /** Proves blocks in the forms that a response gives them. */
+  /**
+   * Returns the proof that these blocks are in the certified tree. A void block must be given as
+   * its stand-in.
+   */
   SettlementProof prove(List<Block> forms, TreeCertificate certificate) {
     var certified =
         new SettlementProof.Tree(certificate.height(), certificate.leaf(), certificate.blocks());

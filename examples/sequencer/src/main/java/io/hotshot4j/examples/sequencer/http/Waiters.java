@@ -36,7 +36,10 @@ import org.slf4j.LoggerFactory;
 final class Waiters implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Waiters.class);
 
-  /** A request counts until it is answered, because a client that hangs up is not noticed. */
+  /**
+   * The limit on waiting requests. One counts until it is answered, because the server does not
+   * notice a client that disconnects.
+   */
   static final int MAX_WAITERS = 1024;
 
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
@@ -68,7 +71,7 @@ final class Waiters implements AutoCloseable {
       ArrayListMultimap.create(16, 1);
   private boolean closed;
 
-  /** Allows a number of requests to wait, of which one client may have half. */
+  /** Allows up to {@code most} requests to wait, of which one client may have half. */
   Waiters(ChainReader chain, NodeGateway node, int most) {
     this.chain = chain;
     this.places = new ClientBudget(most);
@@ -81,7 +84,7 @@ final class Waiters implements AutoCloseable {
     return new ThreadFactoryBuilder().setNameFormat(name).setDaemon(true).build();
   }
 
-  /** Reads the query of a request. */
+  /** Parses the timeout in a request's query string, or returns the default if there is none. */
   static Duration timeout(@Nullable String query) {
     if (query == null || query.isEmpty()) {
       return DEFAULT_TIMEOUT;
@@ -99,8 +102,9 @@ final class Waiters implements AutoCloseable {
   }
 
   /**
-   * Submits a transaction unless the database has it, because the pool may no longer remember it.
-   * The future fails with an {@link ApiError}, or as submitting does.
+   * Submits a transaction and completes once it is decided. One that the database already has is
+   * not submitted, because the pool may no longer remember it. The future fails with an {@link
+   * ApiError}, or with the submission's failure.
    */
   synchronized CompletableFuture<Decided> await(
       AddressRange client,
@@ -119,7 +123,7 @@ final class Waiters implements AutoCloseable {
               + " submit/submit");
     }
     CompletableFuture<Decided> result = new CompletableFuture<>();
-    // Before the lookup, or a block could be stored between the two.
+    // Register before the lookup, or a block that is stored in between would be missed.
     waiting.put(hash, result);
     FutureTask<?> lookup =
         new FutureTask<>(() -> submitIfUnknown(transaction, submit, result), null);

@@ -19,20 +19,20 @@ import org.eclipse.jetty.websocket.core.OpCode;
 import org.eclipse.jetty.websocket.core.WebSocketCoreSession;
 
 /**
- * Sends over a WebSocket of Jetty's. Below its public interface, which takes text only as a string
- * that would be encoded anew for each reader, and writes every message by itself.
+ * Sends a stream over a Jetty WebSocket. It uses Jetty's core API, because the public one takes
+ * text only as a string, which would be encoded again for each reader, and does not batch writes.
  */
 final class WebSocketLine implements StreamLine {
-  /** Messages up to a quarter of this are written together with those behind them. */
+  /** The output buffer's size. Messages of up to a quarter of it are batched into one write. */
   private static final int BATCH_BYTES = 32 << 10;
 
-  /** For what a reader sends, which nobody reads. */
+  /** The size limit of messages from the client, which are ignored. */
   private static final int MAX_RECEIVED = 1024;
 
-  /** How long the other side may keep an ended stream open. */
+  /** How long the client may keep a closed stream's connection open. */
   private static final Duration FAREWELL = Duration.ofSeconds(10);
 
-  /** With these, TCP finds a lost peer as soon as pings would. */
+  /** TCP keepalive settings that detect a lost peer as quickly as pings would. */
   private static final Map<SocketOption<Integer>, Integer> KEEPALIVE =
       Map.of(
           ExtendedSocketOptions.TCP_KEEPIDLE, 20,
@@ -47,7 +47,7 @@ final class WebSocketLine implements StreamLine {
     session.setMaxTextMessageSize(MAX_RECEIVED);
     session.setMaxBinaryMessageSize(MAX_RECEIVED);
     session.setOutputBufferSize(BATCH_BYTES);
-    // The hub looks after who does not read; an idle chain sends nothing.
+    // No idle timeout: an idle chain sends nothing, and the hub disconnects stalled readers.
     session.setIdleTimeout(Duration.ZERO);
   }
 
@@ -95,7 +95,7 @@ final class WebSocketLine implements StreamLine {
   @Override
   public void close(int code, String reason) {
     if (session.getConnection().getEndPoint() instanceof IdleTimeout clock) {
-      clock.notIdle(); // Who has taken nothing for long has some time from now on to hear why.
+      clock.notIdle(); // Restarts the timeout, so that a stalled client can read the reason.
     }
     session.setIdleTimeout(FAREWELL);
     session.close(code, reason, Callback.NOOP);

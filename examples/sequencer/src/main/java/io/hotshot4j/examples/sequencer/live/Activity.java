@@ -24,7 +24,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts what is decided, who signs, leads and fails. Holds a few minutes, however long it runs.
+ * Counts decided blocks, and each member's votes, led views and timeouts. Keeps only a few minutes
+ * of history, however long the node runs.
  */
 public final class Activity {
   private static final int SECONDS = 120;
@@ -43,7 +44,7 @@ public final class Activity {
   private final Map<View, PublicKey> leaders = new LinkedHashMap<>();
   private final Set<PeerId> present = new HashSet<>();
 
-  /** By key, because a member's index changes with the epoch. */
+  /** The counts of each member. Keyed by public key, because an index changes with the epoch. */
   private final Map<PublicKey, Tally> tallies = new HashMap<>();
 
   private static final class Tally {
@@ -56,12 +57,12 @@ public final class Activity {
 
   private record Led(RecentBlock block, @Nullable PublicKey leader) {}
 
-  /** Nothing has happened yet. */
+  /** Creates an empty record of activity. */
   public Activity(Clock clock) {
     this.clock = clock;
   }
 
-  /** The network is known; once. */
+  /** Sets the first committee. Later calls have no effect. */
   public synchronized void learn(Committee members) {
     if (committee == null) {
       committee = members;
@@ -77,7 +78,7 @@ public final class Activity {
     }
   }
 
-  /** A peer can be reached or not any more. */
+  /** Records that a peer has become reachable or unreachable. */
   public synchronized void onPeer(PeerId peer, boolean isPresent) {
     if (isPresent) {
       present.add(peer);
@@ -91,7 +92,7 @@ public final class Activity {
     return present.contains(peer);
   }
 
-  /** A block is final. */
+  /** Records a decided block. */
   public synchronized void decided(Block block, @Nullable CommitProof proof) {
     long now = clock.millis();
     RecentBlock recent =
@@ -118,7 +119,10 @@ public final class Activity {
     }
   }
 
-  /** An epoch may use the last views of the one before again. */
+  /**
+   * Returns whether a certificate is newer than the last one recorded. Views are compared only
+   * within an epoch, because an epoch may reuse the last views of the previous one.
+   */
   private boolean isNew(QuorumCertificate certificate) {
     Certificate last = certificates.peekLast();
     return last == null
@@ -159,9 +163,9 @@ public final class Activity {
     return tallies.computeIfAbsent(member, key -> new Tally());
   }
 
-  // ---------------------------------------------------------------- what it adds up to
+  // ---------------------------------------------------------------- results
 
-  /** Seconds in which something was decided, oldest first. */
+  /** Returns the totals of each recent second in which a block was decided, oldest first. */
   public synchronized List<Second> seconds() {
     return List.copyOf(seconds);
   }
@@ -180,8 +184,8 @@ public final class Activity {
   }
 
   /**
-   * Returns each member of the node's current epoch, whose beginning the events may not have
-   * reported.
+   * Returns the activity of each member of the current epoch. Switches to that epoch first, in case
+   * no event has reported it.
    *
    * @param self this node's key; it counts as present
    */

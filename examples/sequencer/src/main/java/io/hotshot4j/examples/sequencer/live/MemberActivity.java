@@ -3,13 +3,12 @@ package io.hotshot4j.examples.sequencer.live;
 /**
  * A member's recent activity, as this node has seen it.
  *
- * @param present whether it can be reached
- * @param votes for the latest certificates, oldest first: 1 where it has signed in time, 0 where
- *     the others were enough without it. Commit votes are optional, so only those that it has cast
- *     count
- * @param led views that it has led since this node started
- * @param failed how many of those this node gave up on
- * @param contradicted whether it has signed two things that exclude each other
+ * @param present whether it is reachable
+ * @param votes one character per recent certificate, oldest first: 1 if it signed in time, 0 if the
+ *     quorum formed without it. Commit votes are optional, so only those that it has cast count
+ * @param led the number of views that it has led since this node started
+ * @param failed how many of those timed out on this node
+ * @param contradicted whether it has equivocated, by signing two conflicting statements
  */
 public record MemberActivity(
     boolean present, String votes, long led, long failed, boolean contradicted) {}

@@ -1,15 +1,15 @@
 package io.hotshot4j.examples.sequencer.live;
 
 /**
- * A block that was decided not long ago.
+ * A recently decided block.
  *
  * @param height its height
- * @param view in which it was proposed
+ * @param view the view in which it was proposed
  * @param leader its proposer's index in the current committee; -1 if it is unknown or has left
- * @param timestampMillis when, by the leader's clock
+ * @param timestampMillis the time of the proposal, by the leader's clock
  * @param decidedAfterMillis how much later it was decided here
- * @param transactions how many it has
- * @param bytes length of its payload
+ * @param transactions the number of its transactions
+ * @param bytes the length of its payload
  */
 public record RecentBlock(
     long height,

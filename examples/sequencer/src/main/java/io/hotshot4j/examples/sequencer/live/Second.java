@@ -3,14 +3,14 @@ package io.hotshot4j.examples.sequencer.live;
 /**
  * The totals of the blocks that were decided within one second.
  *
- * @param second since 1970
- * @param blocks how many
- * @param transactions in them
- * @param bytes of their payloads
+ * @param second the Unix time
+ * @param blocks the number of blocks
+ * @param transactions the number of their transactions
+ * @param bytes the size of their payloads
  * @param slowestMillis longest time from a proposal with transactions to its decision; 0 if none
  */
 public record Second(long second, int blocks, long transactions, long bytes, long slowestMillis) {
-  /** Blocks that are older when they come here were decided without this node. */
+  /** The age above which a block has arrived by catch-up, so that its latency is not counted. */
   private static final long CATCH_UP_MILLIS = 60_000;
 
   Second plus(RecentBlock block) {

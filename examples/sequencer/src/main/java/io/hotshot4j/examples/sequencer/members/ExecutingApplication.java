@@ -27,8 +27,8 @@ public class ExecutingApplication extends ForwardingApplication {
   private final Application archive;
 
   /**
-   * Where the executor has resumed. Blocks up to there are replayed for the archive only, during
-   * the engine's start, when the executor cannot answer yet.
+   * The height at which the executor has resumed. Blocks up to it are replayed for the archive
+   * only, during the engine's start, when the executor cannot answer yet.
    */
   private BlockHeight resumed = BlockHeight.GENESIS;
 
@@ -60,7 +60,10 @@ public class ExecutingApplication extends ForwardingApplication {
     return archived;
   }
 
-  /** The node resumes at the archive's height, which the executor's state may be above. */
+  /**
+   * Returns empty, because the node resumes at the archive's height, and the executor's state may
+   * be that of a later block.
+   */
   @Override
   public Optional<Hash> stateCommitmentAtStart() {
     return Optional.empty();
@@ -89,7 +92,7 @@ public class ExecutingApplication extends ForwardingApplication {
       return archived;
     }
     CompletionStage<Void> executed = executor.onDecide(block);
-    // A failure of the archive must not wait for the executor, which may take for ever.
+    // Wait for the archive first, so that its failure is reported even if the executor hangs.
     return archived.thenCompose(done -> executed);
   }
 

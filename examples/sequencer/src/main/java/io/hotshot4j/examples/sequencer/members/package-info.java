@@ -1,4 +1,4 @@
-/** The sequencer's presentation of changes of members: its status route, texts and headers. */
+/** The application of a node that both executes and archives blocks. */
 @NullMarked
 package io.hotshot4j.examples.sequencer.members;
 

@@ -53,15 +53,16 @@ final class AcceptedFile implements Closeable {
     return channel.size();
   }
 
-  /**
-   * Whether the name still leads to this file, and nobody has written to it since {@link #seal}.
-   */
+  /** Returns whether the path still names this file, and it is unmodified since {@link #seal}. */
   boolean isUnchanged(long size) throws IOException {
     FileTime before = modified;
     return seal(size) && modified.equals(before);
   }
 
-  /** Ends a series of writes. Returns whether the name leads to this file, and it has this size. */
+  /**
+   * Records the modification time after a series of writes. Returns whether the path still names
+   * this open file, and it has the expected size.
+   */
   boolean seal(long size) throws IOException {
     try {
       BasicFileAttributes now = Files.readAttributes(path, BasicFileAttributes.class);
@@ -82,7 +83,7 @@ final class AcceptedFile implements Closeable {
     channel.truncate(size);
   }
 
-  /** An interrupt of a thread that uses the file closes it. */
+  /** Returns whether the channel is open. Interrupting a thread that uses it closes it. */
   boolean isOpen() {
     return channel.isOpen();
   }
@@ -114,7 +115,7 @@ final class AcceptedFile implements Closeable {
     return target.flip();
   }
 
-  /** Returns the number of bytes that could not be read. */
+  /** Fills the buffer, with zeros where reading fails, and returns the number of those zeros. */
   private static int fillOrZero(FileChannel in, ByteBuffer target, long at) throws IOException {
     try {
       fill(in, target, at);

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 public final class AcceptedLog implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AcceptedLog.class);
 
-  /** The file takes at most this many times the bytes of a pool. */
+  /** The size limit of the file, as a multiple of the pool's size limit. */
   private static final int POOLS = 4;
 
   private final PoolLimits limits;
@@ -48,18 +48,21 @@ public final class AcceptedLog implements AutoCloseable {
   private final Map<Hash, Entry> pooled = new LinkedHashMap<>();
   private Predicate<Hash> isPooled = hash -> true;
 
-  /** Changed under the lock of this log, and read without it. */
+  /** The unfinished transactions. Changed under the lock of this log, and read without it. */
   private final Map<Hash, Entry> unfinished = Collections.synchronizedMap(new LinkedHashMap<>());
 
-  /** Sweeps get rarer as more segments stay in use, so that their cost per record is constant. */
+  /**
+   * The segment number at which the next sweep is due. Sweeps get rarer as more segments stay in
+   * use, so that their cost per record is constant.
+   */
   private long sweepAt;
 
-  /** Whether the pool had no room for the unfinished transactions, which therefore come first. */
+  /** Whether unfinished transactions wait for space in the pool. New ones are refused meanwhile. */
   private boolean isResuming;
 
   private boolean closed;
 
-  /** No transaction that was decided up to this height would be resubmitted. */
+  /** The height up to which all decided transactions are marked, so that none is resubmitted. */
   private volatile long cleanTo;
 
   private AcceptedLog(
@@ -128,9 +131,9 @@ public final class AcceptedLog implements AutoCloseable {
   }
 
   /**
-   * Offers transactions to the pool, as many at once as the segment has room for, and adds those
-   * that the pool has. Nobody may be told that one is accepted or a duplicate unless {@link
-   * #commit} succeeds. If the file has no room, the pool is not asked.
+   * Offers transactions to the pool, in groups that fit the current segment, and records those that
+   * the pool holds. The caller may report one as accepted or duplicate only after {@link #commit}
+   * succeeds. If the file is full, the pool is not asked.
    */
   synchronized List<SubmitResult> accept(
       List<Transaction> all, Function<List<Transaction>, List<SubmitResult>> pool) {
@@ -168,7 +171,7 @@ public final class AcceptedLog implements AutoCloseable {
     return unfinished.isEmpty() ? null : unfinished.get(transaction.hash());
   }
 
-  /** Returns a transaction that may be offered, and those after it that may go with it. */
+  /** Returns the transactions from {@code first} on that can be offered to the pool together. */
   private List<Transaction> offerable(List<Transaction> all, int first) {
     int end = first + 1;
     for (int ahead = 0; end < all.size(); end++) {
@@ -218,7 +221,10 @@ public final class AcceptedLog implements AutoCloseable {
     return records.size() >= POOLS * limits.bytes();
   }
 
-  /** Otherwise one slow transaction in each segment would fill the file. */
+  /**
+   * Frees the emptiest segment by moving its pending records, if they fill at most a quarter.
+   * Otherwise one slow transaction in each segment would fill the file.
+   */
   private void emptySparsest() {
     sweep();
     records.parts().stream()
@@ -227,7 +233,10 @@ public final class AcceptedLog implements AutoCloseable {
         .ifPresent(least -> least.liveEntries().toList().forEach(this::move));
   }
 
-  /** A kill between the two steps leaves two records, of which the next start drops one. */
+  /**
+   * Copies a record to the current segment, then drops the original. A kill in between leaves two
+   * records, of which the next start drops one.
+   */
   private void move(Entry entry) {
     records
         .tryRead(entry)
@@ -259,7 +268,10 @@ public final class AcceptedLog implements AutoCloseable {
     }
   }
 
-  /** Asks once about each pooled transaction, because the answer may change. */
+  /**
+   * Removes and returns the pooled entries that fail the test. Tests each only once, because the
+   * result may change.
+   */
   private List<Entry> removeUnless(Predicate<Hash> stays) {
     List<Entry> removed = new ArrayList<>();
     pooled.values().removeIf(entry -> !stays.test(entry.hash) && removed.add(entry));
@@ -279,7 +291,7 @@ public final class AcceptedLog implements AutoCloseable {
     isResuming &= !unfinished.isEmpty();
   }
 
-  /** The engine has stopped: its transactions are unfinished, except those that another holds. */
+  /** Marks a stopped engine's transactions as unfinished, except those that another pool holds. */
   synchronized void recall(Predicate<Hash> isHeld) {
     sweep();
     removeUnless(isHeld).forEach(this::addUnfinished);
@@ -313,7 +325,7 @@ public final class AcceptedLog implements AutoCloseable {
       }
     }
     while (resumeOldest(pool)) {
-      // The lock is free between two of them.
+      // Each step takes the lock anew, so that other threads are not blocked throughout.
     }
   }
 
@@ -349,7 +361,10 @@ public final class AcceptedLog implements AutoCloseable {
     return true;
   }
 
-  /** Asks the query database, without the lock. Returns false if it cannot tell now. */
+  /**
+   * Drops the unfinished transactions that the query database knows as decided, and returns false
+   * if it cannot tell now. The queries run without the lock.
+   */
   private boolean dropDecided() {
     List<Hash> all;
     synchronized (this) {
@@ -374,12 +389,12 @@ public final class AcceptedLog implements AutoCloseable {
   }
 
   /**
-   * Marks what is decided before the blocks that contain it are pruned. Nobody could tell later,
-   * and the next start would resubmit it.
+   * Marks decided transactions before their blocks are pruned. Afterwards they could not be looked
+   * up, and the next start would resubmit them.
    *
    * @param until blocks below this height are to be pruned
    * @param latest the highest block that the database has
-   * @return whether they may be pruned
+   * @return whether the blocks may be pruned
    */
   boolean letGo(long until, long latest) {
     if (until <= cleanTo + 1) {

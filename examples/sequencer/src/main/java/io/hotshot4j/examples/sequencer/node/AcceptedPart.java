@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What one {@link AcceptedSegment} of the file should contain. Not thread-safe. */
+/** The in-memory index of one {@link AcceptedSegment}: its expected records. Not thread-safe. */
 final class AcceptedPart {
-  /** A record. */
+  /** The position and checksum of one transaction's record. */
   static final class Entry {
     final Hash hash;
     final AcceptedPart part;
@@ -24,7 +24,7 @@ final class AcceptedPart {
     private final int crc;
     private boolean isDropped;
 
-    /** Kept while a pool has it in memory anyway, so that the record can be written again. */
+    /** The transaction, kept while a pool holds it anyway, so that the record can be rewritten. */
     @Nullable Transaction transaction;
 
     private Entry(Transaction transaction, AcceptedPart part, int offset, int crc) {
@@ -39,7 +39,7 @@ final class AcceptedPart {
       return part.position + offset;
     }
 
-    /** Returns false if it was dropped before. */
+    /** Marks this entry as no longer needed. Returns false if it already was. */
     boolean drop() {
       if (isDropped) {
         return false;
@@ -66,7 +66,7 @@ final class AcceptedPart {
   final long sequence;
   private final List<Entry> entries = new ArrayList<>();
 
-  /** The offset and the count of records for the end mark. */
+  /** The offset at which the records end. It goes into the end mark, with their {@code count}. */
   int end = HEAD_BYTES;
 
   int count;

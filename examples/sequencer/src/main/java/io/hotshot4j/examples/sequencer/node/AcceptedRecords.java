@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 final class AcceptedRecords {
   private static final Logger LOG = LoggerFactory.getLogger(AcceptedRecords.class);
 
-  /** Marks that are closer than this are written together. */
+  /** The distance below which "decided" marks are combined into one write. */
   private static final int NEAR_BYTES = 16 << 10;
 
   private final Path path;
@@ -38,12 +38,12 @@ final class AcceptedRecords {
   private final Consumer<Entry> onLost;
   private final List<AcceptedPart> parts = new ArrayList<>();
 
-  /** The records that follow those in the file's current segment. */
+  /** The appended records of the current segment that are not written yet. */
   private final ByteBuffer unwritten = ByteBuffer.allocateDirect(BYTES);
 
   private final ByteBuffer scratch = ByteBuffer.allocateDirect(BYTES);
 
-  /** Small enough to stay in the processor's cache while it is written several times. */
+  /** Zeros for clearing a segment. The buffer is small, so that it stays in the CPU cache. */
   private final ByteBuffer zeros = ByteBuffer.allocateDirect(BYTES / 16);
 
   private final List<Entry> unmarked = new ArrayList<>();
@@ -63,7 +63,7 @@ final class AcceptedRecords {
   /** Whether the file lacks something because a write has failed. */
   private boolean isBroken;
 
-  /** Whether the file could not grow since the last check. */
+  /** Whether an attempt to grow the file has failed since the last check. */
   private boolean isDiskFull;
 
   private boolean warned;
@@ -143,7 +143,7 @@ final class AcceptedRecords {
     return isBroken;
   }
 
-  /** Whether the current segment can take a transaction after some more bytes of records. */
+  /** Returns whether the current segment can take a transaction after {@code ahead} more bytes. */
   boolean hasRoomFor(Transaction transaction, int ahead) {
     return current != null && AcceptedSegment.hasRoom(current.end + ahead, transaction);
   }
@@ -161,7 +161,8 @@ final class AcceptedRecords {
     AcceptedPart next =
         new AcceptedPart(free.map(part -> part.position).orElse(size()), ++sequence);
     try {
-      // In this order a kill leaves no damage. The zeros also reserve the space.
+      // Mark the segment free, zero it, then write its head: in this order a kill leaves no damage.
+      // The zeros also reserve the disk space.
       file.write(AcceptedSegment.freeHead(), next.position);
       for (int at = HEAD_BYTES + END_BYTES;
           at < BYTES;
@@ -184,7 +185,7 @@ final class AcceptedRecords {
       refuse(e);
       isDiskFull = true;
       isBroken = true;
-      repair(); // Removes a part of a segment.
+      repair(); // Truncates a partly written segment.
       return false;
     }
   }
@@ -243,7 +244,10 @@ final class AcceptedRecords {
     return found;
   }
 
-  /** Reads the record of a transaction that was submitted again, so that a flush repairs it. */
+  /**
+   * Checks the record of a transaction that was submitted again. If it is damaged, the next flush
+   * rewrites it from this copy.
+   */
   void confirm(Entry entry, Transaction transaction) {
     boolean isWritten =
         !entry.part.equals(current) || entry.offset < entry.part.end - unwritten.position();
@@ -266,7 +270,7 @@ final class AcceptedRecords {
     try {
       isSuspect |= !file.isUnchanged(size());
       if (unwritten.position() > 0 || !unmarked.isEmpty()) {
-        // Records first, because a mark may be that of a record which has moved.
+        // Records go first, so that a moved record is copied before its original is marked.
         writeRecords();
         writeMarks();
         isSuspect |= !file.seal(size());
@@ -320,7 +324,10 @@ final class AcceptedRecords {
     }
   }
 
-  /** Reads one more segment back, because times do not show every change, and retries a repair. */
+  /**
+   * Retries a failed repair, or else verifies the next segment in rotation, because modification
+   * times do not reveal every change.
+   */
   void check() {
     isDiskFull = false;
     if (isBroken) {
@@ -343,7 +350,7 @@ final class AcceptedRecords {
         && (!part.equals(current) || part.canContinue(scratch));
   }
 
-  /** Writes the segments again that differ. Records keep their places, so a kill loses none. */
+  /** Rewrites the segments that differ from memory. No record moves, so a kill loses none. */
   private void repair() {
     unwritten.clear();
     unmarked.clear();

@@ -50,7 +50,7 @@ final class AcceptedSegment {
     return content.limit() >= HEAD_BYTES && content.getInt(0) == MAGIC;
   }
 
-  /** Returns the position of a segment in the log. */
+  /** Returns a segment's sequence number, which gives its order in the log. */
   static long sequence(ByteBuffer content) {
     return content.limit() < HEAD_BYTES ? 0 : content.getLong(Integer.BYTES) & SEQUENCES;
   }
@@ -59,7 +59,7 @@ final class AcceptedSegment {
     target.putInt(MAGIC).putLong((long) TAG << 48 | (sequence & SEQUENCES));
   }
 
-  /** Returns the head of a segment whose content does not count. */
+  /** Returns the head that marks a segment as free, so that its content is ignored. */
   static ByteBuffer freeHead() {
     return ByteBuffer.allocate(HEAD_BYTES + END_BYTES).putInt(0, MAGIC).putInt(HEAD_BYTES, FREE);
   }
@@ -69,7 +69,7 @@ final class AcceptedSegment {
     return transaction.bytes().length() <= BYTES - end - TRANSACTION - END_BYTES;
   }
 
-  /** Returns the record's checksum. */
+  /** Writes a pending record, and returns its checksum. */
   static int putRecord(ByteBuffer target, Bytes transaction) {
     int crc = crcOf(transaction);
     transaction.putInto(target.putInt(transaction.length()).putInt(crc).put(PENDING));

@@ -86,7 +86,10 @@ final class AcceptedStart {
     return AcceptedFile.read(in, ByteBuffer.allocate(AcceptedSegment.HEAD_BYTES), at);
   }
 
-  /** No single damaged place may make one format look like the other. */
+  /**
+   * Returns whether the file has the format of release 2. It looks at several places, so that
+   * damage in one cannot make one format look like the other.
+   */
   private static boolean isOfRelease2(FileChannel in) throws IOException {
     ByteBuffer start =
         AcceptedFile.read(in, ByteBuffer.allocate((int) Math.min(BYTES, in.size())), 0);
@@ -155,9 +158,7 @@ final class AcceptedStart {
     }
   }
 
-  /**
-   * Records a size that the log has at least. Call it after it has grown, and before it shrinks.
-   */
+  /** Records a lower bound of the log's size. Call it after growing, and before shrinking. */
   static void recordSize(Path file, long size) {
     try (OutputStream out =
         Files.newOutputStream(

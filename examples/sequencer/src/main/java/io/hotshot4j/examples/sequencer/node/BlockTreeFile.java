@@ -18,7 +18,7 @@ import java.util.Optional;
 public final class BlockTreeFile {
   private static final String NAME = "block-tree";
 
-  /** More than a size and 63 hashes. */
+  /** The read limit, which exceeds the largest tree: a size and 63 hashes. */
   private static final int MAX_BYTES = 4_096;
 
   private BlockTreeFile() {}

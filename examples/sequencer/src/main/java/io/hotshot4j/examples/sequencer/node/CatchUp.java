@@ -6,19 +6,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Measures a lagging node's catch-up rate over the last 10 to 20 seconds. Not thread-safe. */
 final class CatchUp {
-  /** From one line in the log to the next. */
+  /** The interval between progress lines in the log. */
   static final Duration INTERVAL = Duration.ofSeconds(10);
 
   private static final Duration MIN_SAMPLE_TIME = Duration.ofSeconds(1);
 
-  /** How it was at a moment. */
+  /** A sample of the node's height and its target. */
   private record Mark(long height, long target, long nanos) {
     long rest() {
       return target - height;
     }
   }
 
-  /** Where the pace is measured from, the mark that comes after it, and how it is now. */
+  /** The sample from which the rate is measured, the one that will replace it, and the latest. */
   private @Nullable Mark from;
 
   private @Nullable Mark next;
@@ -26,9 +26,9 @@ final class CatchUp {
   private long toldNanos;
 
   /**
-   * Looks at a node that is behind.
+   * Records a sample of a node that is behind.
    *
-   * @param nanos a clock that never goes back; only differences count
+   * @param nanos monotonic time, from any origin
    */
   void observe(long height, long target, long nanos) {
     Mark mark = new Mark(height, target, nanos);
@@ -43,14 +43,14 @@ final class CatchUp {
     now = mark;
   }
 
-  /** It is not behind any more. */
+  /** Discards the samples, because the node has caught up. */
   void end() {
     from = null;
     next = null;
     now = null;
   }
 
-  /** Whether it is time for a line in the log, once each time. */
+  /** Returns true once per interval, when a progress line should be logged. */
   boolean isDue() {
     if (now == null || now.nanos - toldNanos < INTERVAL.toNanos()) {
       return false;
@@ -59,7 +59,7 @@ final class CatchUp {
     return true;
   }
 
-  /** Height, target, pace and the time that is left, as far as they are known. */
+  /** Describes the height, target, rate and remaining time, as far as they are known. */
   String text() {
     return now == null ? "" : "at height " + now.height + " of " + now.target + pace();
   }

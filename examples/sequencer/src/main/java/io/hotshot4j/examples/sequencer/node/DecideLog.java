@@ -27,15 +27,15 @@ final class DecideLog implements BlockArchive {
   private final Consumer<String> waitingFor;
   private final Optional<Execution> execution;
 
-  // By the thread of the application.
+  // Used only by the application's thread.
   private final CatchUp catchUp = new CatchUp();
   private long stored;
 
   /**
-   * Before an archive.
+   * Wraps an archive.
    *
    * @param floor the height from which the log is kept, so that the database can be rebuilt
-   * @param waitingFor told what a node that is starting waits for
+   * @param waitingFor receives what a starting node is waiting for
    * @param execution logs the blocks instead, on a node that executes them
    */
   DecideLog(
@@ -139,7 +139,10 @@ final class DecideLog implements BlockArchive {
     }
   }
 
-  /** The archive gets what the engine has stored: after an import that is the whole chain. */
+  /**
+   * Reports progress while stored blocks are replayed into the archive. After an import, that is
+   * the whole chain.
+   */
   private void again(long height) {
     catchUp.observe(height, stored, System.nanoTime());
     waitingFor.accept("reading the stored chain: " + catchUp.text());

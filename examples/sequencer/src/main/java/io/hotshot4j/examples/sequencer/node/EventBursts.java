@@ -9,11 +9,11 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Passes the engine's events to those who only count them. After a burst it lets the next one
- * gather, because waking a thread for each event slows down the views of a busy node.
+ * Passes the engine's events to the statistics, pausing after each burst so that events accumulate.
+ * Waking a thread for each event would slow down the views of a busy node.
  */
 final class EventBursts implements Flow.Subscriber<NodeEvent> {
-  /** Far shorter than the time in which the engine's queue of 1,024 events fills. */
+  /** The pause after a burst. The engine's queue of 1,024 events takes far longer to fill. */
   private static final Duration PAUSE = Duration.ofMillis(25);
 
   private static final long BURST_NANOS = PAUSE.toNanos() / 5;

@@ -26,7 +26,7 @@ public final class ExecutedChain {
         && genesis.chainId() == chainId(genesis.initialState());
   }
 
-  /** It has 48 bits, so that JavaScript reads it exactly. */
+  /** Derives the chain ID from the initial state. Its 48 bits are exact in JavaScript. */
   private static long chainId(Hash initialState) {
     Hash hash = CanonicalWriter.tagged(TAG, Hash.LENGTH).hash(initialState).sha256();
     return ByteBuffer.wrap(hash.toByteArray()).getLong() >>> 16;

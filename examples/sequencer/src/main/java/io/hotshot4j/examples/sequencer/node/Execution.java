@@ -38,8 +38,8 @@ public interface Execution extends ExecutionApi, MeterBinder, AutoCloseable {
   ManagedApplication begin(NodeRun run, Function<Epoch, Optional<Roster>> rosters);
 
   /**
-   * Provides the query database of a node with a data directory, so that what must outlast pruning
-   * can be copied. Called once, before {@link #register}.
+   * Gives the execution access to the query database of a node with a data directory, so that it
+   * can copy data that must outlast pruning. Called once, before {@link #register}.
    *
    * @return the extensions that the node needs for those copies
    */

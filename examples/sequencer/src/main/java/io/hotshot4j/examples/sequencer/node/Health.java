@@ -13,22 +13,22 @@ import java.util.Optional;
 import java.util.function.IntSupplier;
 
 /**
- * Adds to the engine's readiness what a sequencer's clients also need: that blocks are decided. A
- * healthy idle network decides an occasional empty block; a busy one decides within seconds. Also
- * measures the pace of catching up. A status has no history, so it must be sampled regularly.
- * Thread-safe.
+ * Extends the engine's readiness by the condition that blocks are being decided, which a
+ * sequencer's clients need. A healthy idle network decides an occasional empty block; a busy one
+ * decides within seconds. Also measures the catch-up rate. A status has no history, so it must be
+ * sampled regularly. Thread-safe.
  */
 final class Health {
-  /** How long nothing may be decided while something waits, beside what the timing prescribes. */
+  /** How long transactions may wait for a decision, on top of the configured proposal delays. */
   private static final Duration STALL_TIMEOUT = Duration.ofSeconds(5);
 
-  /** More for each member: faulty leaders may have their turns one after the other. */
+  /** The time added to that per member, because faulty leaders may follow one another. */
   private static final Duration STALL_TIMEOUT_PER_MEMBER = Duration.ofMillis(200);
 
-  /** How long the height of a node that is behind may stay the same. */
+  /** How long the height of a lagging node may stay the same before it is reported as stuck. */
   private static final Duration STANDSTILL = Duration.ofSeconds(10);
 
-  /** Idle views in a row that may each take as long as a view can. */
+  /** The number of view timeouts that an idle network may additionally go without a decision. */
   private static final int IDLE_VIEWS = 3;
 
   private final Timing timing;
@@ -48,17 +48,17 @@ final class Health {
   private long applied = -1;
   private View view = View.GENESIS;
 
-  /** Of a node in a network that currently has so many members. */
+  /** Creates the check; {@code members} supplies the current size of the committee. */
   Health(Timing timing, IntSupplier members) {
     this.timing = timing;
     this.members = members;
   }
 
   /**
-   * How it is now.
+   * Samples the engine and returns the node's readiness.
    *
    * @param node the engine
-   * @param now a clock that never goes back; only differences count
+   * @param now monotonic time in nanoseconds, from any origin
    */
   synchronized Readiness judge(HotShotNode node, long now) {
     NodeReadiness engine = node.readiness();
@@ -145,8 +145,8 @@ final class Health {
   }
 
   /**
-   * Whether this node has given up on a view that does not end, or more views in a row have failed
-   * than there can be faulty leaders.
+   * Returns whether this node is still in a view that it has timed out, or more consecutive views
+   * have failed than faulty leaders can explain.
    */
   private boolean isFailing(NodeStatus status) {
     long failed = status.view().value() - status.highQcView().value() - 1;
@@ -154,7 +154,10 @@ final class Health {
         || failed > (members.getAsInt() - 1) / 3 + 1;
   }
 
-  /** How long leaders are told to wait for transactions: with one, and with the next one on it. */
+  /**
+   * Returns the delay that the timing adds to a decision: the leader's wait for transactions, once
+   * for the block and once for its child.
+   */
   private Duration prescribed(NodeStatus status) {
     Duration wait =
         status.waitingTransactions() >= timing.minTransactions()

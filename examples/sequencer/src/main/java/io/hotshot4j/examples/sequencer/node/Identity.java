@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
   private static final Logger LOG = LoggerFactory.getLogger(Identity.class);
 
-  /** What a sequencer adds to a node's home: the query database and the accepted log. */
+  /** The names of the query database and the accepted log in the data directory. */
   static final String QUERY = "query";
 
   static final String ACCEPTED = "accepted.log";
@@ -61,7 +61,7 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
     Optional<Genesis> genesis = stored.or(() -> given);
     boolean hasRun = state.filter(NodeHome::hasRun).isPresent();
     if (hasRun && genesis.isEmpty()) {
-      // Votes without the network they were cast in would be for another network.
+      // Without the genesis, the stored votes could be used in another network.
       throw new SequencerException(
           "the data directory "
               + state.get().path()
@@ -95,7 +95,10 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
     return new Identity(key, genesis, isNewKey);
   }
 
-  /** A genesis file without a hash can be damaged and still parse. The database would be blamed. */
+  /**
+   * Refuses a stored genesis that differs from the one in the safety record. A genesis file without
+   * a hash can be damaged and still parse, and the error would then blame the database.
+   */
   private static void requireUnchanged(NodeHome state, Genesis stored) {
     Optional<Hash> other;
     try {
@@ -115,21 +118,28 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
     }
   }
 
-  /** The only member need not ask its peers whether a key that it has just generated has signed. */
+  /**
+   * Returns the start mode to use. A sole member with a newly generated key bootstraps at once,
+   * because that key cannot have signed anything.
+   */
   StartMode startMode(StartMode configured, Genesis network) {
     boolean isAlone =
         network.committee().size() == 1 && network.committee().indexOf(key.publicKey()).isPresent();
     return configured == StartMode.JOINING && isNewKey && isAlone ? StartMode.FOUNDING : configured;
   }
 
-  /** Reads the data directory again, because the node may have run since the process started. */
+  /**
+   * Returns the options of the CDN client. Reads the data directory again, because the node may
+   * have run since the process started.
+   */
   CdnClientOptions clientOptions(
       CdnAddress server, SequencerSettings settings, Optional<NodeHome> state) {
     Optional<Genesis> known = genesis.or(() -> state.flatMap(NodeHome::genesis));
     long chainId = known.map(Genesis::chainId).orElseGet(() -> settings.chainId().orElse(0));
     CdnClientOptions options = CdnClientOptions.of(server, Ed25519.signer(key), chainId);
     if (known.isEmpty()) {
-      // A node without storage would bootstrap the network again if it came first after a restart.
+      // A node without storage joins as an observer. Otherwise it would bootstrap the network again
+      // if it were the first to connect after a restart.
       return state.isPresent() ? options : options.asObserver();
     }
     return state.filter(NodeHome::hasRun).isPresent()
@@ -154,7 +164,8 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
         requireNewNode(settings, state.get());
         KeyFiles.write(file, Ed25519.generate(), settings.keyPassword());
         LOG.info("generated a key in {}", file);
-        // With an imported chain, the directory is the one that the operator has prepared.
+        // A directory with an imported chain is evidently the intended one, so it needs no advice
+        // to check --storage.
         if ((knowsMembers || settings.startMode() == StartMode.EXISTING) && !state.get().hasRun()) {
           LOG.warn(
               "the new key in {} is not in the genesis, so this node is an observer; if it"
@@ -179,7 +190,10 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
     }
   }
 
-  /** A new key would turn a node that had one into an observer. An imported chain has no owner. */
+  /**
+   * Refuses to generate a key for a node that had one, which would turn it into an observer. A
+   * directory with only an imported chain counts as new.
+   */
   private static void requireNewNode(SequencerSettings settings, NodeHome state) {
     Optional<StoredRecords.Signed> signed = signed(state);
     Optional<PublicKey> owner = signed.flatMap(StoredRecords.Signed::key);
@@ -194,7 +208,7 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
     } else {
       return;
     }
-    // The engine refuses any other key on the votes of a member.
+    // If the directory holds a member's votes, the engine refuses any other key.
     String otherwise =
         signed.flatMap(StoredRecords.Signed::votes).isPresent()
             ? "use an empty directory"

@@ -99,7 +99,10 @@ final class Links implements CdnStartup {
     return open(run.genesis(), relay.map(Transport.class::cast));
   }
 
-  /** A transport has one listener, which the engine or the fallback replaces. */
+  /**
+   * Wraps NATS so that its problems also reach {@code obstacles}. A transport has only one
+   * listener, which the engine or the fallback replaces.
+   */
   private ReportingTransport watched(NatsTransport relay) {
     return new ForwardingTransport(relay) {
       @Override
@@ -109,7 +112,7 @@ final class Links implements CdnStartup {
     };
   }
 
-  /** A new node stores nothing before it has reached its network. */
+  /** Waits for NATS to connect, so that a new node stores nothing before it reaches its network. */
   private void await(ReportingTransport relay) {
     CountDownLatch connected = new CountDownLatch(1);
     relay.reportTo(
@@ -163,7 +166,7 @@ final class Links implements CdnStartup {
       opened = run.own(MeshTransport.open(options));
     } catch (TransportException e) {
       if (settings.cdn().isPresent() && given.equals(MeshSettings.DEFAULTS)) {
-        // Nobody has asked for the mesh, and an upgrade must not stop a node that ran before.
+        // The mesh is on only by default here, and an upgrade must not stop a node that ran before.
         LOG.warn(
             "cannot open the mesh, so this node depends on the CDN server: {}. Set"
                 + " --peer-host and --peer-port, or --transport cdn",

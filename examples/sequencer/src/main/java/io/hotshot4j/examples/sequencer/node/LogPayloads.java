@@ -40,12 +40,12 @@ final class LogPayloads implements PayloadLog, AutoCloseable {
   private @Nullable StorageView view;
   private boolean mayOpenView = true;
 
-  /** With the directory of the engine's storage, which need not exist yet. */
+  /** Creates a reader for the engine's storage directory, which need not exist yet. */
   LogPayloads(Path directory) {
     this.directory = directory;
   }
 
-  /** Returns the storage to give to the engine. */
+  /** Wraps the storage for the engine, so that this class can read through it while it is open. */
   ConsensusStorage track(ConsensusStorage storage) {
     return new ForwardingStorage(storage) {
       @Override
@@ -95,7 +95,10 @@ final class LogPayloads implements PayloadLog, AutoCloseable {
     return low;
   }
 
-  /** Only a running storage proves a block absent. A damaged one says nothing about the others. */
+  /**
+   * Returns false only if the open storage lacks the block. A damaged block counts as present,
+   * because it says nothing about where the log starts.
+   */
   private boolean has(long height) {
     ConsensusStorage storage = running;
     try {
@@ -114,7 +117,7 @@ final class LogPayloads implements PayloadLog, AutoCloseable {
       }
       StoredRecords.Kept kept = StoredRecords.block(stored.get().block());
       if (kept.payload().isEmpty()) {
-        requestRepair(engine, height); // A loss of power can take a retrieved payload.
+        requestRepair(engine, height); // A power failure can lose a retrieved payload.
       }
       return kept.block().commitment().equals(leaf) ? kept.payload() : Optional.empty();
     } catch (UncheckedIOException | DecodeException e) {
@@ -149,7 +152,7 @@ final class LogPayloads implements PayloadLog, AutoCloseable {
       return storage.decided(height);
     }
     if (mayOpenView) {
-      // Once: opening takes long, and a log that is missing or damaged stays so.
+      // Try only once: opening is slow, and a missing or damaged log stays so.
       mayOpenView = false;
       try {
         view = StorageView.openInUse(directory);

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 public final class MemberAddresses implements ApplicationGenesis {
   private static final Logger LOG = LoggerFactory.getLogger(MemberAddresses.class);
 
-  /** A member that supplies no address, or someone else's, is recorded without one. */
+  /** Encodes the addresses. A member that supplies none, or someone else's, is recorded without. */
   @Override
   public Bytes of(Committee committee, List<Bytes> memberData) {
     List<Optional<MemberAddress>> addresses = new ArrayList<>();

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 final class PreStartPool {
   private static final Logger LOG = LoggerFactory.getLogger(PreStartPool.class);
 
-  /** Beside a transaction that is alone in its payload. */
+  /** The bytes that a payload's encoding adds to a single transaction. */
   private static final int ENVELOPE =
       Payload.of(List.of(Transaction.ofUtf8(""))).encoded().length();
 
@@ -37,19 +37,19 @@ final class PreStartPool {
   /** Whether the engine refuses these transactions because the node's key is removed. */
   private boolean isStranded;
 
-  /** A network has blocks of this size unless its genesis file says otherwise. */
+  /** The size limit of a block, which is the default until the genesis is known. */
   private int blockBytes = Genesis.DEFAULT_MAX_BLOCK_BYTES;
 
   PreStartPool(PoolLimits limits) {
     this.limits = limits;
   }
 
-  /** From now on it is known how much a block holds. */
+  /** Takes the size limit of a block from the genesis. */
   synchronized void learn(Genesis genesis) {
     blockBytes = genesis.maxBlockBytes();
   }
 
-  /** Takes a transaction if there is room here, and in a block. */
+  /** Adds a transaction if it fits both this pool and a block. */
   synchronized SubmitResult add(Transaction transaction) {
     int length = transaction.bytes().length();
     if (length > limits.transactionBytes() || length + ENVELOPE > blockBytes) {
@@ -75,7 +75,7 @@ final class PreStartPool {
     return waiting.containsKey(transaction);
   }
 
-  /** Offers what waits to the engine, oldest first; what finds no room stays for the next time. */
+  /** Offers the transactions to the engine, oldest first. Those it has no space for stay here. */
   void offer(Function<Transaction, CompletionStage<SubmitResult>> engine) {
     List<Transaction> all;
     synchronized (this) {
@@ -96,7 +96,7 @@ final class PreStartPool {
       return;
     }
     if (failure instanceof NodeRemovedException) {
-      strand(failure); // They stay, or the accepted log would take them for decided.
+      strand(failure); // Keep them, or the accepted log would consider them decided.
       return;
     }
     if (failure != null) {
@@ -130,7 +130,7 @@ final class PreStartPool {
     isStranded = true;
   }
 
-  /** Returns whether transactions wait for room in the engine, so that no later one may pass. */
+  /** Returns whether transactions wait for space in the engine. Later ones must not pass them. */
   synchronized boolean waitsForRoom() {
     return !waiting.isEmpty() && !isStranded;
   }

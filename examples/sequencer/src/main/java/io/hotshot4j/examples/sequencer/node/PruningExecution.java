@@ -100,7 +100,7 @@ final class PruningExecution extends ExecutingApplication implements SnapshotApp
     return tree;
   }
 
-  /** Also checks the size of the tree, which the state commitment does not cover. */
+  /** Returns the executor's commitment. That omits the tree's size, which is checked here. */
   @Override
   public Optional<Hash> snapshotCommitment(Block at, Bytes snapshot) throws DecodeException {
     tree(at, snapshot);

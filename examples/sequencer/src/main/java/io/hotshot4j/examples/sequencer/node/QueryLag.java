@@ -16,10 +16,13 @@ final class QueryLag {
   /** The lag at which submissions are refused, with the embedded database. */
   static final Duration EMBEDDED_LIMIT = Duration.ofSeconds(2);
 
-  /** Longer than it takes to find a server unavailable, which refuses no submissions. */
+  /**
+   * The limit with a database server. It exceeds the time needed to detect an unavailable server,
+   * because that is no reason to refuse submissions.
+   */
   static final Duration SERVER_LIMIT = Duration.ofSeconds(10);
 
-  /** So much further behind, the node is not ready. */
+  /** The additional lag after which the node is not ready. */
   private static final Duration GRACE = Duration.ofSeconds(3);
 
   private static final int MAX_SAMPLES = 1_024;
@@ -36,9 +39,9 @@ final class QueryLag {
   private volatile boolean isOutdated;
 
   /**
-   * Takes a sample.
+   * Takes a sample of the stored and decided heights.
    *
-   * @param isAvailable whether the database works; the time during which it does not is no lag
+   * @param isAvailable whether the database works; downtime does not count as lag
    */
   synchronized void observe(
       long stored, long decided, boolean isAvailable, Duration limit, long nanos) {

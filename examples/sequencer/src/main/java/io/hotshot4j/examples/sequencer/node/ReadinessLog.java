@@ -15,7 +15,10 @@ import org.slf4j.LoggerFactory;
 final class ReadinessLog implements Runnable, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ReadinessLog.class);
 
-  /** Work that may take hours after a healthy start, and that logs its own progress. */
+  /**
+   * Matches the reasons that need no warning: work that may take hours after a healthy start, and
+   * that logs its own progress.
+   */
   private static final Pattern WORK = Pattern.compile("catching up: |reading the stored chain: ");
 
   private final RunState state;

@@ -36,7 +36,7 @@ record Reclaim(SequencerSettings settings, NodeHome state, QueryStore database, 
       try {
         pruneLog(database.pruner().cutoff());
       } finally {
-        // Also if the log is damaged, or its node has to rejoin.
+        // Prune the database even if the log is damaged, or the node has to rejoin.
         if (settings.queryServer().isEmpty()) {
           pruneDatabase();
         }
@@ -50,7 +50,7 @@ record Reclaim(SequencerSettings settings, NodeHome state, QueryStore database, 
     }
     try (FileStorage storage = FileStorage.open(state.consensus())) {
       long last = storage.recover().lastDecided().map(BlockHeight::value).orElse(0L);
-      // With a DA committee a snapshot needs a certificate, so only the stored one will do.
+      // With a DA committee, a new snapshot needs a certificate, so prune only to the stored one.
       boolean isDispersed = state.genesis().orElseThrow().availability().isDispersed();
       long cutoff = isDispersed ? Math.min(retainedFrom, snapshotHeight(storage)) : retainedFrom;
       // A database that began at a snapshot may still be waiting for the blocks below it.
@@ -65,7 +65,11 @@ record Reclaim(SequencerSettings settings, NodeHome state, QueryStore database, 
     }
   }
 
-  /** A pruned log is of no use to a new database or a backup without a snapshot within it. */
+  /**
+   * Makes sure that a snapshot exists between {@code cutoff} and {@code last}, creating one if
+   * needed, and returns whether it does. A new database or a backup cannot use a pruned log without
+   * it.
+   */
   private boolean hasSnapshot(ConsensusStorage storage, long cutoff, long last)
       throws IOException, DecodeException {
     long stored = snapshotHeight(storage);
@@ -120,7 +124,9 @@ record Reclaim(SequencerSettings settings, NodeHome state, QueryStore database, 
     }
   }
 
-  /** Stops once space is no longer scarce, because the running node prunes the rest. */
+  /**
+   * Prunes the query database until disk space is no longer low. The running node does the rest.
+   */
   private void pruneDatabase() throws IOException {
     Pruner pruner = database.pruner();
     boolean isDue = true;

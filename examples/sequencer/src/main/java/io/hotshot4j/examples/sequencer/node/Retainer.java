@@ -31,9 +31,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the query database and the consensus log of a running node in step with its retention, on
- * its own thread. It restores the blocks below a snapshot to the database, releases to the log's
- * pruning what the database no longer needs, and shrinks the database file.
+ * Applies the retention to the query database and the consensus log of a running node, on its own
+ * thread. It backfills the database with the blocks below a snapshot, lets the log prune what the
+ * database no longer needs, and shrinks the database file.
  */
 final class Retainer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Retainer.class);
@@ -49,13 +49,13 @@ final class Retainer implements AutoCloseable {
 
   private volatile long floor;
 
-  // On the thread.
+  // Used only by that thread.
   private boolean isFailing;
   private boolean isAhead;
   private long anchor;
   private long unreadable;
 
-  /** The height for which the tree is stored, and the one that the next run may release. */
+  /** The height of the stored block tree; {@code releasable} limits the next run's floor. */
   private long treeHeight;
 
   private long releasable;
@@ -130,7 +130,10 @@ final class Retainer implements AutoCloseable {
     return this;
   }
 
-  /** A damaged block ends the backfill as a pruned one does, or the log could never be pruned. */
+  /**
+   * Reads a block, or returns empty if it is damaged. The backfill then ends as it does at a pruned
+   * block; otherwise the log could never be pruned.
+   */
   private <T> Optional<T> read(long height, Supplier<Optional<T>> reading) {
     try {
       return reading.get();
@@ -175,7 +178,10 @@ final class Retainer implements AutoCloseable {
     }
   }
 
-  /** A log that was replaced, or restarted from a snapshot, lacks payloads of older blocks. */
+  /**
+   * Tells the database where the log starts, if that has changed. A log that was replaced, or
+   * restarted from a snapshot, lacks the payloads of older blocks.
+   */
   private void followStart(LogPayloads log) {
     long now = log.anchor();
     if (now != anchor) {
@@ -185,8 +191,9 @@ final class Retainer implements AutoCloseable {
   }
 
   /**
-   * The engine may still get the blocks below the start of its log. So a block is released only if
-   * it was in the log before the last backfill, which has then declined it.
+   * Advances the height below which the log may be pruned. The engine may still fetch blocks below
+   * the start of its log, so a block is released only if it was in the log before the last
+   * backfill, which has then found it unneeded.
    */
   private void release(long needed, DecidedLog log) {
     floor = Math.min(needed, releasable);
@@ -215,7 +222,7 @@ final class Retainer implements AutoCloseable {
     }
   }
 
-  /** Must precede the pruning of the log below a height. */
+  /** Saves the block tree at a height. Call it before the log is pruned below that height. */
   static void keepTree(Path file, QueryStore database, long height) throws IOException {
     ChainReader chain = database.pruner().stored();
     long from = Math.max(height, chain.provableFrom());
@@ -233,7 +240,10 @@ final class Retainer implements AutoCloseable {
     }
   }
 
-  /** Timestamps never decrease, so after a jump they stand still, and with them the blocks' age. */
+  /**
+   * Warns if the latest block is dated far in the future. Timestamps never decrease, so after a
+   * jump they stand still, and blocks do not age.
+   */
   private void checkTime(Block decided) {
     Instant stamp = Instant.ofEpochMilli(decided.header().timestampMillis());
     boolean was = isAhead;

@@ -73,7 +73,7 @@ final class RunState {
     }
   }
 
-  /** Records where to find what the node can be ready without, but may explain why it is not. */
+  /** Sets the source of transport problems, which explain unreadiness but do not cause it. */
   synchronized void explainBy(TransportProblems ofTransports) {
     obstacles = Optional.of(ofTransports);
   }
@@ -132,7 +132,10 @@ final class RunState {
         .orElse(engine);
   }
 
-  /** The engine then repeats what the application said at its last poll, which may be outdated. */
+  /**
+   * Returns whether the engine is unready because of the application. Its detail then only repeats
+   * the application's last report, which may be outdated.
+   */
   private synchronized boolean isOnlyTheApplication() {
     return node != null && node.readiness().reason() == NodeReadiness.Reason.APPLICATION_NOT_READY;
   }

@@ -115,7 +115,7 @@ public final class Sequencer implements AutoCloseable {
           .add(node.startInBackground())
           .ended()
           .whenComplete((nothing, failure) -> onEnd(failure, settings.network()))
-          // The failure cannot be described if classes no longer load.
+          // If onEnd itself fails, as when classes no longer load, still end with a failure.
           .whenComplete(
               (nothing, failure) ->
                   Optional.ofNullable(failure).ifPresent(ended::completeExceptionally));

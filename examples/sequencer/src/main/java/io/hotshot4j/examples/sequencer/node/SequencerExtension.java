@@ -94,7 +94,7 @@ final class SequencerExtension implements NodeExtension {
     this.nats = settings.network().nats().map(given -> Links.natsOptions(given, identity));
     ChainFormat format = execution.isPresent() ? ChainFormat.EXECUTED : ChainFormat.BLOCK_TREE;
     this.members = Members.create(format, this::copyOfBlock);
-    // A node that does not read L1 cannot tell whether the inbox is a bridge.
+    // Any inbox counts, because a node that does not read L1 cannot tell whether it is a bridge.
     members.keepAddresses(() -> execution.flatMap(Execution::l1Position).isPresent());
     this.settlement =
         Settlement.builder().members(members).root(this::rootBelow).paths(this::path).build();
@@ -133,7 +133,7 @@ final class SequencerExtension implements NodeExtension {
   }
 
   private NodeOptions configured(NodeOptions defaults) {
-    // The default timing yields to that of the CDN server.
+    // With a CDN server, pass the default timing, so that the server's timing applies.
     NetworkSettings network = settings.network();
     NodeOptions options =
         defaults
@@ -141,7 +141,7 @@ final class SequencerExtension implements NodeExtension {
             .withPool(Sequencer.POOL)
             .withStartMode(settings.startMode())
             .withRetrieval(settings.retrieval());
-    // Blocks that the engine no longer needs are kept as long as the database has them.
+    // The engine itself retains no blocks; the log keeps them as long as the database does.
     long every = Math.min(SNAPSHOT_EVERY, settings.retention().blocks());
     return settings.retention().isAll()
         ? options
@@ -162,7 +162,7 @@ final class SequencerExtension implements NodeExtension {
     run.useGenesis(genesis);
     ExecutedChain.require(
         execution.isPresent(), genesis, "the genesis from " + settings.network().describe());
-    // Before the query database is bound to it.
+    // Store the genesis before the query database is bound to it.
     state.filter(home -> !hasRun).ifPresent(home -> home.store(genesis));
     if (!settings.retention().isAll()
         && !settings.retrieval()
@@ -262,7 +262,7 @@ final class SequencerExtension implements NodeExtension {
     payloads.ifPresent(log -> log.repairWith(node));
     ArchiveWriter writer = requireNonNull(archive);
 
-    // Added again, so that it stops reading the log before the engine closes that.
+    // Register the writer again, so that it is closed before the engine closes the log.
     run.own(writer);
     if (Retainer.needsSnapshots(settings, state)) {
       run.own(requireNonNull(retainer).begin(node, storedChain(run, Optional.empty())));
@@ -288,7 +288,10 @@ final class SequencerExtension implements NodeExtension {
     gateway.state().resume();
   }
 
-  /** A sequencer's ending header has the root. Otherwise it is known once the block is archived. */
+  /**
+   * Returns the root of the block tree below a block, if it is known. A sequencer's ending block
+   * has it in its header; for other blocks it is known once they are archived.
+   */
   private Optional<Hash> rootBelow(Block block) {
     if (execution.isEmpty() && block.header().end().isPresent()) {
       return Optional.of(block.header().stateCommitment());
@@ -325,7 +328,10 @@ final class SequencerExtension implements NodeExtension {
     }
   }
 
-  /** The API also asks before the first run has looked at the tree. */
+  /**
+   * Returns whether the block tree may be signed. The API may ask before the first run has checked
+   * the tree; it is then trusted unless the node executes blocks and uses snapshots.
+   */
   private boolean trustsTree() {
     return treeCheck
         .map(TreeCheck::isConfirmed)

@@ -62,7 +62,7 @@ public final class SequencerGateway implements NodeGateway {
   private volatile Optional<Reporter> reporter = Optional.empty();
   private volatile Optional<Place> place = Optional.empty();
 
-  /** The network that a node belongs to, and its part in it. */
+  /** The node's network, and its key. */
   private record Place(Genesis genesis, PublicKey key) {}
 
   /**
@@ -196,7 +196,10 @@ public final class SequencerGateway implements NodeGateway {
     return ask(HotShotNode::epochStatus);
   }
 
-  /** Knowing epochs is optional for an implementation of the engine's interface. */
+  /**
+   * Queries the running engine. Returns empty if none runs, or if it does not implement this
+   * optional part of its interface.
+   */
   private <T> Optional<T> ask(Function<HotShotNode, T> question) {
     try {
       return state.running().map(question);
@@ -248,7 +251,10 @@ public final class SequencerGateway implements NodeGateway {
                     settlement.flatMap(Settlement::keyProblem)));
   }
 
-  /** Returns the sequencer's own reason to stay, which is part of the engine's answer. */
+  /**
+   * Returns why the node must stay in the network, if it holds undecided transactions. The engine
+   * includes this when it reports whether the node may leave.
+   */
   Optional<String> undecidedTransactions() {
     return Optional.of(submissions.pending())
         .filter(pending -> pending > 0)

@@ -57,7 +57,10 @@ record SequencerWorkload(SequencerSettings real) implements WarmUpWorkload, Node
     };
   }
 
-  /** Takes only settings that choose code from the real node, and no file, address or key. */
+  /**
+   * Returns a throwaway member's settings. From the real node it copies only those that select code
+   * paths, and no file, address or key.
+   */
   private SequencerSettings settings(Path home, CdnAddress cdn, Access access) {
     var mesh = new MeshSettings(List.of(), Optional.of(HOST), 0, List.of(), 0);
     EpochOptions epochs = real.epochs();

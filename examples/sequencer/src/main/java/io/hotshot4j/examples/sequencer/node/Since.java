@@ -8,7 +8,7 @@ final class Since {
   private long begin;
   private long now;
 
-  /** Says whether it is so now; the clock never goes back, and only differences count. */
+  /** Records whether the condition holds at a monotonic time in nanoseconds. */
   void observe(boolean isSo, long nanos) {
     if (isSo && !so) {
       begin = nanos;
@@ -17,7 +17,7 @@ final class Since {
     now = nanos;
   }
 
-  /** How long, up to the last look. */
+  /** Returns how long the condition had held at the last sample, or zero if it did not hold. */
   Duration duration() {
     return so ? Duration.ofNanos(now - begin) : Duration.ZERO;
   }

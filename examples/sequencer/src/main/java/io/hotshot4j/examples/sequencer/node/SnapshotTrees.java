@@ -25,7 +25,10 @@ import java.util.concurrent.ConcurrentSkipListMap;
 final class SnapshotTrees {
   private static final int MAX_TREES = 1_024;
 
-  /** Another member may have postponed its snapshot by a few blocks. */
+  /**
+   * How many blocks above a snapshot a root is still computed. Another member may have postponed
+   * its snapshot by a few blocks.
+   */
   private static final int MAX_DISTANCE = 8;
 
   private final NavigableMap<Long, BlockTree> trees = new ConcurrentSkipListMap<>();
@@ -44,13 +47,13 @@ final class SnapshotTrees {
     }
   }
 
-  /** Forgets the other trees, which a confirmation of this one does not cover. */
+  /** Replaces all trees with this one, because its confirmation would not cover the others. */
   void beginWith(BlockTree tree) {
     trees.clear();
     add(tree);
   }
 
-  /** Adds the tree of the stored snapshot, if it leads to the database's. */
+  /** Adds the tree of the stored snapshot, if it is consistent with the database's tree. */
   void addStored(EpochHistory epochs) {
     try {
       Optional<Bytes> record = storage.snapshot();

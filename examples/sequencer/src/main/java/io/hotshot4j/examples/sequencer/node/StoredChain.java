@@ -107,8 +107,8 @@ record StoredChain(
   @Override
   public void save(BlockTree tree) {
     try {
-      // The empty tree makes the next start read an unreadable block. Without snapshots that start
-      // could fail, so the old tree stays, and the node goes on voting.
+      // Saving an empty tree makes the next start read the unreadable block. Without snapshots that
+      // start could fail, so keep the old tree, and the node goes on voting.
       if (file.isPresent() && (!retention.isAll() || tree.size() > 0)) {
         Files.write(file.get(), tree.encoded().toByteArray());
       }

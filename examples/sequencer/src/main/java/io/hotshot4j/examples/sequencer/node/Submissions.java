@@ -42,7 +42,7 @@ final class Submissions {
   /** Resubmission waits this many checks for missing payloads, which might never arrive. */
   static final int PAYLOAD_CHECKS = 60;
 
-  /** What the query database has of the blocks up to a height. */
+  /** How completely the query database has stored the blocks up to a height. */
   enum Stored {
     NOT_YET,
     WITHOUT_SOME_PAYLOADS,
@@ -62,10 +62,10 @@ final class Submissions {
   /** The engine whose pool holds the log's transactions. Changed under the lock. */
   private volatile @Nullable HotShotNode engine;
 
-  /** Whether the last request found no room. Then the next is not hashed in advance. */
+  /** Whether the last request found the pool full. If so, the next is not hashed in advance. */
   private volatile boolean wasFull;
 
-  /** Whether the log has reported transactions that a removed member cannot resubmit. */
+  /** Whether the warning was logged that a removed member cannot resubmit its transactions. */
   private volatile boolean isStranded;
 
   /** The height that the query database must reach before unfinished transactions are offered. */
@@ -88,7 +88,7 @@ final class Submissions {
     early.learn(network);
   }
 
-  /** Asks a gate before it accepts anything. */
+  /** Sets the gate that is checked before any transaction is accepted. */
   void guardWith(SubmitGate asked) {
     gate = Optional.of(asked);
   }
@@ -118,8 +118,9 @@ final class Submissions {
   }
 
   /**
-   * From now on {@link #submit} never waits. A node without a log needs that too, because the pools
-   * take locks whose holders may write to a file. The caller closes the queue.
+   * Starts the writer's queue, after which {@link #submit} never waits. A node without a log needs
+   * it too, because the pools take locks whose holders may write to a file. The caller closes the
+   * queue.
    */
   SubmitQueue startQueue() {
     SubmitQueue started =
@@ -135,7 +136,7 @@ final class Submissions {
     accepted = Optional.of(log);
   }
 
-  /** Fails at once while the database is unavailable. */
+  /** Looks a transaction up in the database. Fails at once while that is unavailable. */
   private static boolean isDecided(QueryStore database, Hash transaction) {
     Optional<String> trouble = database.trouble();
     if (trouble.isPresent()) {
@@ -206,7 +207,10 @@ final class Submissions {
     }
   }
 
-  /** While the pool is full, transactions are offered one by one until it takes one. */
+  /**
+   * Offers a request's transactions to the pool. While that is full, they are offered one by one
+   * until it takes one.
+   */
   private Outcome accept(List<Transaction> all) {
     Optional<AcceptedLog> log = accepted;
     List<SubmitResult> results = new ArrayList<>(all.size());
@@ -231,7 +235,10 @@ final class Submissions {
     return new Outcome(results, null);
   }
 
-  /** Consensus needs the pool's lock too, so a flood does not take it for each transaction. */
+  /**
+   * Returns whether a full pool would refuse {@code next} as it did {@code refused}. Not asking it
+   * keeps a flood from taking the pool's lock, which consensus needs too, for each transaction.
+   */
   private static boolean isAlike(Transaction next, Transaction refused) {
     return next.bytes().length() <= refused.bytes().length() // So it is not too large either.
         && NamespacedTransaction.namespaceOf(next) == NamespacedTransaction.namespaceOf(refused);
@@ -257,7 +264,10 @@ final class Submissions {
     return results;
   }
 
-  /** The lock is held, so this cannot wait until the engine has reached the members. */
+  /**
+   * Refuses a transaction that the engine has postponed until it reaches the members. The caller
+   * holds the lock, so it cannot wait for that.
+   */
   private static void refuseIfPostponed(CompletionStage<SubmitResult> answer) {
     CompletableFuture<SubmitResult> result = answer.toCompletableFuture();
     if (!result.isDone()) {
@@ -266,7 +276,7 @@ final class Submissions {
     }
   }
 
-  /** The engine's pool answers on the calling thread, so this never waits. */
+  /** Returns a submission's result. It never waits, as the pool answers on the calling thread. */
   private static SubmitResult resultOf(CompletionStage<SubmitResult> answer) {
     try {
       return answer.toCompletableFuture().join();
@@ -277,7 +287,10 @@ final class Submissions {
     }
   }
 
-  /** Looks in the order in which a transaction moves, so that none is missed. */
+  /**
+   * Returns whether either pool holds a transaction. Checks them in the order in which transactions
+   * move, so that none is missed.
+   */
   private boolean isPooled(Hash transaction) {
     if (early.contains(transaction)) {
       return true;
@@ -325,7 +338,10 @@ final class Submissions {
     }
   }
 
-  /** Under the lock: a transaction that moved to an engine after its recall would be lost. */
+  /**
+   * Offers the early transactions to the engine if it is still the current one. Holds the lock,
+   * because a transaction that reached an engine after it was retired would be lost.
+   */
   @SuppressWarnings("ReferenceEquality")
   private synchronized void offerEarly(HotShotNode node) {
     if (node == engine) {
@@ -354,7 +370,10 @@ final class Submissions {
     }
   }
 
-  /** One that is refused counts as a duplicate, so that it leaves the log and blocks no other. */
+  /**
+   * Resubmits a transaction. A refused one is reported as a duplicate, so that it leaves the log
+   * and blocks no other.
+   */
   private static SubmitResult resubmit(HotShotNode node, Transaction transaction) {
     try {
       return resultOf(node.resubmit(transaction));
@@ -370,7 +389,10 @@ final class Submissions {
     }
   }
 
-  /** The database knows the transactions up to the awaited height, and the pool the later ones. */
+  /**
+   * Returns whether every decided transaction can be recognized: by the database up to the awaited
+   * height, and by the pool above it.
+   */
   private boolean knowsWhatIsDecided(HotShotNode node) {
     if (!state.readiness().ready()) {
       awaited = NONE;
@@ -405,7 +427,7 @@ final class Submissions {
 
   /** Returns the number of transactions that this node holds and has not seen decided. */
   int pending() {
-    // In the order in which a transaction moves, so that none is missed.
+    // Count in the order in which transactions move, so that none is missed.
     return accepted.map(AcceptedLog::unfinished).orElse(0)
         + early()
         + state.running().map(node -> node.status().poolTransactions()).orElse(0);

@@ -32,8 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Refuses transactions that the members may never take, for as long as the engine cannot tell:
- * before it has started, and before an observer has reached a member. Thread-safe.
+ * Refuses transactions that the members may never accept, while the engine cannot check that
+ * itself: before it has started, and before an observer has reached a member. Thread-safe.
  */
 final class SubmitGate {
   private static final Logger LOG = LoggerFactory.getLogger(SubmitGate.class);
@@ -48,11 +48,11 @@ final class SubmitGate {
   /** Whether the stored chain is too old to accept transactions before the first engine runs. */
   private volatile Supplier<Boolean> wasAbsent;
 
-  /** Whether a running engine has the answer. */
+  /** Whether the running engine now makes this check itself. */
   private volatile boolean engineKnows;
 
   /**
-   * For a node that has not started.
+   * Creates the gate of a node that has not started.
    *
    * @param hasRelay whether it uses the CDN server or NATS, over which any observer may submit
    */

@@ -25,10 +25,13 @@ import org.slf4j.LoggerFactory;
 final class SubmitQueue implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SubmitQueue.class);
 
-  /** Seconds that a submission may wait. Less than its connection may be silent. */
+  /** The seconds that a submission may wait. It is less than its connection's idle timeout. */
   static final int STALL_TICKS = 5;
 
-  /** As much as the requests in progress may have. A request that has timed out has none. */
+  /**
+   * The memory limit of the queue, equal to that of the HTTP requests in progress. The queue needs
+   * its own, because a request that has timed out no longer counts there.
+   */
   static final long MEMORY_BYTES =
       Math.max(16L << 20, Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 8));
 
@@ -81,7 +84,7 @@ final class SubmitQueue implements AutoCloseable {
     var unused = clock.scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.SECONDS);
   }
 
-  /** Never blocks. */
+  /** Queues a submission, or refuses it if the queue is full, stalled or closed. Never blocks. */
   CompletableFuture<List<SubmitResult>> add(List<Transaction> transactions) {
     long size = 0;
     for (Transaction transaction : transactions) {
@@ -125,14 +128,14 @@ final class SubmitQueue implements AutoCloseable {
           check.run();
         }
       } catch (RuntimeException | Error e) {
-        // Failure policy: a bug must cost these requests, and not the thread.
+        // Failure policy: a bug fails these requests, but must not end the thread.
         LOG.error("cannot store submissions. Please report this bug with the stack trace", e);
         group.forEach(request -> request.results().completeExceptionally(e));
       }
     }
   }
 
-  /** Returns false once the queue is closed. */
+  /** Waits until there are requests or a check is due. Returns false once the queue is closed. */
   private synchronized boolean awaitWork() {
     writing.forEach(request -> bytes -= request.bytes());
     writing = List.of();

@@ -6,11 +6,13 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * What keeps each of a node's transports from its peers now, and the options that can fix it. The
- * engine knows of a problem only once it runs, and only if all transports have one. Thread-safe.
+ * Tracks why each of a node's transports cannot reach its peers, and the options that can fix it.
+ * The engine knows of a problem only once it runs, and only if all transports have one.
+ * Thread-safe.
  */
 final class TransportProblems {
-  // A server gives its reason only as text. The mesh's failures come with their own advice.
+  // General advice for relays, because a server gives its reason only as text. The mesh's failures
+  // come with their own advice.
   private static final String NATS =
       "check the servers in --nats-url; for TLS, --nats-ca; for access, --nats-credentials and"
           + " --nats-subject-prefix";
@@ -35,7 +37,7 @@ final class TransportProblems {
     relay = problem;
   }
 
-  /** Adds the causes that a reason for not being ready lacks, and the remedies. */
+  /** Extends a reason for not being ready with the transport problems that it omits, and advice. */
   String explain(String reason, boolean lacksQuorum) {
     List<String> parts = new ArrayList<>(List.of(reason));
     List<String> failures = mesh.get();

@@ -29,15 +29,15 @@ import org.slf4j.LoggerFactory;
  * the engine. Thread-safe.
  */
 final class TreeCheck {
-  /** Exists while the tree is the node's own, or confirmed. */
+  /** The marker file that exists while the tree is the node's own, or confirmed. */
   static final String FILE = "tree-confirmed";
 
-  /** Exists from the restore of a peer's tree until the members have confirmed it. */
+  /** The marker file that exists from the restore of a peer's tree until its confirmation. */
   static final String FROM_PEER = "tree-from-peer";
 
   private static final Logger LOG = LoggerFactory.getLogger(TreeCheck.class);
 
-  /** An attempt that fails takes about 6 s. */
+  /** The failed attempts between two warnings. Each takes about 6 s. */
   private static final int ATTEMPTS_PER_WARNING = 10;
 
   private final Optional<Path> file;
@@ -55,7 +55,7 @@ final class TreeCheck {
   /** The height of the latest snapshot from a peer. */
   private long restored;
 
-  // On the thread.
+  // Used only by the checking thread.
   private int failures;
   private volatile boolean canMembersSign = true;
 
@@ -81,7 +81,10 @@ final class TreeCheck {
     return file.map(path -> path.resolveSibling(FROM_PEER));
   }
 
-  /** A node with every block and no peer's tree has computed its own. The storage must be open. */
+  /**
+   * Confirms the tree if the node has computed it itself: it has every block and no tree from a
+   * peer. The storage must be open.
+   */
   synchronized void onStart(BlockHeight lastDecided) {
     if (!isConfirmed
         && !isFromPeer
@@ -106,7 +109,10 @@ final class TreeCheck {
     return isConfirmed;
   }
 
-  /** A peer's tree is not passed on while it awaits a confirmation that the members can give. */
+  /**
+   * Returns whether the node may take snapshots. It does not pass on a peer's tree while that
+   * awaits a confirmation that the members can give.
+   */
   synchronized boolean maySnapshot() {
     return !isFromPeer || !canMembersSign;
   }
@@ -137,7 +143,7 @@ final class TreeCheck {
     }
   }
 
-  /** Asks the members whenever that is needed, until the result is closed. */
+  /** Starts a thread that asks the members to confirm the tree. Close the result to stop it. */
   synchronized AutoCloseable begin(Members members) {
     isRunning = true;
     ScheduledExecutorService thread =
@@ -147,8 +153,9 @@ final class TreeCheck {
   }
 
   /**
-   * Backups of release 4 lack the confirmation, so no restored member could give it to another. A
-   * peer's tree always needs the members, because a provider may lie too.
+   * Confirms the tree if it matches a root on L1, and returns whether it is confirmed. Backups of
+   * release 4 lack the confirmation, so no restored member could give it to another. A peer's tree
+   * always needs the members, because a provider may lie too.
    */
   private synchronized boolean confirmFromL1() throws IOException {
     for (Map.Entry<BlockHeight, Hash> root : settled.get().entrySet()) {

@@ -20,7 +20,7 @@ final class Watch implements Runnable, AutoCloseable {
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("sequencer-watch"));
 
-  /** Of a node that has just started. */
+  /** Creates the watch for a node that has just started. */
   Watch(RunState state, Submissions submissions) {
     this.state = state;
     this.submissions = submissions;

@@ -44,7 +44,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Summarizes a data directory and reports the parts that cannot be read. */
 public final class Inspector {
-  /** Blocks in which accepted transactions are looked for: the younger they are, the likelier. */
+  /**
+   * The number of latest blocks that are searched for accepted transactions. Older ones are
+   * unlikely to contain any.
+   */
   private static final int MAX_SEARCHED = 10_000;
 
   private final NodeHome directory;
@@ -116,7 +119,10 @@ public final class Inspector {
     }
   }
 
-  /** Storage that a node refuses may still be readable without its safety record. */
+  /**
+   * Opens the consensus storage. If a node would refuse it, records the problem and tries again
+   * without the safety record.
+   */
   private Optional<StorageView> storage() {
     if (!directory.hasRun()) {
       return Optional.empty();
@@ -218,7 +224,7 @@ public final class Inspector {
       try {
         key = Optional.of(KeyFiles.read(directory.keyFile(), Optional.empty()).publicKey());
       } catch (KeyFileException e) {
-        // It is encrypted; the record may name it.
+        // The key is encrypted; the safety record may have the public key.
       }
     }
     Optional<PublicKey> known = key.or(() -> signed.flatMap(StoredRecords.Signed::key));
@@ -286,7 +292,7 @@ public final class Inspector {
     return new Inspection.Accepted(waiting.size(), searched);
   }
 
-  /** Removes what is in the latest blocks; gives back how many were looked at. */
+  /** Removes the latest blocks' transactions from the set. Returns the number of blocks read. */
   private long forgetDecided(Set<Hash> waiting, StorageView storage) {
     long last = storage.state().lastDecided().map(BlockHeight::value).orElse(0L);
     long first = storage.lowestDecided().map(BlockHeight::value).orElse(1L);
@@ -306,7 +312,7 @@ public final class Inspector {
           .transactions()
           .forEach(transaction -> waiting.remove(transaction.hash()));
     } catch (DecodeException e) {
-      // Then it counts as empty for everybody.
+      // A payload that cannot be decoded counts as empty on every node.
     }
   }
 
@@ -334,7 +340,7 @@ public final class Inspector {
     return directory.path().resolve("accepted.log");
   }
 
-  /** A running node removes files at any time. */
+  /** Returns a file's size, or 0 if it is gone: a running node removes files at any time. */
   private static long size(Path file) {
     try {
       return Files.size(file);

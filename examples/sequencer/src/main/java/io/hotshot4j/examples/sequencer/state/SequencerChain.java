@@ -49,7 +49,7 @@ public final class SequencerChain {
   public static ChainTools tools(Path directory) {
     return ChainTools.of(NodeHome.of(directory))
         .commitment(payload -> NamespaceTree.of(payload).commitment())
-        // Its snapshots fit in the room that the format has for a block.
+        // A sequencer's snapshots are small enough for the format's size limit for blocks.
         .maxSnapshotBytes(1)
         .stateRule((epochs, parent, at) -> new SequencerChain(epochs, parent, at)::follow);
   }

@@ -69,7 +69,7 @@ record Fields(Map<?, ?> node, String where) {
     return values;
   }
 
-  /** From 0 to a limit. */
+  /** Returns a whole number from 0 to {@code most}. */
   long number(String name, long most) throws DocumentException {
     return number(node.get(name), path(name), most);
   }
@@ -87,7 +87,7 @@ record Fields(Map<?, ?> node, String where) {
     return number;
   }
 
-  /** A namespace; if it stands there as text, too, that must be the same. */
+  /** Returns the field {@code namespace}, which {@code namespace_text} must match if present. */
   long namespace() throws DocumentException {
     long value = unsigned("namespace");
     String text = Long.toUnsignedString(value);
@@ -115,7 +115,7 @@ record Fields(Map<?, ?> node, String where) {
         return Bytes.wrap(Base64.getDecoder().decode(text));
       }
     } catch (IllegalArgumentException e) {
-      // Said below.
+      // Reported below.
     }
     throw wrong(path(name), "bytes in base64");
   }
@@ -133,7 +133,7 @@ record Fields(Map<?, ?> node, String where) {
         return decoder.decode(Bytes.wrap(HexFormat.of().parseHex(text, 2, text.length())));
       }
     } catch (IllegalArgumentException e) {
-      // Said below.
+      // Reported below.
     } catch (DecodeException e) {
       throw new DocumentException("'" + path(name) + "' is malformed: " + e.getMessage());
     }
@@ -146,7 +146,7 @@ record Fields(Map<?, ?> node, String where) {
         return Hash.parse(text);
       }
     } catch (IllegalArgumentException e) {
-      // Said below.
+      // Reported below.
     }
     throw wrong(where, "0x and 64 hex digits");
   }

@@ -170,7 +170,10 @@ public final class ProofChecker {
                 block.text()));
   }
 
-  /** If the commitment is to no valid payload, a proof of absence still holds. */
+  /**
+   * Returns the verdict for transactions in a block that may be void. Only a proof of absence holds
+   * without the payload, because it is true of a void block too.
+   */
   private static Verdict unseen(ProofDocument document, String what) {
     return Verdict.no(
         ("the header of block %s commits to %s, and the block is final; but this"
@@ -285,7 +288,7 @@ public final class ProofChecker {
             : "the certificate is not signed by a quorum of the members in this genesis");
   }
 
-  /** Why no certificate of this leaf can be checked. */
+  /** Returns why this leaf's certificate cannot be checked, or empty if it can. */
   private Optional<String> obstacle(Leaf leaf) {
     String advice = "; name a node with --url, or pass node/epoch-ends/%s with --ends";
     Epoch latest = finality.epochs().latest().epoch();
@@ -310,7 +313,7 @@ public final class ProofChecker {
     return finality.knows(Epoch.FIRST.next());
   }
 
-  /** Of a final block. */
+  /** Returns the membership of a block that has been proven final. */
   private Membership membership(Evidence block) {
     return finality.epochs().at(block.leaf().height());
   }

@@ -31,10 +31,10 @@ public sealed interface ProofDocument {
   /** {@code availability/leaf/...}: a block is final. */
   record OfLeaf(Evidence block) implements ProofDocument {}
 
-  /** {@code block-state/:height/:key}: a block lies below another. */
+  /** {@code block-state/:height/:key}: {@code block} is an ancestor of the newer {@code below}. */
   record OfOlderBlock(BlockProof proof, Evidence block, Evidence below) implements ProofDocument {}
 
-  /** {@code availability/block/:height/namespace/:namespace}: all of a namespace. */
+  /** {@code availability/block/:height/namespace/:namespace}: all transactions of a namespace. */
   record OfNamespace(NamespaceProof proof, List<Transaction> transactions, Evidence block)
       implements ProofDocument {}
 
@@ -49,9 +49,9 @@ public sealed interface ProofDocument {
   record OfShare(VidShare share, VidCommon common, Evidence block) implements ProofDocument {}
 
   /**
-   * Reads one. Fields that it does not know are left alone.
+   * Parses a response, ignoring unknown fields.
    *
-   * @throws DocumentException if it is none, or contradicts itself
+   * @throws DocumentException if it is not a response with a proof, or contradicts itself
    */
   static ProofDocument parse(byte[] json) throws DocumentException {
     Fields fields = root(json);
@@ -83,10 +83,10 @@ public sealed interface ProofDocument {
   }
 
   /**
-   * Reads the payload out of an answer of {@code availability/payload/...} or {@code
+   * Reads the payload from a response of {@code availability/payload/...} or {@code
    * availability/block/...}.
    *
-   * @throws DocumentException if it is none
+   * @throws DocumentException if it is not such a response
    */
   static Bytes parsePayload(byte[] json) throws DocumentException {
     Fields fields = root(json);
@@ -96,7 +96,7 @@ public sealed interface ProofDocument {
   /**
    * Reads a response of {@code availability/settled/:height}.
    *
-   * @throws DocumentException if it is none
+   * @throws DocumentException if it is not such a response
    */
   static SettlementProof parseSettlement(byte[] json) throws DocumentException {
     Fields fields = root(json);
@@ -106,9 +106,9 @@ public sealed interface ProofDocument {
   }
 
   /**
-   * Reads the ends of epochs out of an answer of {@code node/epoch-ends/:from}.
+   * Reads the ends of epochs from a response of {@code node/epoch-ends/:from}.
    *
-   * @throws DocumentException if it is none
+   * @throws DocumentException if it is not such a response
    */
   static List<EpochEnd> parseEnds(byte[] json) throws DocumentException {
     return root(json)
