@@ -46,6 +46,7 @@ final class Tidy {
   private static final Pattern DOCUMENT =
       Pattern.compile(
           "\\b(doc/[a-z0-9/-]*(?:README)?\\.(?:md|png|puml|svg|txt))\\b(?:#([\\w-]+))?");
+  private static final Pattern RELEASE = Pattern.compile("\\b[Rr]eleases? \\d");
   private static final Pattern FIGURE =
       Pattern.compile("\\| (\\d[^|]* (?:tx/s|calls/s|ms)) (?=\\|)");
 
@@ -61,6 +62,15 @@ final class Tidy {
 
   static List<String> registryHosts(Path root) {
     return linesWith(SourceTree.files(root), REGISTRY);
+  }
+
+  /** Lines that name a release outside the upgrade pages. The others describe only the present. */
+  static List<String> namedReleases(Path directory) {
+    return linesWith(
+        SourceTree.files(directory, ".md").stream()
+            .filter(page -> !page.getFileName().toString().startsWith("upgrading"))
+            .toList(),
+        RELEASE);
   }
 
   /** Before JDK 17.0.14, {@code createDirectories} refuses a link to a directory. */

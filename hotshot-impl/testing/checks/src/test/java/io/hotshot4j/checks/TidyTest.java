@@ -112,6 +112,14 @@ class TidyTest {
   }
 
   @Test
+  void onlyTheUpgradePagesNameReleases() throws IOException {
+    assertEquals(List.of(), Tidy.namedReleases(ROOT.resolve("doc")));
+    write("upgrading-early.md", "From release 2\n");
+    write("guide.md", "Releases 1 and 2\nsince release 3\nan earlier release\n");
+    assertEquals(2, Tidy.namedReleases(untidy).size());
+  }
+
+  @Test
   void everyPageIsInAnIndex() throws IOException {
     assertEquals(List.of(), Tidy.notInIndex(ROOT.resolve("doc")));
     write("README.md", "[a](guide/a.md#part) [specifications](spec/README.md) [c](spec/c.md)");
