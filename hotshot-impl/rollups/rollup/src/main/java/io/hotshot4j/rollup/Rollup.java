@@ -413,7 +413,10 @@ public final class Rollup<R> implements AutoCloseable {
       return this;
     }
 
-    /** Sets the most gas to spend in 24 hours, counted since the start (default 500,000,000). */
+    /**
+     * Sets the most gas to spend in 24 hours (default 500,000,000). A node with a home keeps the
+     * count across restarts; any other counts from its start.
+     */
     public Builder<R> gasPerDay(long gas) {
       ethereum.gasPerDay(gas);
       return this;

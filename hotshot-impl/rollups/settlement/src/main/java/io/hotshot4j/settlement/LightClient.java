@@ -250,7 +250,10 @@ public final class LightClient implements AutoCloseable {
       return this;
     }
 
-    /** Sets the most gas to spend in 24 hours, counted since the start (default 500,000,000). */
+    /**
+     * Sets the most gas to spend in 24 hours (default 500,000,000). A node with a home keeps the
+     * count across restarts; any other counts from its start.
+     */
     public Builder gasPerDay(long gas) {
       require(gas >= 0, "gasPerDay must be 0 or more, not " + gas);
       gasPerDay = gas;
