@@ -16,14 +16,16 @@ import static io.hotshot4j.bench.Start.noFlags;
 import static io.hotshot4j.bench.Start.state;
 
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The documents that {@code headline} writes from its samples. */
 record HeadlineReport(Samples samples) {
@@ -105,45 +107,52 @@ record HeadlineReport(Samples samples) {
     return missing;
   }
 
+  /** Returns the README's table, which has no figure of JVMs that were not warm. */
   private String summary() {
     MarkdownTable table = new MarkdownTable();
     summary(table, "Engine, in memory", memory, RATE, aeronMemory);
     summary(table, "Engine, synced to disk", durable, RATE, aeronDurable);
-    summary(table, "Engine, synced to disk, no JVM flags", noFlags, RATE, null);
-    summary(table, "Sequencer over HTTP, in batches", defaults, BATCHES, null);
     summary(table, "Sequencer, one transaction per request", defaults, SINGLE, etcd);
-    summary(table, "Sequencer, latency on an idle network", defaults, LONE, etcd);
+    summary(table, "Sequencer, latency when idle", defaults, LONE, etcd);
     summary(table, "Sequencer, latency at 100 tx/s", defaults, STEADY, etcd);
-    summary(table, "The same with `--fast-finality`", fastFinality, STEADY, null);
-    summary(
-        table, "Rollup program: small transfers from Ethereum wallets", state, CallRun.RATE, null);
+    summary(table, "Sequencer with `--fast-finality`, at 100 tx/s", fastFinality, STEADY, etcd);
+    if (table.isEmpty()) {
+      return "The JVMs were not warm. Repeat the run with a longer warm-up.\n";
+    }
     String rounds = (missing().isEmpty() ? "" : "up to ") + samples.text(ROUNDS);
-    return "%s\nMedians of interleaved starts (%s each) on %s.\n"
+    return "%s\nMedians of interleaved starts (%s each) with warm JVMs, on %s.\n"
         .formatted(table, rounds, samples.text("Machine"));
   }
 
-  private void summary(
-      MarkdownTable table, String title, Start own, String figure, @Nullable Start peer) {
-    String other = peer == null ? "" : withUnit(peer.key(figure));
-    String aeron = peer == null || peer == etcd ? "" : "; Aeron: " + warmth(peer.key(figure));
+  private void summary(MarkdownTable table, String title, Start own, String figure, Start peer) {
+    if (wasCold(own.key(figure))) {
+      return;
+    }
+    String other = wasCold(peer.key(figure)) ? "Not warm" : rounded(peer.key(figure));
     table
         .row()
         .cell("Transactions of 1 KiB", title)
-        .cell("hotshot4j", withUnit(own.key(figure)))
-        .cell("Aeron Cluster", peer == etcd ? "" : other)
-        .cell("etcd", peer == etcd ? other : "")
-        .cell("Warm JVMs", warmth(own.key(figure)) + aeron);
+        .cell("hotshot4j", rounded(own.key(figure)))
+        .cell("For comparison", other + (peer == etcd ? " (etcd)" : " (Aeron Cluster)"));
   }
 
-  private String withUnit(String key) {
-    String unit = samples.numbers(key).isEmpty() ? "" : key.substring(key.lastIndexOf(' '));
-    return number(samples.spread(key).median()) + unit;
+  /**
+   * Returns a median with two significant digits and its unit, or a dash if it is missing. It
+   * rounds the number that the full results show, so that the two pages always agree.
+   */
+  private String rounded(String key) {
+    double median = samples.spread(key).median();
+    if (!Double.isFinite(median)) {
+      return number(median);
+    }
+    BigDecimal value = new BigDecimal(number(median).replace(",", "")).round(new MathContext(2));
+    String unit = key.substring(key.lastIndexOf(' '));
+    return String.format(Locale.ROOT, "%,." + Math.max(0, value.scale()) + "f", value) + unit;
   }
 
-  /** Returns whether the JVMs were warm in a figure's window: yes, no, or a dash if unknown. */
-  private String warmth(String key) {
-    double percent = samples.spread(compilersDuring(key)).median();
-    return Double.isNaN(percent) ? "–" : percent <= WARM_PERCENT ? "yes" : "no";
+  /** Returns whether the JVMs are known not to have been warm in a figure's window. */
+  private boolean wasCold(String key) {
+    return samples.spread(compilersDuring(key)).median() > WARM_PERCENT;
   }
 
   /** Returns the name of the {@link CompilerShare} of a figure's window. */
@@ -190,8 +199,7 @@ record HeadlineReport(Samples samples) {
 
   /** Adds a row. A base whose JVMs were not warm gets no ratio, which would flatter the figure. */
   private void ratio(MarkdownTable table, String title, String key, String base, String baseKey) {
-    Object ratio =
-        warmth(baseKey).equals("no") ? "None: it was not warm" : samples.ratio(key, baseKey);
+    Object ratio = wasCold(baseKey) ? "None: it was not warm" : samples.ratio(key, baseKey);
     table.row().cell("Figure", title).cell("Relative to", base).cell("Ratio", ratio);
   }
 

@@ -24,6 +24,10 @@ final class MarkdownTable {
     return this;
   }
 
+  boolean isEmpty() {
+    return rows.isEmpty();
+  }
+
   /** Median, and least and most if they were measured more than once. */
   static String spread(List<Figures> measured, String name) {
     return spread(measured.stream().map(figures -> figures.number(name)).toList());

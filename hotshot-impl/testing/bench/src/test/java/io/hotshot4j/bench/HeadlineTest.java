@@ -71,25 +71,21 @@ class HeadlineTest {
   }
 
   @Test
-  void theReadmeGetsTheMediansBetweenItsMarkers() throws IOException {
+  void theReadmeGetsTheMediansOfWarmJvmsBetweenItsMarkers() throws IOException {
     threeRounds();
     String expected =
         """
         before
         %s
-        | Transactions of 1 KiB | hotshot4j | Aeron Cluster | etcd | Warm JVMs |
-        |---|---|---|---|---|
-        | Engine, in memory | 100,000 tx/s | 80,000 tx/s |  | yes; Aeron: yes |
-        | Engine, synced to disk | 60,000 tx/s | 75,000 tx/s |  | –; Aeron: – |
-        | Engine, synced to disk, no JVM flags | 45,000 tx/s |  |  | – |
-        | Sequencer over HTTP, in batches | 30,000 tx/s |  |  | – |
-        | Sequencer, one transaction per request | 9,000 tx/s |  | 3,000 tx/s | – |
-        | Sequencer, latency on an idle network | 9.00 ms |  | 3.00 ms | – |
-        | Sequencer, latency at 100 tx/s | 80.0 ms |  | 2.00 ms | yes |
-        | The same with `--fast-finality` | 30.0 ms |  |  | no |
-        | Rollup program: small transfers from Ethereum wallets | 2,500 calls/s |  |  | no |
+        | Transactions of 1 KiB | hotshot4j | For comparison |
+        |---|---|---|
+        | Engine, in memory | 100,000 tx/s | 80,000 tx/s (Aeron Cluster) |
+        | Engine, synced to disk | 60,000 tx/s | 75,000 tx/s (Aeron Cluster) |
+        | Sequencer, one transaction per request | 9,000 tx/s | 3,000 tx/s (etcd) |
+        | Sequencer, latency when idle | 9.0 ms | 3.0 ms (etcd) |
+        | Sequencer, latency at 100 tx/s | 80 ms | 2.0 ms (etcd) |
 
-        Medians of interleaved starts (3 each) on a laptop.
+        Medians of interleaved starts (3 each) with warm JVMs, on a laptop.
 
         %safter
         """
@@ -98,6 +94,35 @@ class HeadlineTest {
       assertEquals(0, render().exitCode());
       assertEquals(expected, read(README));
     }
+  }
+
+  @Test
+  void theReadmeRoundsTheFullResultsToTwoDigits() throws IOException {
+    saved.append("0\tRounds\t1\n");
+    rounds("memory: tx/s", 124_800);
+    rounds("aeronMemory: tx/s", 99_700);
+    rounds("fastFinality: 100 a second, p50 ms", 14.46); // The full results show 14.5.
+    rounds("etcd: 100 a second, p50 ms", 0.953);
+    render();
+    assertContains(read(README), "| 120,000 tx/s | 100,000 tx/s (Aeron Cluster) |");
+    assertContains(read(README), "`--fast-finality`, at 100 tx/s | 15 ms | 0.95 ms (etcd) |");
+  }
+
+  @Test
+  void aRunWithoutWarmJvmsKeepsItsFullResults() throws IOException {
+    saved.append("0\tRounds\t1\n");
+    rounds("memory: tx/s", 5_000);
+    Stream.of(
+            "memory:",
+            "durable:",
+            "defaults: single,",
+            "defaults: lone,",
+            "defaults: 100 a second,",
+            "fastFinality: 100 a second,")
+        .forEach(window -> rounds(window + " JIT %", 11));
+    render();
+    assertContains(read(README), "The JVMs were not warm.");
+    assertContains(read(RESULTS), "in memory | 5,000 |");
   }
 
   @Test
@@ -133,7 +158,7 @@ class HeadlineTest {
     rounds("aeronMemory: JIT %", 20, 20, 20);
     render();
     assertContains(read(RESULTS), "in memory, tx/s | Aeron Cluster | None: it was not warm |");
-    assertContains(read(README), "| 80,000 tx/s |  | yes; Aeron: no |");
+    assertContains(read(README), "| 100,000 tx/s | Not warm (Aeron Cluster) |");
   }
 
   @Test
@@ -146,7 +171,7 @@ class HeadlineTest {
   void anInterruptedRunIsRenderedWithoutItsLastLine() throws IOException {
     saved.append("0\tRounds\t5\n1\tmemory: tx/s\t5000\n1\tmesh: tx/s\t4");
     assertEquals(1, render().exitCode());
-    assertContains(read(README), "| Engine, in memory | 5,000 tx/s | – |  |");
+    assertContains(read(README), "| Engine, in memory | 5,000 tx/s | – (Aeron Cluster) |");
     assertContains(read(README), "(up to 5 each)");
     assertContains(read(RESULTS), "| Engine over the TLS mesh, tx/s | The CDN | – |");
   }
