@@ -1,5 +1,7 @@
 package io.hotshot4j.checks;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,7 +50,8 @@ final class Tidy {
           "\\b(doc/[a-z0-9/-]*(?:README)?\\.(?:md|png|puml|svg|txt))\\b(?:#([\\w-]+))?");
   private static final Pattern RELEASE = Pattern.compile("\\b[Rr]eleases? \\d");
   private static final Pattern FIGURE =
-      Pattern.compile("\\| (\\d[^|]* (?:tx/s|calls/s|ms)) (?=\\|)");
+      Pattern.compile("\\| (\\d[^|]* (?:tx/s|calls/s|ms)) (?=[|(])");
+  private static final Pattern MEDIAN = Pattern.compile("\\| (\\d[\\d,.]*) ");
 
   private Tidy() {}
 
@@ -158,14 +161,21 @@ final class Tidy {
         .toList();
   }
 
-  /** Results in the README's table of figures that are not among the headline figures. */
+  /** Results in the README's table that are not a headline figure, rounded to two digits. */
   static List<String> unsupportedFigures(String readme, String results) {
     String headline = results.split("\n## Headline figures\n", 2)[1].split("\n## ", 2)[0];
+    List<String> rounded =
+        MEDIAN
+            .matcher(headline)
+            .results()
+            .map(cell -> new BigDecimal(cell.group(1).replace(",", "")))
+            .map(median -> median.round(new MathContext(2)).toPlainString())
+            .toList();
     List<String> figures = FIGURE.matcher(readme).results().map(row -> row.group(1)).toList();
     return figures.isEmpty()
         ? List.of("the README has no table of figures")
         : figures.stream()
-            .filter(figure -> !headline.contains("| " + figure.replaceAll("\\S+$", "")))
+            .filter(figure -> !rounded.contains(figure.replaceAll(",| .*", "")))
             .toList();
   }
 

@@ -79,7 +79,9 @@ class TidyTest {
     String results = SourceTree.text(ROOT.resolve("doc/reference/performance.md"));
     String readme = SourceTree.text(ROOT.resolve("README.md"));
     assertEquals(List.of(), Tidy.unsupportedFigures(readme, results));
-    assertEquals(List.of("1 ms"), Tidy.unsupportedFigures(readme + "| a | 1 ms |", results));
+    assertEquals(
+        List.of("111 ms", "222 ms"),
+        Tidy.unsupportedFigures(readme + "| a | 111 ms | 222 ms (b) |", results));
   }
 
   @Test

@@ -1,13 +1,15 @@
 package io.hotshot4j.examples.sequencer.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.examples.sequencer.demo.NodeClient;
 import io.hotshot4j.harness.DemoLauncher;
 import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.Machine;
 import io.hotshot4j.harness.ProcessNetwork;
 import io.hotshot4j.harness.Program;
+import io.hotshot4j.harness.Recipe;
+import io.hotshot4j.harness.Site;
 import io.hotshot4j.tiers.Matrix;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,12 +22,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs {@code examples/demo} until a signal. {@link SetupRecipesTest} runs it in the background.
+ * Runs {@code examples/demo} until a signal, with the README's requests, and compares the output
+ * that the README shows. {@link SetupRecipesTest} runs the demo in the background.
  */
 @Tag("slow")
 @Timeout(600)
 class ForegroundDemoTest {
   private static final int PORTS = 7;
+  private static final String README = "../README.md";
 
   static List<String> options() {
     return Matrix.sample("demo", 1, List.of("", " --commit-votes", " --fast-finality=false"));
@@ -35,7 +39,9 @@ class ForegroundDemoTest {
   @MethodSource("options")
   void decidesUntilASignalStopsAllItsProcesses(String options, @TempDir Path directory)
       throws IOException {
-    try (var launcher = new DemoLauncher(directory)) {
+    assertEquals("examples/demo\n", Recipe.of(README, "examples/demo").text());
+    try (var launcher = new DemoLauncher(directory);
+        var site = new Site(directory)) {
       int port = ProcessNetwork.firstOfFreePorts(PORTS);
       Program demo = launcher.startUntil("--port " + port + options, "press Ctrl-C");
       int version = options.endsWith("false") ? 1 : 2;
@@ -45,12 +51,39 @@ class ForegroundDemoTest {
           () ->
               node.get("/v0/members/status").orElseThrow().body().path("protocol_version").asInt()
                   == version);
-      assertTrue(demo.log().contains("transaction decided in block"), demo::log);
+      List<String> shown = masked(Recipe.file(README, "text").text());
+      assertEquals(
+          shown,
+          masked(demo.log()).stream().filter(shown::contains).distinct().toList(),
+          demo::log);
+      submitAsInTheReadme(site.machine("reader"), port);
       List<ProcessHandle> children =
           ProcessHandle.of(demo.pid().orElseThrow()).orElseThrow().children().toList();
       assertEquals(6, children.size());
       demo.stop(Duration.ofSeconds(60));
       Eventually.until("all have ended", () -> children.stream().noneMatch(ProcessHandle::isAlive));
     }
+  }
+
+  private static void submitAsInTheReadme(Machine reader, int firstPort) {
+    for (int i = 0; i < PORTS; i++) {
+      reader.serve(20000 + i, firstPort + i);
+    }
+    String answer = reader.run(Recipe.of(README, "submit/submit")).output();
+    Recipe status = Recipe.of(README, "submit/status/" + answer.replace("\"", "").strip() + "\n");
+    List<String> shown = masked(Recipe.file(README, "json").text());
+    Eventually.until(
+        "the status is " + shown,
+        () -> masked(reader.run(status).output()).equals(shown),
+        () -> reader.run(status).output());
+  }
+
+  /** Returns the lines without the heights, views, ports and hashes, which vary between runs. */
+  private static List<String> masked(String output) {
+    return output
+        .replaceAll("(block |view |\"height\":|localhost:)\\d+", "$1N")
+        .replaceAll("0x\\p{XDigit}+(\\.{3})?", "HASH")
+        .lines()
+        .toList();
   }
 }

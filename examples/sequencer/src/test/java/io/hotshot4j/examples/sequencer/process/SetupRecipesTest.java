@@ -74,6 +74,14 @@ class SetupRecipesTest {
   }
 
   @Test
+  void espressosTwoCommandsInTheReadme() {
+    Recipe commands = Recipe.of("../README.md", "cdn-server").with(" &", " --host localhost &");
+    Program network = site.machine("laptop").start(commands);
+    network.await(
+        "four nodes are ready", () -> network.log().split("(?<!not) ready: ", -1).length > 4);
+  }
+
+  @Test
   void aCdnServerForAHundredMembers() {
     Program server =
         site.machine("cdn").start(Recipe.of("network/tuning.md", "MaxDirectMemorySize"));
