@@ -177,8 +177,9 @@ final class Transfer {
     if (age <= 0 && outbids && isSame) {
       return Rival.SPEED_UP;
     }
-    // An older transaction that did not outbid ours is another payment, except for an equal call on
-    // a resumed attempt: the owner may have paid by hand in between, and only the clock denies it.
+    // If no provider accepted ours, an older transaction that did not outbid it is another payment.
+    // The exception is an equal call on a resumed attempt: the owner may have paid by hand in
+    // between, and only the clock denies it.
     if (age >= 0 && !outbids && !attempt.wasAccepted() && !(isSame && isResumed)) {
       return Rival.OTHER_PAYMENT;
     }

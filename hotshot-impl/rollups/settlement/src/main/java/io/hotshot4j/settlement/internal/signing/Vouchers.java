@@ -50,8 +50,8 @@ final class Vouchers {
   }
 
   /**
-   * Records the last signature in the list, which is the sender's own. Returns whether current
-   * members with more than a third of the stake have now signed the state.
+   * Records the last signature in the list, which is the sender's own if it has vouched. Returns
+   * whether current members with more than a third of the stake have now signed the state.
    */
   boolean add(FinalizedState state, List<EthereumSignature> signatures) {
     Optional<EthereumCommittee> current = chain.committees().apply(chain.epochs().latest().epoch());
