@@ -7,7 +7,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Sha256;
-import io.hotshot4j.ethereum.internal.l1.Payment;
+import io.hotshot4j.ethereum.internal.l1.PaymentRunner;
 import io.hotshot4j.ethereum.internal.types.AbiWriter;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
@@ -156,7 +156,7 @@ final class RandomCalls {
     Bytes data =
         new CanonicalWriter(1024)
             .hash(hash())
-            .raw(Payment.creation(ContractCode.code(contract), arguments))
+            .raw(PaymentRunner.creation(ContractCode.code(contract), arguments))
             .toBytes();
     Target proxy = new Target(contract, BridgeCreation.PROXY);
     Bytes address = chains.call(users.get(0), proxy, data, BigInteger.ZERO).orElseThrow();

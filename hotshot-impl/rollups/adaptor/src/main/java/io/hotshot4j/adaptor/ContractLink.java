@@ -1,11 +1,11 @@
 package io.hotshot4j.adaptor;
 
 import io.hotshot4j.adaptor.internal.AdaptorClients;
-import io.hotshot4j.adaptor.internal.Backlog;
 import io.hotshot4j.adaptor.internal.CursorReader;
 import io.hotshot4j.adaptor.internal.Identity;
 import io.hotshot4j.adaptor.internal.Namespace;
 import io.hotshot4j.adaptor.internal.Phases;
+import io.hotshot4j.adaptor.internal.RollupTransactionScan;
 import io.hotshot4j.adaptor.internal.StateBatches;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.HotShotClient;
@@ -131,8 +131,9 @@ final class ContractLink {
       Optional<Path> storage) {
     if (payer.isPresent()) {
       LightClientCalls calls = parts.add(AdaptorClients.lightClientCalls(hotshot, nodes, l1));
-      Backlog.Filter all = () -> any -> true;
-      Backlog backlog = new Backlog(Backlog.of(source), () -> all);
+      RollupTransactionScan.Filter all = () -> any -> true;
+      RollupTransactionScan backlog =
+          new RollupTransactionScan(RollupTransactionScan.of(source), () -> all);
       Batches states =
           new StateBatches(source.height(), backlog, calls::update, settings.maxStateAge());
       Phases phases = new Phases(payer.get(), checked(OpaqueData.batches(source)), checked(states));

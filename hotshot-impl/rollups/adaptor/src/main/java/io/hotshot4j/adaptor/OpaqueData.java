@@ -1,9 +1,9 @@
 package io.hotshot4j.adaptor;
 
-import io.hotshot4j.adaptor.internal.Backlog;
 import io.hotshot4j.adaptor.internal.DataBatches;
 import io.hotshot4j.adaptor.internal.Namespace;
 import io.hotshot4j.adaptor.internal.Records;
+import io.hotshot4j.adaptor.internal.RollupTransactionScan;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
@@ -36,7 +36,7 @@ final class OpaqueData {
   /** Returns the batches that post a namespace. */
   static DataBatches batches(Namespace namespace) {
     return new DataBatches(
-        Backlog.of(namespace),
+        RollupTransactionScan.of(namespace),
         () ->
             Optional.of(
                 new DataBatches.Format(

@@ -7,7 +7,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.OrderedTransaction;
 import io.hotshot4j.ethereum.internal.l1.L1Client;
-import io.hotshot4j.ethereum.internal.l1.Payment;
+import io.hotshot4j.ethereum.internal.l1.PaymentRunner;
 import io.hotshot4j.ethereum.internal.types.AbiWriter;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.settlement.L1Contracts;
@@ -76,7 +76,7 @@ public final class RollupContract {
     String file = "Rollup.json";
     try (InputStream in = RollupContract.class.getResourceAsStream(file)) {
       byte[] json = Objects.requireNonNull(in, file + " is missing from the jar").readAllBytes();
-      return Payment.creation(
+      return PaymentRunner.creation(
           Json.parseFields(file, json, "bytecode").field("bytecode").bytes(),
           new AbiWriter()
               .number(namespace)

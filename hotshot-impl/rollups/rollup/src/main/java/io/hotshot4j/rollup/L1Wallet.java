@@ -11,7 +11,7 @@ import io.hotshot4j.ethereum.PaymentOptions;
 import io.hotshot4j.ethereum.internal.l1.Contract;
 import io.hotshot4j.ethereum.internal.l1.L1Client;
 import io.hotshot4j.ethereum.internal.l1.Payer;
-import io.hotshot4j.ethereum.internal.l1.Payment;
+import io.hotshot4j.ethereum.internal.l1.PaymentRunner;
 import io.hotshot4j.ethereum.internal.l1.Sender;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.l1.Claim;
@@ -202,7 +202,7 @@ public final class L1Wallet implements AutoCloseable {
    */
   public synchronized long deposit(long gwei, Bytes data, String id)
       throws IOException, InterruptedException {
-    return send(gwei, data, Payment.requireId(id));
+    return send(gwei, data, PaymentRunner.requireId(id));
   }
 
   /** Returns whether a deposit with these arguments would resume one. The id may be empty. */
@@ -245,7 +245,8 @@ public final class L1Wallet implements AutoCloseable {
     return sender.pay(payment -> claim(payment, claim));
   }
 
-  private boolean claim(Payment payment, Claim claim) throws IOException, InterruptedException {
+  private boolean claim(PaymentRunner payment, Claim claim)
+      throws IOException, InterruptedException {
     if (isPaid(claim)) {
       return false;
     }

@@ -14,7 +14,7 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.ethereum.PaymentOptions;
 import io.hotshot4j.ethereum.internal.http.Http;
 import io.hotshot4j.ethereum.internal.l1.Payer;
-import io.hotshot4j.ethereum.internal.l1.Payment;
+import io.hotshot4j.ethereum.internal.l1.PaymentRunner;
 import io.hotshot4j.ethereum.internal.shared.Ed25519Only;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
@@ -363,7 +363,7 @@ public final class RollupClient implements AutoCloseable {
    * @throws IllegalArgumentException also if the id has been used with other arguments
    */
   public long deposit(long gwei, Bytes data, String id) throws IOException, InterruptedException {
-    return checkedWallet(gwei, data, Payment.requireId(id)).deposit(gwei, data, id);
+    return checkedWallet(gwei, data, PaymentRunner.requireId(id)).deposit(gwei, data, id);
   }
 
   /**

@@ -22,7 +22,7 @@ import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.FakeL1Provider;
 import io.hotshot4j.l1.internal.BridgeAccess;
 import io.hotshot4j.settlement.Settlement;
-import io.hotshot4j.settlement.internal.l1.BridgeWriter;
+import io.hotshot4j.settlement.internal.l1.StateBridgeCalls;
 import io.hotshot4j.settlement.internal.l1.StateDemand;
 import io.hotshot4j.settlement.internal.l1.StateKind;
 import io.hotshot4j.settlement.internal.l1.StateUpdates;
@@ -48,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BridgeWriterTest {
   private FakeBridge bridge;
   private Rollup<Long> rollup;
-  private BridgeWriter writer;
+  private StateBridgeCalls writer;
   private JsonRpc provider;
   private final Http http = new Http("test", JsonRpc.MAX_RESPONSE_BYTES);
 
@@ -73,10 +73,10 @@ class BridgeWriterTest {
     http.close();
   }
 
-  private BridgeWriter newWriter(BridgeAccess proofs) {
+  private StateBridgeCalls newWriter(BridgeAccess proofs) {
     Settlement settlement = rollup.ethereum.find(Settlement.class).orElseThrow();
     SignatureExchange run = settlement.find(SignatureExchange.class).orElseThrow();
-    return new BridgeWriter(
+    return new StateBridgeCalls(
         rollup.ethereum.find(StateKind.class).orElseThrow().contract(),
         proofs,
         new StateUpdates(
@@ -86,7 +86,7 @@ class BridgeWriterTest {
             Optional.empty()));
   }
 
-  private BridgeWriter newWriter() {
+  private StateBridgeCalls newWriter() {
     return newWriter(rollup.ethereum.find(BridgeAccess.class).orElseThrow());
   }
 
@@ -94,12 +94,12 @@ class BridgeWriterTest {
     rollup.state().execute(transaction).join();
   }
 
-  private Optional<Bytes> update(BridgeWriter of) throws Exception {
+  private Optional<Bytes> update(StateBridgeCalls of) throws Exception {
     return of.next(new Contract(provider, bridge.lightClient)).map(Batches.Batch::call);
   }
 
   /** Decides a block, has a writer post its state, and returns the height. */
-  private long post(BridgeWriter of, Transaction transaction) throws Exception {
+  private long post(StateBridgeCalls of, Transaction transaction) throws Exception {
     execute(transaction);
     return bridge.accept(update(of).orElseThrow());
   }
@@ -134,7 +134,7 @@ class BridgeWriterTest {
   @Test
   @Tag("slow")
   void confirmsItsOwnStateBehindThoseOfAnotherWriter() throws Exception {
-    BridgeWriter other = newWriter();
+    StateBridgeCalls other = newWriter();
     post(other, OneMember.OTHER);
     long own = post(writer, OneMember.WITHDRAW);
     post(other, OneMember.OTHER);

@@ -16,7 +16,7 @@ import io.hotshot4j.ethereum.internal.l1.L1Header;
 import io.hotshot4j.ethereum.internal.l1.MessageQueue;
 import io.hotshot4j.ethereum.internal.l1.ParentChain;
 import io.hotshot4j.ethereum.internal.l1.Payer;
-import io.hotshot4j.ethereum.internal.l1.Payment;
+import io.hotshot4j.ethereum.internal.l1.PaymentRunner;
 import io.hotshot4j.ethereum.internal.l1.Reverts;
 import io.hotshot4j.ethereum.internal.l1.Sender;
 import io.hotshot4j.ethereum.internal.types.AbiWriter;
@@ -322,7 +322,7 @@ public final class L1Contracts implements AutoCloseable {
    */
   public Hash deposit(String bridge, String to, BigInteger wei, String id)
       throws IOException, InterruptedException {
-    return sendDeposit(bridge, to, wei, Payment.requireId(id));
+    return sendDeposit(bridge, to, wei, PaymentRunner.requireId(id));
   }
 
   private Hash sendDeposit(String bridge, String to, BigInteger wei, String id)

@@ -22,7 +22,7 @@ import io.hotshot4j.node.members.ChangeStatus;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.settlement.internal.seats.Agreement;
-import io.hotshot4j.settlement.internal.seats.Sealed;
+import io.hotshot4j.settlement.internal.seats.SealAtPosition;
 import io.hotshot4j.settlement.internal.seats.SeatChannel;
 import io.hotshot4j.settlement.internal.seats.TableReader;
 import io.hotshot4j.support.internal.text.FailureText;
@@ -220,7 +220,7 @@ public final class StakedMembers implements NodeExtension {
         Agreement.Report round = agreement.round(chain.get(), read.sealed(), read.problem(), now);
         report(
             new StakeStatus(
-                read.sealed().stream().mapToLong(Sealed::number).findAny(),
+                read.sealed().stream().mapToLong(SealAtPosition::number).findAny(),
                 read.sealed().map(it -> it.seats().size()).orElse(0),
                 round.notReady(),
                 round.isCurrent(),

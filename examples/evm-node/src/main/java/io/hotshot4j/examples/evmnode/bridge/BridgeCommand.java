@@ -6,7 +6,7 @@ import io.hotshot4j.ethereum.internal.l1.Contract;
 import io.hotshot4j.ethereum.internal.l1.L1Client;
 import io.hotshot4j.ethereum.internal.l1.MessageQueue;
 import io.hotshot4j.ethereum.internal.l1.Payer;
-import io.hotshot4j.ethereum.internal.l1.Payment;
+import io.hotshot4j.ethereum.internal.l1.PaymentRunner;
 import io.hotshot4j.ethereum.internal.l1.Sender;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.examples.evmnode.settlement.NodeApi;
@@ -101,7 +101,7 @@ abstract class BridgeCommand extends Subcommand {
 
   /** Returns the payment's id, or an empty string. */
   final String paymentId() {
-    return id == null ? "" : Payment.requireId(id);
+    return id == null ? "" : PaymentRunner.requireId(id);
   }
 
   /** Continues an earlier command, whose payment ends when this one succeeds. */

@@ -4,7 +4,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.client.HotShotClient;
-import io.hotshot4j.ethereum.internal.l1.Payment;
+import io.hotshot4j.ethereum.internal.l1.PaymentRunner;
 import io.hotshot4j.ethereum.internal.types.AbiWriter;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.examples.contracts.Contracts;
@@ -91,7 +91,7 @@ final class DeployProgram extends Subcommand {
       throws IOException, InterruptedException {
     say("light client " + lightClient);
     Bytes code =
-        Payment.creation(Contracts.executionBlocks(), new AbiWriter().address(lightClient));
+        PaymentRunner.creation(Contracts.executionBlocks(), new AbiWriter().address(lightClient));
     say("execution blocks " + contracts.deploy(code));
   }
 

@@ -10,7 +10,7 @@ import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.ethereum.internal.http.Http;
 import io.hotshot4j.ethereum.internal.http.RpcErrorException;
 import io.hotshot4j.ethereum.internal.l1.Contract;
-import io.hotshot4j.ethereum.internal.l1.Payment;
+import io.hotshot4j.ethereum.internal.l1.PaymentRunner;
 import io.hotshot4j.ethereum.internal.types.AbiWriter;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.ethereum.internal.types.Keccak;
@@ -41,7 +41,8 @@ record Witness(Contract contract, Contract lightClient, HotShotClient hotshot) {
       throws IOException, InterruptedException {
     String address =
         contracts.deploy(
-            Payment.creation(Contracts.witness(), new AbiWriter().address(lightClient.address())));
+            PaymentRunner.creation(
+                Contracts.witness(), new AbiWriter().address(lightClient.address())));
     return new Witness(
         new Contract(lightClient.provider(), EthereumAddress.parse(address)), lightClient, hotshot);
   }

@@ -6,7 +6,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.ethereum.internal.http.Rpc;
 import io.hotshot4j.ethereum.internal.l1.CreationGas;
-import io.hotshot4j.ethereum.internal.l1.Payment;
+import io.hotshot4j.ethereum.internal.l1.PaymentRunner;
 import io.hotshot4j.ethereum.internal.types.AbiWriter;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.ethereum.internal.types.Keccak;
@@ -41,7 +41,11 @@ public record Deployment(L1Contracts contracts) {
             .number(1)
             .word(Keccak.hash(payer.bytes()));
     CreationGas.require(
-        l1, payer, "Rollup", Optional.empty(), Payment.creation(Contracts.rollup(), arguments));
+        l1,
+        payer,
+        "Rollup",
+        Optional.empty(),
+        PaymentRunner.creation(Contracts.rollup(), arguments));
   }
 
   /** Deploys the light client of a rollup of phase 2. */

@@ -3,7 +3,7 @@ package io.hotshot4j.examples.l2adaptor.writer;
 import io.hotshot4j.adaptor.internal.Identity;
 import io.hotshot4j.ethereum.internal.http.Rpc;
 import io.hotshot4j.ethereum.internal.l1.Contract;
-import io.hotshot4j.ethereum.internal.l1.Payment;
+import io.hotshot4j.ethereum.internal.l1.PaymentRunner;
 import io.hotshot4j.ethereum.internal.types.AbiWriter;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.support.internal.json.Json;
@@ -36,7 +36,7 @@ public record OperatorRole(Contract contract, boolean isFixed) {
   }
 
   /** Proposes the next operator, as the current one, and returns the receipt. */
-  public Json propose(Payment payment, EthereumAddress next)
+  public Json propose(PaymentRunner payment, EthereumAddress next)
       throws IOException, InterruptedException {
     requireReplaceable();
     if (!operator().equals(payment.address())) {
@@ -49,7 +49,7 @@ public record OperatorRole(Contract contract, boolean isFixed) {
   }
 
   /** Accepts the role, as the proposed account, and returns the receipt. */
-  public Json accept(Payment payment) throws IOException, InterruptedException {
+  public Json accept(PaymentRunner payment) throws IOException, InterruptedException {
     requireReplaceable();
     if (!proposed().equals(Optional.of(payment.address()))) {
       throw new IOException(

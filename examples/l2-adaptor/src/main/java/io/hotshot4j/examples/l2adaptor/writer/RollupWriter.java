@@ -1,8 +1,8 @@
 package io.hotshot4j.examples.l2adaptor.writer;
 
-import io.hotshot4j.adaptor.internal.Backlog;
 import io.hotshot4j.adaptor.internal.Namespace;
 import io.hotshot4j.adaptor.internal.Phases;
+import io.hotshot4j.adaptor.internal.RollupTransactionScan;
 import io.hotshot4j.adaptor.internal.StateBatches;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.ethereum.internal.l1.BatchWriter;
@@ -31,9 +31,9 @@ public final class RollupWriter {
       TransactionBatches phase1,
       LightClientCalls calls,
       Optional<Path> storage) {
-    Backlog backlog =
-        new Backlog(
-            Backlog.of(Namespace.of(hotshot, id.namespace())),
+    RollupTransactionScan backlog =
+        new RollupTransactionScan(
+            RollupTransactionScan.of(Namespace.of(hotshot, id.namespace())),
             new ValidTransactions(id, progress::stage));
     Batches phase2 =
         new StateBatches(hotshot::height, backlog, calls::update, settings.maxStateAge());

@@ -1,8 +1,8 @@
 package io.hotshot4j.examples.l2adaptor.writer;
 
-import io.hotshot4j.adaptor.internal.Backlog;
 import io.hotshot4j.adaptor.internal.DataBatches;
 import io.hotshot4j.adaptor.internal.Namespace;
+import io.hotshot4j.adaptor.internal.RollupTransactionScan;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.ethereum.internal.l1.Batches;
@@ -47,7 +47,7 @@ public final class TransactionBatches implements Batches {
       Supplier<Optional<Stage>> stage,
       boolean release2) {
     return new TransactionBatches(
-        Backlog.of(Namespace.of(hotshot, rollup.namespace())),
+        RollupTransactionScan.of(Namespace.of(hotshot, rollup.namespace())),
         hotshot::height,
         rollup,
         reached,
@@ -56,7 +56,7 @@ public final class TransactionBatches implements Batches {
   }
 
   TransactionBatches(
-      Backlog.Source source,
+      RollupTransactionScan.Source source,
       LongSupplier networkHeight,
       RollupId rollup,
       LongSupplier reached,

@@ -1,6 +1,6 @@
 package io.hotshot4j.examples.l2adaptor.writer;
 
-import io.hotshot4j.adaptor.internal.Backlog;
+import io.hotshot4j.adaptor.internal.RollupTransactionScan;
 import io.hotshot4j.client.OrderedTransaction;
 import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.examples.l2adaptor.chain.Derivation;
@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Makes only valid Ethereum transactions cause a batch. Not thread-safe. */
-final class ValidTransactions implements Supplier<Backlog.Filter> {
+final class ValidTransactions implements Supplier<RollupTransactionScan.Filter> {
   private final Supplier<Optional<Stage>> feedStage;
   private AtStage last;
 
@@ -23,12 +23,13 @@ final class ValidTransactions implements Supplier<Backlog.Filter> {
 
   /** An activation records its height, so the feed's stage also holds for all earlier blocks. */
   @Override
-  public Backlog.Filter get() {
+  public RollupTransactionScan.Filter get() {
     last = new AtStage(last.id(), last.rules(), feedStage.get().orElse(last.stage()));
     return last;
   }
 
-  private record AtStage(RollupId id, Rules rules, Stage stage) implements Backlog.Filter {
+  private record AtStage(RollupId id, Rules rules, Stage stage)
+      implements RollupTransactionScan.Filter {
     @Override
     public Predicate<OrderedTransaction> begin() {
       Derivation derivation = new Derivation(id, rules, stage);

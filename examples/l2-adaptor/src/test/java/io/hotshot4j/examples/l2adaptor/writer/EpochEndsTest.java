@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.hotshot4j.adaptor.internal.Backlog;
+import io.hotshot4j.adaptor.internal.RollupTransactionScan;
 import io.hotshot4j.adaptor.internal.StateBatches;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
@@ -238,7 +238,7 @@ class EpochEndsTest {
     RollupId id = new RollupId(genesis.hash(), Wallet.CHAIN, Wallet.CHAIN, 1, Optional.of(ROLLUP));
     List<OrderedTransaction> transfer =
         List.of(new OrderedTransaction(5, 0, 5000, TRANSFER, Hash.ZERO));
-    Backlog.Source source =
+    RollupTransactionScan.Source source =
         (from, more) -> {
           known = Math.max(known, Math.min(epochs.size(), (int) height / 10 + 1));
           assertFalse(
@@ -246,7 +246,7 @@ class EpochEndsTest {
         };
     return new StateBatches(
         () -> height,
-        new Backlog(source, new ValidTransactions(id, () -> Optional.of(Stage.USED))),
+        new RollupTransactionScan(source, new ValidTransactions(id, () -> Optional.of(Stage.USED))),
         new LightClientCalls(
                 genesis,
                 this::fetchEpochs,

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.adaptor.internal.Backlog;
+import io.hotshot4j.adaptor.internal.RollupTransactionScan;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
@@ -71,7 +71,7 @@ class TransactionBatchesTest {
 
   /** Its source returns two blocks at a time. */
   private TransactionBatches batches(boolean release2) {
-    Backlog.Source source =
+    RollupTransactionScan.Source source =
         (from, more) -> {
           for (long next = from; more.test(range(next, Math.min(next + 2, height + 1))); ) {
             next += 2;

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.adaptor.internal.Backlog;
 import io.hotshot4j.adaptor.internal.Phases;
+import io.hotshot4j.adaptor.internal.RollupTransactionScan;
 import io.hotshot4j.adaptor.internal.StateBatches;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
@@ -99,7 +99,8 @@ class WriterRoundsTest {
             List.of(new JsonRpc(l1.url(), TIMEOUT)), time());
     Sender sender = Sender.writer(client, Payer.of(KEY), TIMEOUT, 50 * GWEI, 2 * GAS_LIMIT);
     RollupId id = new RollupId(HASH, Wallet.CHAIN, Wallet.CHAIN, 1, Optional.of(ROLLUP));
-    Backlog backlog = new Backlog(this::read, new ValidTransactions(id, () -> stage));
+    RollupTransactionScan backlog =
+        new RollupTransactionScan(this::read, new ValidTransactions(id, () -> stage));
     return new BatchWriter(
         client,
         ROLLUP,

@@ -71,8 +71,8 @@ public final class ApiServer implements AutoCloseable {
     BlockAnswers answers = new BlockAnswers(decided);
     Streams streams =
         new Streams(decided, answers, settings.trustedProxies(), settings.pageOrigins());
-    Submission submission =
-        new Submission(
+    SubmitRoutes submission =
+        new SubmitRoutes(
             node,
             chain,
             guards,
@@ -84,13 +84,13 @@ public final class ApiServer implements AutoCloseable {
           submission.register(config);
           Throttle large = new Throttle(LARGE_ANSWERS);
           ImmutableCaching lasting = new ImmutableCaching(node);
-          new Availability(decided, answers, lasting, large).register(config.routes, BASE);
+          new AvailabilityRoutes(decided, answers, lasting, large).register(config.routes, BASE);
           streams.register(config.routes, BASE);
           new Proofs(decided, answers, lasting, large, execution.isEmpty())
               .register(config.routes, BASE);
           NamespaceRange ranges = new NamespaceRange(decided, large);
           ranges.register(config.routes, BASE);
-          Verdicts verdicts = new Verdicts(decided, node);
+          SettlementLookups verdicts = new SettlementLookups(decided, node);
           new SettledRoutes(decided, verdicts, ranges, large).register(config.routes, BASE);
           new HeaderWindow(decided, answers).register(config.routes, BASE);
           new Explorer(decided, large).register(config.routes, BASE);

@@ -66,9 +66,22 @@ final class EspressoRoutes {
     for (String module : List.of("/status", "/node")) {
       routes.get(BASE + module + "/block-height", c -> Json.write(c, answers.blockCount()));
     }
-    blocks(routes, "/header", "/hash", "/payload-hash", Availability.SMALL_RANGE, answers::header);
-    blocks(routes, "/block", "/hash", "/payload-hash", Availability.LARGE_RANGE, answers::block);
-    blocks(routes, "/payload", "/block-hash", "/hash", Availability.LARGE_RANGE, answers::payload);
+    blocks(
+        routes,
+        "/header",
+        "/hash",
+        "/payload-hash",
+        AvailabilityRoutes.SMALL_RANGE,
+        answers::header);
+    blocks(
+        routes, "/block", "/hash", "/payload-hash", AvailabilityRoutes.LARGE_RANGE, answers::block);
+    blocks(
+        routes,
+        "/payload",
+        "/block-hash",
+        "/hash",
+        AvailabilityRoutes.LARGE_RANGE,
+        answers::payload);
     namespaces(routes);
     transactions(routes);
     windows(routes);
@@ -108,7 +121,7 @@ final class EspressoRoutes {
               long namespace = Parameters.namespace(c);
               range(
                   c,
-                  Availability.LARGE_RANGE,
+                  AvailabilityRoutes.LARGE_RANGE,
                   block -> NamespaceAnswer.withoutProof(own.namespace(block, namespace)));
             }));
     routes.get(

@@ -25,7 +25,8 @@ import java.util.function.Function;
 import java.util.function.LongPredicate;
 
 /** The routes that prove which blocks are void, in a network with a DA committee. */
-record SettledRoutes(Chain chain, Verdicts verdicts, NamespaceRange ranges, Throttle large) {
+record SettledRoutes(
+    Chain chain, SettlementLookups verdicts, NamespaceRange ranges, Throttle large) {
   void register(RoutesConfig routes, String base) {
     String path = base + "/availability/settled";
     routes.get(path + "/{height}", this::certified);
@@ -51,7 +52,7 @@ record SettledRoutes(Chain chain, Verdicts verdicts, NamespaceRange ranges, Thro
       return new Query(
           Deferred.of(context),
           wait,
-          Verdicts.deadline(wait),
+          SettlementLookups.deadline(wait),
           Parameters.query(context, "epoch", View.MAX_VALUE));
     }
   }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * signs only blocks that it has decided, and each height has one, so anyone may ask at any time.
  * Also serves each epoch's committee and its stored signatures on the epoch's end.
  */
-record StateSignatures(Chain chain, Verdicts verdicts, NodeGateway node) {
+record StateSignatures(Chain chain, SettlementLookups verdicts, NodeGateway node) {
   void register(RoutesConfig routes, String base) {
     routes.get(base + "/state-signature/block/{height}", this::sign);
     routes.get(base + "/state-signature/epoch/{epoch}", this::signers);
@@ -85,7 +85,7 @@ record StateSignatures(Chain chain, Verdicts verdicts, NodeGateway node) {
       context.future(
           () ->
               verdicts
-                  .await(request, height, Verdicts.deadline(Duration.ZERO), verdicts::has)
+                  .await(request, height, SettlementLookups.deadline(Duration.ZERO), verdicts::has)
                   .thenRun(() -> request.run(answer)));
       return;
     }

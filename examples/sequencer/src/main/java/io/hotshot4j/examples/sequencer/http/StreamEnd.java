@@ -24,7 +24,7 @@ record StreamEnd(int code, String reason) {
         reason.length() <= LONGEST ? reason : reason.substring(0, LONGEST - 3) + "...");
   }
 
-  void close(StreamLine line) {
+  void close(StreamConnection line) {
     line.close(code, reason);
   }
 }

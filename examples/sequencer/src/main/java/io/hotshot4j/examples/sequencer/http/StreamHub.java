@@ -55,7 +55,7 @@ final class StreamHub {
 
   private final LongSupplier height;
   private final SharedMessages messages;
-  private final StreamTurns turns;
+  private final StreamScheduler turns;
   private final AtomicBoolean isRoundDue = new AtomicBoolean();
 
   private final Set<StreamReader> readers = new LinkedHashSet<>();
@@ -79,7 +79,7 @@ final class StreamHub {
    *
    * @param height supplies the height of the latest block
    */
-  StreamHub(LongSupplier height, SharedMessages messages, StreamTurns turns) {
+  StreamHub(LongSupplier height, SharedMessages messages, StreamScheduler turns) {
     this.height = height;
     this.messages = messages;
     this.turns = turns;

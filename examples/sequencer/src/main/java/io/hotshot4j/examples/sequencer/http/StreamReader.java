@@ -9,7 +9,7 @@ import java.util.List;
  */
 final class StreamReader {
   final StreamFeed feed;
-  final StreamLine line;
+  final StreamConnection line;
 
   /** The height of the next message. */
   long next;
@@ -25,7 +25,7 @@ final class StreamReader {
 
   boolean isGone;
 
-  StreamReader(StreamFeed feed, long from, StreamLine line) {
+  StreamReader(StreamFeed feed, long from, StreamConnection line) {
     this.feed = feed;
     this.next = from;
     this.line = line;

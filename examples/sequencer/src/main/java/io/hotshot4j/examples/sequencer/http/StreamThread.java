@@ -9,7 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A real thread for streams. It drops tasks that are submitted after it is closed. */
-final class StreamThread implements StreamTurns, AutoCloseable {
+final class StreamThread implements StreamScheduler, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(StreamThread.class);
 
   private final ScheduledThreadPoolExecutor executor =

@@ -22,7 +22,7 @@ import org.eclipse.jetty.websocket.core.WebSocketCoreSession;
  * Sends a stream over a Jetty WebSocket. It uses Jetty's core API, because the public one takes
  * text only as a string, which would be encoded again for each reader, and does not batch writes.
  */
-final class WebSocketLine implements StreamLine {
+final class WebSocketLine implements StreamConnection {
   /** The output buffer's size. Messages of up to a quarter of it are batched into one write. */
   private static final int BATCH_BYTES = 32 << 10;
 

@@ -106,7 +106,7 @@ public final class AcceptedLog implements AutoCloseable {
    */
   public static AcceptedDamage read(Path file, PoolLimits limits, Consumer<Transaction> each)
       throws IOException {
-    return AcceptedStart.read(
+    return AcceptedLogLoader.read(
         file,
         transaction -> {
           if (transaction.bytes().length() <= limits.transactionBytes()) {

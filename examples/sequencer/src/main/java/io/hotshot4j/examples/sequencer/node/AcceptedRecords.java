@@ -80,8 +80,8 @@ final class AcceptedRecords {
     this.path = path;
     this.opener = opener;
     this.onLost = onLost;
-    report(AcceptedStart.read(path, transaction -> {}));
-    AcceptedStart.compact(path);
+    report(AcceptedLogLoader.read(path, transaction -> {}));
+    AcceptedLogLoader.compact(path);
     file = new AcceptedFile(path, opener);
     try {
       while (size() < file.size()) {
@@ -92,7 +92,7 @@ final class AcceptedRecords {
       throw e;
     }
     sequence = parts.stream().mapToLong(part -> part.sequence).max().orElse(0);
-    AcceptedStart.recordSize(path, file.size());
+    AcceptedLogLoader.recordSize(path, file.size());
   }
 
   private void report(AcceptedDamage damage) {
@@ -175,7 +175,7 @@ final class AcceptedRecords {
         parts.set((int) (next.position / BYTES), next);
       } else {
         parts.add(next);
-        AcceptedStart.recordSize(path, size());
+        AcceptedLogLoader.recordSize(path, size());
       }
       current = next;
       warned = false;

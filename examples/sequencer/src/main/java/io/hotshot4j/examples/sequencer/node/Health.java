@@ -38,11 +38,11 @@ final class Health {
   private volatile Optional<String> trouble = Optional.empty();
 
   // Guarded by this.
-  private final Since undecided = new Since();
-  private final Since waiting = new Since();
-  private final Since failing = new Since();
-  private final Since standing = new Since();
-  private final Since joining = new Since();
+  private final ConditionTimer undecided = new ConditionTimer();
+  private final ConditionTimer waiting = new ConditionTimer();
+  private final ConditionTimer failing = new ConditionTimer();
+  private final ConditionTimer standing = new ConditionTimer();
+  private final ConditionTimer joining = new ConditionTimer();
   private final CatchUp catchUp = new CatchUp();
   private long height = -1;
   private long applied = -1;

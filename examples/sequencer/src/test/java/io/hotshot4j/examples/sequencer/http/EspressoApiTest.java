@@ -161,7 +161,7 @@ class EspressoApiTest {
             KNOWN.bytes().toByteArray())) {
       api.error(400, "malformed_transaction", submit(body, BINARY));
     }
-    int most = Submission.MAX_TRANSACTION - NamespacedTransaction.PREFIX_LENGTH;
+    int most = SubmitRoutes.MAX_TRANSACTION - NamespacedTransaction.PREFIX_LENGTH;
     api.error(413, "too_large", submit(binary(1, most + 1, new byte[most + 1]), BINARY));
     assertEquals(List.of(), api.node.submitted);
     assertEquals(200, submit(binary(1, most, new byte[most]), BINARY).statusCode());

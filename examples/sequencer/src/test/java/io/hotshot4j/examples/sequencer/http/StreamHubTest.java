@@ -46,7 +46,7 @@ class StreamHubTest {
   }
 
   /** Tasks in order of their time. */
-  private static final class Turns implements StreamTurns {
+  private static final class Turns implements StreamScheduler {
     private record Task(long time, long number, Runnable work) {}
 
     private final PriorityQueue<Task> tasks =
@@ -79,7 +79,7 @@ class StreamHubTest {
   }
 
   /** A reader who takes what he is sent when the test says so. */
-  private static final class Line implements StreamLine {
+  private static final class Line implements StreamConnection {
     private final Deque<Callback> sent = new ArrayDeque<>();
     private final List<String> ends = new ArrayList<>();
     private int messages;

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  * transaction causes a call; other records wait for the next transaction. Not thread-safe.
  */
 public final class DataBatches implements Batches {
-  private final Backlog.Source source;
+  private final RollupTransactionScan.Source source;
   private final Supplier<Optional<Format>> format;
   private Optional<Idle> idle = Optional.empty();
 
@@ -39,7 +39,7 @@ public final class DataBatches implements Batches {
   public record Format(Function<List<OrderedTransaction>, List<Cut>> cut, long until) {}
 
   /** Creates a source of batches, which has none while the format is unknown. */
-  public DataBatches(Backlog.Source source, Supplier<Optional<Format>> format) {
+  public DataBatches(RollupTransactionScan.Source source, Supplier<Optional<Format>> format) {
     this.source = source;
     this.format = format;
   }
@@ -80,14 +80,14 @@ public final class DataBatches implements Batches {
   /** A call that is being filled. */
   private final class Draft {
     private final Idle start;
-    private final ForcedParts call;
+    private final ForceBatchesCall call;
     private final List<Cut> added = new ArrayList<>();
     private long until;
     private boolean isFull;
 
     Draft(Idle start) {
       this.start = start;
-      this.call = new ForcedParts(start.height(), start.part());
+      this.call = new ForceBatchesCall(start.height(), start.part());
       this.until = start.until();
       add(start.blocks());
     }

@@ -20,7 +20,10 @@ import java.util.function.LongSupplier;
  * to keep its escape hatch closed. The ends of epochs come first, whether or not there is a batch.
  */
 public record StateBatches(
-    LongSupplier hotshotHeight, Backlog backlog, Updates updates, Duration maxStateAge)
+    LongSupplier hotshotHeight,
+    RollupTransactionScan backlog,
+    Updates updates,
+    Duration maxStateAge)
     implements Batches {
   private static final int STATE_WORDS = 7;
   private static final String SEQUENCE =

@@ -12,10 +12,10 @@ import io.hotshot4j.query.PayloadLog;
 import io.hotshot4j.query.Pruner;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.internal.db.Backfill;
-import io.hotshot4j.query.internal.db.Backlog;
-import io.hotshot4j.query.internal.db.EmptyBlocks;
+import io.hotshot4j.query.internal.db.EmptyBlockDeferringWriter;
 import io.hotshot4j.query.internal.db.FileCheck;
 import io.hotshot4j.query.internal.db.LocalWriter;
+import io.hotshot4j.query.internal.db.LogCopier;
 import io.hotshot4j.query.internal.db.QueryDatabase;
 import java.nio.file.Path;
 import java.util.List;
@@ -134,7 +134,9 @@ public final class QueryStore implements AutoCloseable {
     if (database.isInDirectory()) {
       return LocalWriter.start(database, log, retrieves);
     }
-    return isEmbedded ? new EmptyBlocks(database) : Backlog.start(database, log, retrieves);
+    return isEmbedded
+        ? new EmptyBlockDeferringWriter(database)
+        : LogCopier.start(database, log, retrieves);
   }
 
   /**

@@ -51,22 +51,23 @@ final class Endpoint {
     long deadline = began + retryTime.toNanos();
     boolean isBrief = retryTime.equals(L1Client.BRIEF_RETRIES);
     Backoff pauses = pauses();
-    Map<Failure, Integer> failures = new TreeMap<>();
+    Map<RpcFailureKind, Integer> failures = new TreeMap<>();
     try {
       while (true) {
         awaitTurn(isBrief ? deadline : began + LONGEST_WAIT.toNanos());
         try {
           return rpc.call(method, parameters);
         } catch (RpcException e) {
-          Failure failure = Failure.of(method, e);
+          RpcFailureKind failure = RpcFailureKind.of(method, e);
           int count = failures.merge(failure, 1, Integer::sum);
           // A provider's server that is one block behind lacks that block for a whole slot.
           boolean repeats =
               count < failure.attempts
-                  || (failure == Failure.LAGGING
+                  || (failure == RpcFailureKind.LAGGING
                       && time.nanoTime() - began < ProviderLagGuard.SLOT.toNanos());
           Duration asked = retryAfter(e.retryAfter());
-          if (failure == Failure.RATE_LIMITED || (failure != Failure.ANSWER && !asked.isZero())) {
+          if (failure == RpcFailureKind.RATE_LIMITED
+              || (failure != RpcFailureKind.ANSWER && !asked.isZero())) {
             long own = TimeUnit.MILLISECONDS.toNanos(pauses.next());
             extend(new Pause(time.nanoTime() + Math.max(asked.toNanos(), own), e));
           } else if (repeats) {
@@ -78,7 +79,7 @@ final class Endpoint {
         }
       }
     } catch (RpcException e) {
-      throw e.withArrival(failures.keySet().stream().anyMatch(Failure::mayHaveArrived));
+      throw e.withArrival(failures.keySet().stream().anyMatch(RpcFailureKind::mayHaveArrived));
     }
   }
 

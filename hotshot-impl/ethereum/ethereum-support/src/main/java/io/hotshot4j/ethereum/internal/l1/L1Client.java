@@ -143,7 +143,7 @@ public final class L1Client implements Rpc, L1Connection, AutoCloseable {
    * because of its provider.
    */
   public static boolean isAnswer(String method, RpcException failure) {
-    return Failure.of(method, failure) == Failure.ANSWER;
+    return RpcFailureKind.of(method, failure) == RpcFailureKind.ANSWER;
   }
 
   /** Returns the scheduler that provides this client's clock and threads. */
@@ -337,8 +337,8 @@ public final class L1Client implements Rpc, L1Connection, AutoCloseable {
 
   private static boolean needsTime(IOException failure) {
     return failure instanceof RpcException call
-        && Set.of(Failure.RATE_LIMITED, Failure.LAGGING, Failure.BROKEN)
-            .contains(Failure.of("", call));
+        && Set.of(RpcFailureKind.RATE_LIMITED, RpcFailureKind.LAGGING, RpcFailureKind.BROKEN)
+            .contains(RpcFailureKind.of("", call));
   }
 
   /**

@@ -177,7 +177,7 @@ record NonceSearch(L1Client l1, long chainId, EthereumAddress account, long nonc
     try {
       return Optional.of(l1.call(method, of.toString(), Json.quantity(block)));
     } catch (RpcErrorException e) {
-      if (Failure.of("", e) != Failure.DECLINED) {
+      if (RpcFailureKind.of("", e) != RpcFailureKind.DECLINED) {
         throw e;
       }
       return Optional.empty();

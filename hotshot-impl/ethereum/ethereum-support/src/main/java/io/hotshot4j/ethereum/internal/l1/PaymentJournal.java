@@ -40,7 +40,7 @@ public final class PaymentJournal {
   private static final int RECENT_NONCES = 64;
 
   private final Optional<Path> directory;
-  private final List<Attempt> attempts = new ArrayList<>();
+  private final List<NonceTransactions> attempts = new ArrayList<>();
   private long next;
 
   private PaymentJournal(Optional<Path> directory) {
@@ -150,14 +150,14 @@ public final class PaymentJournal {
   }
 
   /** Adds a file's payments to a list, and returns its next nonce. */
-  private static long read(Path file, List<Attempt> into) throws IOException {
+  private static long read(Path file, List<NonceTransactions> into) throws IOException {
     try {
       Json content = Json.parse("it", Files.readAllBytes(file));
       if (content.field("format").integer() != FORMAT) {
         throw new JsonException("a later release has written it");
       }
       for (Json entry : content.field("payments").items()) {
-        into.add(Attempt.of(entry));
+        into.add(NonceTransactions.of(entry));
       }
       return content.field("next").integer();
     } catch (NoSuchFileException e) {
@@ -171,13 +171,13 @@ public final class PaymentJournal {
     }
   }
 
-  List<Attempt> attempts() {
+  List<NonceTransactions> attempts() {
     return List.copyOf(attempts);
   }
 
   /** Returns the payment with an id, however old. */
-  Optional<Attempt> withId(String id) throws IOException {
-    Predicate<Attempt> hasId = it -> it.origin.id().equals(id);
+  Optional<NonceTransactions> withId(String id) throws IOException {
+    Predicate<NonceTransactions> hasId = it -> it.origin.id().equals(id);
     if (directory.isPresent() && attempts.stream().noneMatch(hasId)) {
       read(fileOf(directory.get(), id), attempts);
     }
@@ -194,12 +194,12 @@ public final class PaymentJournal {
   }
 
   /** Makes an attempt's present state durable. */
-  void put(Attempt attempt) throws IOException {
+  void put(NonceTransactions attempt) throws IOException {
     boolean isNew = !attempts.contains(attempt);
     if (isNew) {
       attempts.add(attempt);
     }
-    for (Attempt other : attempts) {
+    for (NonceTransactions other : attempts) {
       if (other.nonce == attempt.nonce && !other.equals(attempt)) {
         other.exclude(attempt);
         attempt.exclude(other);
@@ -227,7 +227,7 @@ public final class PaymentJournal {
   }
 
   /** Forgets an attempt that can have no effect any more. */
-  void remove(Attempt attempt) throws IOException {
+  void remove(NonceTransactions attempt) throws IOException {
     if (attempts.remove(attempt)) {
       save();
     }
@@ -237,9 +237,9 @@ public final class PaymentJournal {
    * Removes the matching payments, whose caller knows the result. Payments with an id are kept, and
    * old ones move to files of their own.
    */
-  void complete(Predicate<Attempt> which) throws IOException {
+  void complete(Predicate<NonceTransactions> which) throws IOException {
     attempts.removeIf(which.and(it -> it.origin.id().isEmpty()));
-    for (Attempt it : attempts()) {
+    for (NonceTransactions it : attempts()) {
       if (directory.isPresent() && !it.origin.id().isEmpty() && it.nonce + RECENT_NONCES < next) {
         write(fileOf(directory.get(), it.origin.id()), List.of(it));
         attempts.remove(it);
@@ -254,8 +254,8 @@ public final class PaymentJournal {
     }
   }
 
-  private void write(Path file, List<Attempt> content) throws IOException {
-    List<?> entries = content.stream().map(Attempt::toJson).toList();
+  private void write(Path file, List<NonceTransactions> content) throws IOException {
+    List<?> entries = content.stream().map(NonceTransactions::toJson).toList();
     byte[] bytes = Json.write(Map.of("format", FORMAT, "next", next, "payments", entries));
     try {
       DurableFiles.rewrite(file, out -> out.write(bytes));

@@ -87,7 +87,7 @@ final class ProviderLagGuard {
       } catch (RpcException e) {
         if (!isAtHead
             || retryTime.equals(L1Client.BRIEF_RETRIES)
-            || Failure.of(method, e) != Failure.LAGGING) {
+            || RpcFailureKind.of(method, e) != RpcFailureKind.LAGGING) {
           throw e;
         }
         // The head was false, or has been reorganized away.
@@ -116,7 +116,7 @@ final class ProviderLagGuard {
   private int attemptsIfEmpty(String method, List<@Nullable Object> parameters, boolean atLatest) {
     Object first = parameters.isEmpty() ? "" : parameters.get(0);
     if (method.equals(BLOCK) && first instanceof String tag && tag.matches("0x[0-9a-f]{1,15}")) {
-      return Long.decode(tag) <= highest().number() ? Failure.LAGGING.attempts : 1;
+      return Long.decode(tag) <= highest().number() ? RpcFailureKind.LAGGING.attempts : 1;
     }
     boolean isGetter =
         method.equals("eth_call") && first instanceof Map<?, ?> call && !call.containsKey("from");
@@ -205,8 +205,8 @@ final class ProviderLagGuard {
       return Optional.of(block).filter(it -> !it.isNull());
     } catch (RpcException e) {
       // Providers refuse a future block with all kinds of errors.
-      if (!Set.of(Failure.LAGGING, Failure.DECLINED, Failure.BROKEN)
-          .contains(Failure.of(BLOCK, e))) {
+      if (!Set.of(RpcFailureKind.LAGGING, RpcFailureKind.DECLINED, RpcFailureKind.BROKEN)
+          .contains(RpcFailureKind.of(BLOCK, e))) {
         throw e;
       }
       return Optional.empty();

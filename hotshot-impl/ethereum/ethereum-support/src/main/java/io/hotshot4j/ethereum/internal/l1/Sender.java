@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A {@linkplain #wallet wallet} shares its account with other programs, so it replaces only the
  * transaction that it is waiting for, and earlier ones of its own that no pool shows. {@link
- * Transfer} keeps it from paying twice. A {@linkplain #writer writer} owns its account, and
+ * AtMostOnceCall} keeps it from paying twice. A {@linkplain #writer writer} owns its account, and
  * replaces whatever is stuck there. Not thread-safe.
  */
 public final class Sender {
@@ -49,7 +49,7 @@ public final class Sender {
   @FunctionalInterface
   public interface Job<T> {
     /** Does the job. */
-    T run(Payment payment) throws IOException, InterruptedException;
+    T run(PaymentRunner payment) throws IOException, InterruptedException;
   }
 
   /**
@@ -72,10 +72,10 @@ public final class Sender {
   private final Duration feeRaiseDelay;
   private final BigInteger maxGasPrice;
   private final GasBudget budget;
-  private final Payment payment;
+  private final PaymentRunner payment;
 
   /** A writer's last attempt, until it is mined. A later call with its nonce must outbid it. */
-  private Optional<Attempt> posted = Optional.empty();
+  private Optional<NonceTransactions> posted = Optional.empty();
 
   private volatile Optional<BigInteger> balance = Optional.empty();
   private long chainId;
@@ -96,7 +96,7 @@ public final class Sender {
     this.feeRaiseDelay = feeRaiseDelay;
     this.maxGasPrice = BigInteger.valueOf(settings.maxGasPrice());
     this.budget = new GasBudget(gasPerDay, time::nanoTime);
-    this.payment = new Payment(this, l1, settings);
+    this.payment = new PaymentRunner(this, l1, settings);
   }
 
   /** Returns a sender for {@link #pay} that logs its hashes. */
@@ -212,16 +212,17 @@ public final class Sender {
           "the daily limit of %s gas is reached (%s)"
               .formatted(budget.limit(), L1AdviceNames.GAS_PER_DAY));
     }
-    Optional<Fees> pooled = posted.filter(it -> it.nonce == nonce).flatMap(Attempt::pooled);
-    Attempt attempt = new Attempt(call, nonce, gas, origin("", head), pooled);
+    Optional<Fees> pooled =
+        posted.filter(it -> it.nonce == nonce).flatMap(NonceTransactions::pooled);
+    NonceTransactions attempt = new NonceTransactions(call, nonce, gas, origin("", head), pooled);
     posted = Optional.of(attempt);
     Optional<Json> receipt = send(attempt, NonceSearch::recent).receipt();
     posted = posted.filter(it -> receipt.isEmpty());
     return receipt;
   }
 
-  private Attempt.Origin origin(String id, long block) {
-    return new Attempt.Origin(id, block, time.currentTimeMillis() / 1000);
+  private NonceTransactions.Origin origin(String id, long block) {
+    return new NonceTransactions.Origin(id, block, time.currentTimeMillis() / 1000);
   }
 
   void tell(String line) {
@@ -252,7 +253,7 @@ public final class Sender {
    * transactions, on which the call's result may depend. A transaction that a provider showed
    * earlier gets some time to reappear, and is then considered dropped.
    */
-  Attempt begin(Call call, String id) throws IOException, InterruptedException {
+  NonceTransactions begin(Call call, String id) throws IOException, InterruptedException {
     for (long polls = 0; ; polls++) {
       long head = l1.head();
       String block = Json.quantity(head);
@@ -263,7 +264,7 @@ public final class Sender {
         // Randomize the gas limit. With a stale nonce, an equal payment would otherwise have the
         // same hash as the previous one.
         long gas = estimate(call, block) + time.random().nextInt(GAS_JITTER);
-        return new Attempt(call, nonce, gas, origin(id, head), Optional.empty());
+        return new NonceTransactions(call, nonce, gas, origin(id, head), Optional.empty());
       }
       if (polls == WAIT_FOR_OTHERS.dividedBy(POLL)) {
         throw otherIsPending(nonce);
@@ -312,14 +313,15 @@ public final class Sender {
     Call filler = new Call(Optional.of(address()), Bytes.EMPTY, BigInteger.ZERO);
     for (long free = count(head()); free < nonce && count("pending") == free; free++) {
       long gas = estimate(filler, "latest");
-      Attempt attempt = new Attempt(filler, free, gas, origin("", l1.head()), Optional.empty());
+      NonceTransactions attempt =
+          new NonceTransactions(filler, free, gas, origin("", l1.head()), Optional.empty());
       send(attempt, NonceSearch::recent);
       payment.journal().remove(attempt);
     }
   }
 
   /** Sends the attempt in each round, with higher fees if needed, until its nonce is used. */
-  Outcome send(Attempt attempt, Search search) throws IOException, InterruptedException {
+  Outcome send(NonceTransactions attempt, Search search) throws IOException, InterruptedException {
     int turn = 0;
     long lastRound = time.nanoTime() + MAX_RAISES * feeRaiseDelay.toNanos();
     while (true) {
@@ -365,7 +367,7 @@ public final class Sender {
     }
   }
 
-  private void offer(Attempt attempt) throws IOException {
+  private void offer(NonceTransactions attempt) throws IOException {
     if (attempt.wasOffered() && count("latest") > attempt.nonce) {
       return;
     }
@@ -394,7 +396,7 @@ public final class Sender {
     }
   }
 
-  private boolean offer(Attempt attempt, Fees fees) throws IOException {
+  private boolean offer(NonceTransactions attempt, Fees fees) throws IOException {
     boolean isAccepted =
         attempt.offer(
             l1,
@@ -418,7 +420,7 @@ public final class Sender {
    * outbid only this wallet's own payments, never someone else's transaction. After any other
    * refusal, they rise to what the chain may demand.
    */
-  private Fees nextBid(Attempt attempt, FeePolicy feePolicy, Fees refused) {
+  private Fees nextBid(NonceTransactions attempt, FeePolicy feePolicy, Fees refused) {
     if (!attempt.isOutbid()) {
       return feePolicy.atLeast(refused.tip(), refused.cap());
     }
@@ -437,7 +439,7 @@ public final class Sender {
    * Polls until the attempt's nonce is used, and returns the outcome. Returns empty if the time
    * runs out or the base fee exceeds the fee cap, and throws if the last poll fails.
    */
-  private Optional<Outcome> await(Attempt attempt, Search search, Duration limit)
+  private Optional<Outcome> await(NonceTransactions attempt, Search search, Duration limit)
       throws IOException, InterruptedException {
     long end = time.nanoTime() + limit.toNanos();
     int misses = 0;
@@ -470,7 +472,7 @@ public final class Sender {
   }
 
   /** Finds out which transaction has used the nonce. */
-  private Optional<Outcome> outcome(Attempt attempt, Search search, boolean isOver)
+  private Optional<Outcome> outcome(NonceTransactions attempt, Search search, boolean isOver)
       throws IOException {
     Optional<Json> receipt = attempt.receipt(l1);
     if (receipt.isPresent()) {
@@ -515,7 +517,7 @@ public final class Sender {
     return call.estimate(l1, address(), block);
   }
 
-  private boolean isPricedOut(Attempt attempt) throws IOException {
+  private boolean isPricedOut(NonceTransactions attempt) throws IOException {
     return attempt.pooled().isPresent() && attempt.pooled().get().cap().compareTo(baseFee()) < 0;
   }
 
@@ -523,7 +525,7 @@ public final class Sender {
     return l1.call("eth_getBlockByNumber", "latest", false).field("baseFeePerGas").quantity();
   }
 
-  private FeePolicy feePolicy(Attempt attempt) throws IOException {
+  private FeePolicy feePolicy(NonceTransactions attempt) throws IOException {
     BigInteger baseFee = baseFee();
     if (baseFee.compareTo(maxGasPrice) >= 0) {
       throw new L1Fault(

@@ -51,7 +51,7 @@ public final class RollupApi implements AutoCloseable {
         WebServer.start(
             settings,
             guards,
-            List.of(EventStreams.QUOTA, ReadRoutes.WAITING, QuestionRoutes.QUOTA),
+            List.of(EventStreams.QUOTA, ReadRoutes.WAITING, QueryRoutes.QUOTA),
             config -> {
               config.jetty.modifyServer(jetty -> jetty.insertHandler(direct));
               addDirectRoutes(config.routes, served, guards);
@@ -98,7 +98,7 @@ public final class RollupApi implements AutoCloseable {
   }
 
   private void addQuestions(RoutesConfig routes, Builder served, Guards guards) {
-    QuestionRoutes questions = new QuestionRoutes(served.node, served.types);
+    QueryRoutes questions = new QueryRoutes(served.node, served.types);
     get(routes, "/v0/calls", questions::calls);
     post(
         routes,

@@ -48,7 +48,7 @@ public final class Relay {
   private final ClientPool pool;
   private final ScheduledExecutorService thread;
   private final LongSupplier nanoTime;
-  private final Backlog backlog;
+  private final RelayQueue backlog;
   private final LongWaitLogger waiting;
   private final AtomicLong relayed = new AtomicLong();
   private final AtomicBoolean sending = new AtomicBoolean();
@@ -81,7 +81,7 @@ public final class Relay {
     this.thread = thread;
     this.nanoTime = nanoTime;
     this.waiting = new LongWaitLogger(nanoTime, LOG::info, LOG::warn);
-    this.backlog = new Backlog(nanoTime, period);
+    this.backlog = new RelayQueue(nanoTime, period);
     this.rescannedNanos = nanoTime.getAsLong() - RESCAN_NANOS;
     this.loggedNanos = nanoTime.getAsLong() - LOG_NANOS;
   }

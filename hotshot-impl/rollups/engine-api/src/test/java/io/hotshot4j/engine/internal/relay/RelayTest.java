@@ -1,7 +1,7 @@
 package io.hotshot4j.engine.internal.relay;
 
 import static io.hotshot4j.engine.Expect.assertFails;
-import static io.hotshot4j.engine.internal.relay.BacklogTest.hashed;
+import static io.hotshot4j.engine.internal.relay.RelayQueueTest.hashed;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Writes blocks to a database in files, and never lets that stop the engine. Normally the engine
- * waits for each write. If one fails, or the database is damaged or far behind, a {@link Backlog}
+ * waits for each write. If one fails, or the database is damaged or far behind, a {@link LogCopier}
  * copies from the log instead, until it has caught up. Thread-safe.
  */
 public final class LocalWriter implements ArchiveWriter {
@@ -33,20 +33,20 @@ public final class LocalWriter implements ArchiveWriter {
   private static final CompletionStage<Void> DONE = CompletableFuture.completedStage(null);
 
   private final QueryDatabase database;
-  private final Backlog backlog;
-  private volatile EmptyBlocks direct;
+  private final LogCopier backlog;
+  private volatile EmptyBlockDeferringWriter direct;
 
-  LocalWriter(QueryDatabase database, Backlog backlog) {
+  LocalWriter(QueryDatabase database, LogCopier backlog) {
     this.database = database;
     this.backlog = backlog;
-    this.direct = new EmptyBlocks(database);
+    this.direct = new EmptyBlockDeferringWriter(database);
     backlog.standBy(BlockTree.EMPTY);
     database.watch(backlog::failure);
   }
 
-  /** Starts a writer for one run of a node. See {@link Backlog#start}. */
+  /** Starts a writer for one run of a node. See {@link LogCopier#start}. */
   public static LocalWriter start(QueryDatabase database, DecidedLog log, boolean retrieves) {
-    Backlog backlog = new Backlog(database, log, retrieves, System::nanoTime);
+    LogCopier backlog = new LogCopier(database, log, retrieves, System::nanoTime);
     LocalWriter writer = new LocalWriter(database, backlog);
     backlog.started();
     return writer;
@@ -106,10 +106,11 @@ public final class LocalWriter implements ArchiveWriter {
 
   @Override
   public CompletionStage<Void> flush() {
-    return write(EmptyBlocks::flush);
+    return write(EmptyBlockDeferringWriter::flush);
   }
 
-  private CompletionStage<Void> write(Function<EmptyBlocks, CompletionStage<Void>> change) {
+  private CompletionStage<Void> write(
+      Function<EmptyBlockDeferringWriter, CompletionStage<Void>> change) {
     return backlog.standsBy() ? change.apply(direct).exceptionallyCompose(this::handOver) : DONE;
   }
 
@@ -118,7 +119,7 @@ public final class LocalWriter implements ArchiveWriter {
       return CompletableFuture.failedStage(failure); // Not damage; possibly a fork.
     }
     LOG.debug("continuing from the log, which reports a failure that lasts", failure);
-    direct = new EmptyBlocks(database);
+    direct = new EmptyBlockDeferringWriter(database);
     backlog.takeOver();
     return DONE;
   }

@@ -59,7 +59,8 @@ final class PayloadStore {
 
   /** Keeps everything in the database's tables. */
   static PayloadStore inTables() {
-    return new PayloadStore(new TableIndex(""), new TableIndex("2"), Optional.empty());
+    return new PayloadStore(
+        new SqlTransactionIndex(""), new SqlTransactionIndex("2"), Optional.empty());
   }
 
   /** Keeps the indexes in files beside an SQLite database. */

@@ -44,7 +44,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
   final Pool pool;
   final Optional<DatabaseFile> file;
   final Optional<Scrubber> scrubber;
-  private final Coverage coverage = new Coverage(this);
+  private final ReadGate coverage = new ReadGate(this);
   final PayloadStore payloads;
   private final SerialTransactions serialTransactions;
   private final ChainChanges chain;
@@ -309,7 +309,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
   }
 
   /** Returns the gate that decides whether the database may answer clients. */
-  public Coverage coverage() {
+  public ReadGate coverage() {
     return coverage;
   }
 

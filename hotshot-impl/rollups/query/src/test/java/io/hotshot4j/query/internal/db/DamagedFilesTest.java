@@ -65,7 +65,7 @@ class DamagedFilesTest {
   /** The query side of a node, whose background work the test runs. */
   private final class Node implements AutoCloseable {
     final QueryDatabase database;
-    final Backlog backlog;
+    final LogCopier backlog;
     final LocalWriter writer;
     long nanos;
 
@@ -74,7 +74,7 @@ class DamagedFilesTest {
           QueryDatabase.inDirectory(
               directory, Optional.empty(), new FileIndex.Tuning(20, Runnable::run));
       database.bind(GENESIS);
-      backlog = new Backlog(database, log, true, () -> nanos);
+      backlog = new LogCopier(database, log, true, () -> nanos);
       writer = new LocalWriter(database, backlog);
     }
 

@@ -122,7 +122,7 @@ class EpochEndsTest {
   @Test
   void aBacklogRefillsTheEndsWithTheBlocks() throws SQLException {
     try (QueryDatabase database = kind.fresh();
-        Backlog backlog = new Backlog(database, log, true, () -> 0)) {
+        LogCopier backlog = new LogCopier(database, log, true, () -> 0)) {
       database.bind(GENESIS);
       backlog.follow(chain.epochs());
       log.blocks.forEach(backlog::add);

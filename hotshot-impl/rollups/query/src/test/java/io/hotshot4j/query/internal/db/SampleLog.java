@@ -30,10 +30,10 @@ final class SampleLog implements DecidedLog {
   }
 
   /** Decides blocks and reports them. Requires that the engine would neither wait nor stop. */
-  void decide(int count, Backlog... backlogs) {
+  void decide(int count, LogCopier... backlogs) {
     for (int i = 0; i < count; i++) {
       DecidedBlock block = decide();
-      for (Backlog backlog : backlogs) {
+      for (LogCopier backlog : backlogs) {
         assertEquals(
             "done", backlog.add(block).thenApply(x -> "done").toCompletableFuture().getNow("not"));
       }

@@ -53,11 +53,11 @@ class SharedDatabaseTest {
     }
   }
 
-  private static void awaitTrouble(Backlog backlog, String part) {
+  private static void awaitTrouble(LogCopier backlog, String part) {
     await(() -> backlog.trouble().orElse("").contains(part));
   }
 
-  private void awaitAll(QueryDatabase database, Backlog backlog) {
+  private void awaitAll(QueryDatabase database, LogCopier backlog) {
     await(() -> database.height() == blocks.size() && backlog.trouble().isEmpty());
     log.requireAllIn(database);
   }
@@ -147,7 +147,7 @@ class SharedDatabaseTest {
       String url = relay.instead(server.schema("t_cut"));
       relay.cut();
       try (QueryDatabase database = open(QueryUrls.parse(url, Optional.empty()));
-          Backlog backlog = Backlog.start(database, log, true)) {
+          LogCopier backlog = LogCopier.start(database, log, true)) {
         assertEquals(0, backlog.resumeFrom(0));
         assertEquals(List.of(), backlog.missingPayloads(1));
         log.decide(20, backlog);
@@ -175,8 +175,8 @@ class SharedDatabaseTest {
     }
     try (QueryDatabase first = open(address);
         QueryDatabase second = open(address);
-        Backlog one = Backlog.start(first, log, true);
-        Backlog two = Backlog.start(second, log, true)) {
+        LogCopier one = LogCopier.start(first, log, true);
+        LogCopier two = LogCopier.start(second, log, true)) {
       log.decide(30, one, two);
       awaitAll(first, one);
       server.execute(

@@ -9,7 +9,7 @@ import io.hotshot4j.ethereum.internal.l1.Contract;
 import io.hotshot4j.ethereum.internal.l1.CreationGas;
 import io.hotshot4j.ethereum.internal.l1.L1Header;
 import io.hotshot4j.ethereum.internal.l1.ParentChain;
-import io.hotshot4j.ethereum.internal.l1.Payment;
+import io.hotshot4j.ethereum.internal.l1.PaymentRunner;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.ethereum.internal.types.Keccak;
 import io.hotshot4j.l1.L1Bridge;
@@ -80,7 +80,7 @@ public record BridgeCreation(
   }
 
   /** Creates those of the contracts that do not exist yet, without funds. */
-  public void create(Payment payment) throws IOException, InterruptedException {
+  public void create(PaymentRunner payment) throws IOException, InterruptedException {
     Rpc l1 = payment.provider();
     requireUsable(l1);
     if (!exists(l1, lightClient())) {
@@ -105,7 +105,7 @@ public record BridgeCreation(
   }
 
   /** Creates a contract that does not exist yet. */
-  static void create(Payment payment, String contract, Bytes code)
+  static void create(PaymentRunner payment, String contract, Bytes code)
       throws IOException, InterruptedException {
     String mined;
     try {
@@ -130,7 +130,7 @@ public record BridgeCreation(
    *
    * @param balance what the bridge had; nothing is paid if that has changed
    */
-  public void fund(Payment payment, BigInteger balance, BigInteger wei)
+  public void fund(PaymentRunner payment, BigInteger balance, BigInteger wei)
       throws IOException, InterruptedException {
     try {
       payment.create(Bytes.ofHex(FUNDING.formatted(bridge().bytes().toHex(), balance)), wei);

@@ -4,7 +4,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.ethereum.internal.l1.L1AdviceNames;
-import io.hotshot4j.ethereum.internal.l1.Payment;
+import io.hotshot4j.ethereum.internal.l1.PaymentRunner;
 import io.hotshot4j.ethereum.internal.types.AbiWriter;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.support.internal.text.SettingName;
@@ -44,7 +44,7 @@ public record BridgeKind(
       throws IOException {
     AbiWriter arguments = InboxContract.arguments(genesis, lightClient, step, window);
     chainId.ifPresent(arguments::number);
-    return Payment.creation(ContractCode.code(contract), arguments);
+    return PaymentRunner.creation(ContractCode.code(contract), arguments);
   }
 
   /** Returns the contracts whose light client starts with these members. */

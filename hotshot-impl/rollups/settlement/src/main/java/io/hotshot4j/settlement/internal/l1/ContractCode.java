@@ -3,7 +3,7 @@ package io.hotshot4j.settlement.internal.l1;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.ethereum.internal.l1.Payment;
+import io.hotshot4j.ethereum.internal.l1.PaymentRunner;
 import io.hotshot4j.ethereum.internal.types.AbiWriter;
 import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
@@ -40,7 +40,7 @@ public final class ContractCode {
 
   /** Returns the data that creates a light client, which starts with the committee of this hash. */
   public static Bytes lightClient(Hash genesis, Epoch epoch, Hash committee) throws IOException {
-    return Payment.creation(
+    return PaymentRunner.creation(
         code("LightClient"), new AbiWriter().word(genesis).number(epoch.value()).word(committee));
   }
 }

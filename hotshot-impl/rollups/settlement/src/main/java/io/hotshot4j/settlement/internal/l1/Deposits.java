@@ -4,7 +4,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.ethereum.internal.http.Rpc;
 import io.hotshot4j.ethereum.internal.l1.L1Header;
 import io.hotshot4j.ethereum.internal.l1.MessageQueue;
-import io.hotshot4j.ethereum.internal.l1.Payment;
+import io.hotshot4j.ethereum.internal.l1.PaymentRunner;
 import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -43,7 +43,7 @@ public final class Deposits {
    * Sends a deposit, unless the bridge is {@linkplain #whyStale stale}. One that L1 already has is
    * resumed in any case, so that its sender learns the outcome.
    */
-  public static Json send(Payment payment, MessageQueue bridge, Bytes call, BigInteger wei)
+  public static Json send(PaymentRunner payment, MessageQueue bridge, Bytes call, BigInteger wei)
       throws IOException, InterruptedException {
     return payment.enqueue(
         bridge,

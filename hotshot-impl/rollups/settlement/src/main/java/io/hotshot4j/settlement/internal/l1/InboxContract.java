@@ -7,7 +7,7 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.ethereum.internal.http.Rpc;
 import io.hotshot4j.ethereum.internal.l1.Contract;
 import io.hotshot4j.ethereum.internal.l1.MessageQueue;
-import io.hotshot4j.ethereum.internal.l1.Payment;
+import io.hotshot4j.ethereum.internal.l1.PaymentRunner;
 import io.hotshot4j.ethereum.internal.types.AbiWriter;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.ethereum.internal.types.Keccak;
@@ -16,7 +16,7 @@ import java.time.Duration;
 
 /**
  * Reads an {@code Inbox} or {@code Bridge} contract in the latest L1 block, and builds the data of
- * transactions for {@link Payment#send}.
+ * transactions for {@link PaymentRunner#send}.
  */
 public final class InboxContract extends MessageQueue {
   /** Creates a reader for the contract at an address. */
@@ -27,7 +27,7 @@ public final class InboxContract extends MessageQueue {
   /** Returns the data that creates an inbox. The light client may be address zero. */
   public static Bytes inbox(Hash genesis, EthereumAddress lightClient, long step, Duration window)
       throws IOException {
-    return Payment.creation(
+    return PaymentRunner.creation(
         ContractCode.code("Inbox"), arguments(genesis, lightClient, step, window));
   }
 

@@ -9,7 +9,7 @@ import io.hotshot4j.ethereum.internal.http.RpcErrorException;
 import io.hotshot4j.ethereum.internal.http.RpcException;
 import io.hotshot4j.ethereum.internal.l1.Contract;
 import io.hotshot4j.ethereum.internal.l1.L1Fault;
-import io.hotshot4j.ethereum.internal.l1.Payment;
+import io.hotshot4j.ethereum.internal.l1.PaymentRunner;
 import io.hotshot4j.ethereum.internal.l1.Reverts;
 import io.hotshot4j.ethereum.internal.types.AbiWriter;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
@@ -89,7 +89,7 @@ public final class StakeTableContract {
       throws IOException {
     AbiWriter arguments = new AbiWriter().address(lightClient).number(period.toSeconds());
     arguments.number(minimum).number(floor).address(admitter).number(delay.toSeconds());
-    return Payment.creation(ContractCode.code("StakeTable"), arguments);
+    return PaymentRunner.creation(ContractCode.code("StakeTable"), arguments);
   }
 
   /** Returns the light client at an address, or the one that the contract there uses. */
@@ -113,7 +113,7 @@ public final class StakeTableContract {
   }
 
   /** Creates a table from its {@link #creation} unless it exists, and returns its address. */
-  public static EthereumAddress create(Payment payment, Bytes code)
+  public static EthereumAddress create(PaymentRunner payment, Bytes code)
       throws IOException, InterruptedException {
     BridgeCreation.requireUsable(payment.provider());
     EthereumAddress address = BridgeCreation.addressOf(code);

@@ -68,7 +68,7 @@ public final class StateKind implements ChainKind {
   @Override
   public BatchWriter writer(
       Hash genesis, StateUpdates updates, Function<Destination, BatchWriter> create) {
-    BridgeWriter calls = new BridgeWriter(contract, node, updates);
+    StateBridgeCalls calls = new StateBridgeCalls(contract, node, updates);
     return create.apply(calls).confirming(calls);
   }
 

@@ -130,10 +130,10 @@ public final class Agreement {
    * @param now this node's clock, in milliseconds
    */
   public Report round(
-      ChangeStatus chain, Optional<Sealed> sealed, Optional<String> problem, long now)
+      ChangeStatus chain, Optional<SealAtPosition> sealed, Optional<String> problem, long now)
       throws InterruptedException {
     Membership in = chain.membership();
-    long number = sealed.map(Sealed::number).orElse(0L);
+    long number = sealed.map(SealAtPosition::number).orElse(0L);
     boolean continues = in.epoch().equals(epoch) && number == seal;
     announced = announced.filter(any -> in.epoch().equals(epoch));
     listened = continues && chain.staleReason().isEmpty() ? listened : 0;
@@ -156,7 +156,7 @@ public final class Agreement {
     Round round = new Round(chain, sealed, problem.isEmpty());
     String detail = round.run(batch);
     Set<PublicKey> ready = Readiness.keysOf(readiness.offered());
-    List<Seat> seats = sealed.map(Sealed::seats).orElse(List.of());
+    List<Seat> seats = sealed.map(SealAtPosition::seats).orElse(List.of());
     List<PublicKey> notReady =
         seats.stream().map(Seat::key).filter(key -> !ready.contains(key)).toList();
     boolean isCurrent =
@@ -189,7 +189,7 @@ public final class Agreement {
    * keeps it from getting a seat. A member with a wrong key stays ready, so that it can be
    * replaced.
    */
-  private Optional<String> wrongKey(Membership in, Optional<Sealed> sealed) {
+  private Optional<String> wrongKey(Membership in, Optional<SealAtPosition> sealed) {
     return sealed.stream()
         .flatMap(it -> it.seats().stream())
         .filter(seat -> seat.key().equals(self) && in.committee().indexOf(self).isEmpty())
@@ -248,11 +248,11 @@ public final class Agreement {
   private final class Round {
     private final ChangeStatus chain;
     private final Membership in;
-    private final Optional<Sealed> sealed;
+    private final Optional<SealAtPosition> sealed;
     private final boolean isUsable;
     private final Map<Set<PublicKey>, Plan> plans = new HashMap<>();
 
-    Round(ChangeStatus chain, Optional<Sealed> sealed, boolean isUsable) {
+    Round(ChangeStatus chain, Optional<SealAtPosition> sealed, boolean isUsable) {
       this.chain = chain;
       this.in = chain.membership();
       this.sealed = sealed;

@@ -46,7 +46,7 @@ record Plan(Optional<Roster> next, String reason) {
    */
   private static final long MAX_PARTS = 1 << 22;
 
-  static Plan of(Genesis genesis, Roster current, Sealed seal, Set<PublicKey> ready) {
+  static Plan of(Genesis genesis, Roster current, SealAtPosition seal, Set<PublicKey> ready) {
     Committee founders = genesis.committee();
     Committee now = current.committee();
     if (weight(now, ready::contains) < now.quorum()) {
@@ -100,7 +100,8 @@ record Plan(Optional<Roster> next, String reason) {
    * Returns the sealed seats whose keys are ready or are already members. A seat whose Ethereum
    * address another current member uses is left out.
    */
-  private static Map<PublicKey, Seat> eligible(Roster current, Sealed seal, Set<PublicKey> ready) {
+  private static Map<PublicKey, Seat> eligible(
+      Roster current, SealAtPosition seal, Set<PublicKey> ready) {
     Map<Bytes, PublicKey> owners = new HashMap<>();
     current.seats().forEach(seat -> seat.address().ifPresent(it -> owners.put(it, seat.key())));
     Map<PublicKey, Seat> seats = new LinkedHashMap<>();

@@ -62,7 +62,7 @@ public final class SeatChannel implements Agreement.Peers {
    * @param history finds the members of an earlier epoch
    */
   public void admit(
-      Optional<Sealed> seal,
+      Optional<SealAtPosition> seal,
       Membership latest,
       Function<Epoch, Optional<Membership>> history,
       long now) {

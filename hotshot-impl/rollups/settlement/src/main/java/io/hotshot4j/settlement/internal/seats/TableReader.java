@@ -80,7 +80,7 @@ public final class TableReader {
    *     table has none
    * @param problem why the seal must not be followed now
    */
-  public record Result(Optional<Sealed> sealed, Optional<String> problem) {}
+  public record Result(Optional<SealAtPosition> sealed, Optional<String> problem) {}
 
   private final EthereumAddress table;
   private volatile Optional<StakeTableContract.Terms> known = Optional.empty();
@@ -181,8 +181,8 @@ public final class TableReader {
     return new Result(result.sealed(), Optional.of(problem));
   }
 
-  private static Optional<Sealed> read(Source source, StakeTableContract.Terms terms, L1Block at)
-      throws IOException {
+  private static Optional<SealAtPosition> read(
+      Source source, StakeTableContract.Terms terms, L1Block at) throws IOException {
     L1Header.requireSame(at.number(), at.hash(), source.hashOf(at.number()));
     Seal seal = source.sealed(at.number(), terms.genesis()).orElse(null);
     if (seal == null) {
@@ -190,11 +190,11 @@ public final class TableReader {
     }
     Instant l1Time = Instant.ofEpochSecond(at.timeSeconds());
     return Optional.of(
-        new Sealed(
+        new SealAtPosition(
             seal.number(),
             seal.seats().stream().map(StakedSeat::seat).toList(),
             terms.floor(),
-            Sealed.expiry(seal.time(), l1Time, terms.delay()),
+            SealAtPosition.expiry(seal.time(), l1Time, terms.delay()),
             l1Time));
   }
 }

@@ -96,7 +96,7 @@ final class ClientCertificates implements SettlementTree {
     }
   }
 
-  void tick(List<Inbox.Received> messages) {
+  void tick(List<PeerMessageQueue.Received> messages) {
     Optional<Open> now = open();
     try {
       if (now.isPresent()) {

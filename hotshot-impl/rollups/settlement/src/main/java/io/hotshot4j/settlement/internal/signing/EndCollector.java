@@ -80,7 +80,7 @@ final class EndCollector {
   private final OwnChain chain;
   private final EthereumKey key;
   private final SignatureFile file;
-  private final Inbox inbox;
+  private final PeerMessageQueue inbox;
   private final Peers peers;
   private final Random random;
   private final Vouchers vouchers;
@@ -113,7 +113,7 @@ final class EndCollector {
       OwnChain chain,
       EthereumKey key,
       SignatureFile file,
-      Inbox inbox,
+      PeerMessageQueue inbox,
       Peers peers,
       Random random) {
     this.genesis = chain.genesis();
@@ -148,7 +148,7 @@ final class EndCollector {
   }
 
   /** Runs a round. A node that may not sign still collects, stores and serves. */
-  void tick(List<Inbox.Received> messages, boolean maySign) {
+  void tick(List<PeerMessageQueue.Received> messages, boolean maySign) {
     followEpochs();
     List.copyOf(lacking).stream().filter(end -> !open.containsKey(end)).forEach(this::begin);
     allowance = Math.min(0, allowance) + NON_MEMBER_BYTES_PER_TICK;
@@ -341,7 +341,7 @@ final class EndCollector {
     }
   }
 
-  private void handle(Inbox.Received received) {
+  private void handle(PeerMessageQueue.Received received) {
     Message message = received.message();
     Epoch end = message.epoch();
     Optional<Receipts> forEnd = receipts.filter(all -> all.end().equals(end));

@@ -115,8 +115,8 @@ public final class KeyCheck {
     return addressed < roster.committee().quorum() ? Map.of() : unable;
   }
 
-  void tick(List<Inbox.Received> messages, Epoch epoch, Peers peers) {
-    for (Inbox.Received received : messages) {
+  void tick(List<PeerMessageQueue.Received> messages, Epoch epoch, Peers peers) {
+    for (PeerMessageQueue.Received received : messages) {
       if (received.message() instanceof WrongKey report
           && seats().anyMatch(seat -> seat.key().toPeerId().equals(received.from()))) {
         reports.put(received.from(), new Report(report.address(), ticks));

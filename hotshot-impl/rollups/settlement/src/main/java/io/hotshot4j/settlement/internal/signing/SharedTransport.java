@@ -12,7 +12,7 @@ public final class SharedTransport implements Peers {
   /** The topic for these messages. Nodes that do not know them do not subscribe to it. */
   static final Topic TOPIC = new Topic("sequencer-ends");
 
-  private final Inbox inbox = new Inbox();
+  private final PeerMessageQueue inbox = new PeerMessageQueue();
   private final SideChannels router;
   private volatile BiConsumer<PeerId, ByteBuffer> listener = (from, frame) -> {};
 
@@ -36,7 +36,7 @@ public final class SharedTransport implements Peers {
     return router;
   }
 
-  Inbox inbox() {
+  PeerMessageQueue inbox() {
     return inbox;
   }
 

@@ -30,13 +30,13 @@ public final class SignatureExchange implements AutoCloseable {
   private static final Duration TICK = Duration.ofMillis(250);
 
   private final OwnChain chain;
-  private final Inbox inbox;
+  private final PeerMessageQueue inbox;
   private final EndCollector ends;
   private final StateSigner signer;
   private final PeerCertificates certificates;
   private final KeyCheck keys;
   private final Optional<ClientCertificates> clients;
-  private final Optional<PrunedVerdicts> pruned;
+  private final Optional<PrunedBlockSkipper> pruned;
   private final Supplier<Optional<EthereumKey>> usableKey;
   private final Peers peers;
   private final BooleanSupplier maySign;
@@ -63,13 +63,14 @@ public final class SignatureExchange implements AutoCloseable {
     certificates = new PeerCertificates(time, chain, ends::signatures, key, transport, maySign);
     usableKey = () -> Optional.of(key).filter(any -> maySign.getAsBoolean());
     clients = chain.tree().map(any -> new ClientCertificates(chain, usableKey, transport));
-    pruned = chain.tree().map(any -> new PrunedVerdicts(chain, key.address(), transport, random));
+    pruned =
+        chain.tree().map(any -> new PrunedBlockSkipper(chain, key.address(), transport, random));
     worker = new RepeatingTaskThread(time, "hotshot-settlement-signer", this::tick, this::failed);
     worker.start();
   }
 
   private Duration tick() {
-    List<Inbox.Received> messages = inbox.drain();
+    List<PeerMessageQueue.Received> messages = inbox.drain();
     boolean signs = maySign.getAsBoolean();
     keys.tick(messages, chain.epochs().latest().epoch(), peers);
     ends.tick(messages, signs);

@@ -2,9 +2,9 @@ package io.hotshot4j.settlement.internal.signing;
 
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
-import io.hotshot4j.settlement.internal.signing.Inbox.Received;
 import io.hotshot4j.settlement.internal.signing.Message.Sign;
 import io.hotshot4j.settlement.internal.signing.Message.Signed;
+import io.hotshot4j.settlement.internal.signing.PeerMessageQueue.Received;
 import io.hotshot4j.transport.PeerId;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

@@ -50,7 +50,11 @@ public final class TreeCertifier {
     return request.result();
   }
 
-  void tick(List<Inbox.Received> messages, OwnChain chain, Optional<EthereumKey> key, Peers peers) {
+  void tick(
+      List<PeerMessageQueue.Received> messages,
+      OwnChain chain,
+      Optional<EthereumKey> key,
+      Peers peers) {
     OwnTree tree = chain.tree().orElseThrow();
     long top = tree.size() - 1;
     if (requests.isEmpty() && tree.covers(top) && top - lastHeight >= every) {

@@ -50,9 +50,9 @@ final class TreeRound {
 
   /** Returns the certificate once it suffices, or throws after so many ticks. */
   Optional<TreeCertificate> tick(
-      List<Inbox.Received> messages, Predicate<StateCertificate> suffices, int maxTicks)
+      List<PeerMessageQueue.Received> messages, Predicate<StateCertificate> suffices, int maxTicks)
       throws IOException {
-    for (Inbox.Received received : messages) {
+    for (PeerMessageQueue.Received received : messages) {
       if (received.message() instanceof Message.Signed answer
           && answer.height() == request.height()
           && !suffices.test(signed)

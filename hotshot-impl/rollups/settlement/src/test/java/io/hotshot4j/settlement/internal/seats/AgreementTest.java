@@ -73,7 +73,7 @@ class AgreementTest {
   @Test
   @Tag("slow")
   void theFoundersAreReplacedInFourChangesAndThenNothingHappens() {
-    Sealed seal = net.seal(10, 20, 30, 40);
+    SealAtPosition seal = net.seal(10, 20, 30, 40);
     net.start(0, 8);
     until("the table's members", 50, () -> net.node(4).isCurrent);
     net.run(20);
@@ -223,7 +223,8 @@ class AgreementTest {
     net.run(15);
     assertReports(0, "change 1000000 is due");
     net.sealed =
-        Optional.of(new Sealed(2, List.of(), 40, expires.plusSeconds(9), expires.plusSeconds(1)));
+        Optional.of(
+            new SealAtPosition(2, List.of(), 40, expires.plusSeconds(9), expires.plusSeconds(1)));
     until("the withdrawal", 15, () -> net.due.isEmpty());
 
     net.decide(net.change(2_000_000, expires, manual));
@@ -288,7 +289,7 @@ class AgreementTest {
   @Test
   @Tag("slow")
   void laggingProvidersRestartsAndClocksOnlyDelayAChange() {
-    Sealed old = net.seal(90, 10, 10, 10, 10);
+    SealAtPosition old = net.seal(90, 10, 10, 10, 10);
     net.seal(10, 10, 10, 10);
     net.start(0, 9);
     List.of(0, 1).forEach(index -> net.node(index).lagging = Optional.of(old));
@@ -303,7 +304,7 @@ class AgreementTest {
   /** Founder 3 offers the change for these keys, with true statements of those that run. */
   private boolean isApproved(Set<Integer> keys, Set<Integer> planned) {
     Set<PublicKey> ready = planned.stream().map(SampleSeats::key).collect(Collectors.toSet());
-    Sealed seal = net.sealed.orElseThrow();
+    SealAtPosition seal = net.sealed.orElseThrow();
     Roster next =
         Plan.of(Genesis.of(net.membership.committee()), net.roster(), seal, ready)
             .next()
@@ -346,7 +347,7 @@ class AgreementTest {
 
   @Test
   void forgedApprovalsAndFramesOfOthersDoNotCount() {
-    Sealed seal = net.seal(10, 10, 10, 10);
+    SealAtPosition seal = net.seal(10, 10, 10, 10);
     net.start(0, 8);
     List.of(2, 3).forEach(i -> net.node(i).sends = (to, frame) -> frame instanceof Frame.Ready);
     Set<PublicKey> all =

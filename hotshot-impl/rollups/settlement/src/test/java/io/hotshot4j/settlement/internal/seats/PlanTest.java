@@ -47,8 +47,8 @@ class PlanTest {
             .toList());
   }
 
-  private static Sealed seal(long floor, Roster table) {
-    return new Sealed(1, table.seats(), floor, Instant.EPOCH, Instant.EPOCH);
+  private static SealAtPosition seal(long floor, Roster table) {
+    return new SealAtPosition(1, table.seats(), floor, Instant.EPOCH, Instant.EPOCH);
   }
 
   private static Set<PublicKey> allBut(Integer... down) {
@@ -58,12 +58,12 @@ class PlanTest {
         .collect(Collectors.toSet());
   }
 
-  private static Plan plan(Roster current, Sealed seal, Set<PublicKey> ready) {
+  private static Plan plan(Roster current, SealAtPosition seal, Set<PublicKey> ready) {
     return Plan.of(Genesis.of(FOUNDERS.committee()), current, seal, ready);
   }
 
   /** Follows the plan to its end, checks every step, and returns the rosters from the first on. */
-  private static List<Roster> walk(Roster first, Sealed seal, Set<PublicKey> ready) {
+  private static List<Roster> walk(Roster first, SealAtPosition seal, Set<PublicKey> ready) {
     List<Roster> steps = new ArrayList<>(List.of(first));
     for (Plan plan = plan(first, seal, ready); plan.next().isPresent(); ) {
       Roster next = plan.next().get();
@@ -84,7 +84,8 @@ class PlanTest {
         .divide(BigDecimal.valueOf(committee.totalStake()), new MathContext(60));
   }
 
-  private static void check(Committee now, Committee next, Sealed seal, Set<PublicKey> ready) {
+  private static void check(
+      Committee now, Committee next, SealAtPosition seal, Set<PublicKey> ready) {
     assertNotEquals(now, next);
     BigDecimal lost = BigDecimal.ZERO;
     for (Member member : now.members()) {
@@ -136,7 +137,7 @@ class PlanTest {
   }
 
   private static void checkEnd(Roster current, Roster table, Set<PublicKey> ready) {
-    Sealed seal = seal(1, table);
+    SealAtPosition seal = seal(1, table);
     List<Roster> steps = walk(current, seal, ready);
     Committee end = last(steps).committee();
     Map<PublicKey, Long> wanted = Plan.stakes(table.committee());
@@ -158,7 +159,7 @@ class PlanTest {
 
   @Test
   void anAbsentKeyLiftsNeitherTheFloorNorTheNumberOfSeats() {
-    Sealed cheap = seal(10 * ETHER, roster(10, 1, 1, 1, 1, 1_000 * ETHER));
+    SealAtPosition cheap = seal(10 * ETHER, roster(10, 1, 1, 1, 1, 1_000 * ETHER));
     assertEquals(
         Plan.none("the seats that count have 4 gwei, which is below the floor of 10000000000"),
         plan(FOUNDERS, cheap, allBut(14)));
@@ -170,7 +171,7 @@ class PlanTest {
 
   @Test
   void aMemberThatIsDownCountsOnlyAfterTheFoundersAndOnlyWithItsShare() {
-    Sealed seal = seal(100, roster(10, 25, 25, 25, 25, 10));
+    SealAtPosition seal = seal(100, roster(10, 25, 25, 25, 25, 10));
     assertEquals(5, last(walk(roster(10, 25, 25, 25, 25), seal, allBut(10))).seats().size());
     assertFalse(
         plan(FOUNDERS, seal(100, roster(0, 25, 25, 25, 25, 10)), allBut(0)).next().isPresent());
@@ -178,13 +179,13 @@ class PlanTest {
     mixed.add(FOUNDERS.seats().get(0));
     assertFalse(plan(new Roster(mixed), seal, allBut(10)).next().isPresent());
 
-    Sealed lifted = seal(100, roster(10, 1_000, 1, 1, 1, 1));
+    SealAtPosition lifted = seal(100, roster(10, 1_000, 1, 1, 1, 1));
     assertFalse(plan(roster(10, 25, 25, 25, 25), lifted, allBut(10)).next().isPresent());
   }
 
   @Test
   void aMemberThatIsDownKeepsItsShareAndGetsItsStakeWhenItReturns() {
-    Sealed seal = seal(1, roster(10, 900, 100, 100, 100));
+    SealAtPosition seal = seal(1, roster(10, 900, 100, 100, 100));
     Roster capped = last(walk(roster(10, 50, 50, 50, 50, 50), seal, allBut(10)));
     assertEquals(roster(10, 75, 100, 100, 100), capped);
     assertEquals(roster(10, 900, 100, 100, 100), last(walk(capped, seal, allBut())));
@@ -201,7 +202,7 @@ class PlanTest {
   @Test
   void doublingDoesNotHelpSeatsThatAreDownToReachTheFloor() {
     Roster current = roster(10, 3_000_000, 3_000_000, 1_000_000, 3_000_000, 1);
-    Sealed seal = seal(150, roster(10, 40, 20, 10, 100, 1));
+    SealAtPosition seal = seal(150, roster(10, 40, 20, 10, 100, 1));
     assertEquals(Optional.empty(), plan(current, seal, allBut(13, 14)).next());
   }
 
@@ -268,7 +269,7 @@ class PlanTest {
   void noStepLeadsTowardsFewerSeatsThanTheDaCommitteeHas() {
     Roster five = roster(0, 1, 1, 1, 1, 1);
     Genesis genesis = Genesis.of(five.committee()).withAvailability(Availability.committee(5));
-    Sealed seal = seal(1, roster(10, 5, 5, 5, 5, 5));
+    SealAtPosition seal = seal(1, roster(10, 5, 5, 5, 5, 5));
     assertEquals(
         Plan.none("4 seats count, and at least 5 must"), Plan.of(genesis, five, seal, allBut(14)));
     assertTrue(Plan.of(genesis, five, seal, allBut()).next().isPresent());
@@ -282,7 +283,7 @@ class PlanTest {
         IntStream.range(10, 15)
             .mapToObj(i -> Seat.of(new Member(key(i), i < 14 ? huge : 1)))
             .toList();
-    Sealed seal = new Sealed(1, seats, huge / 2, Instant.EPOCH, Instant.EPOCH);
+    SealAtPosition seal = new SealAtPosition(1, seats, huge / 2, Instant.EPOCH, Instant.EPOCH);
     assertEquals(
         roster(10, huge, huge, huge, huge, 1),
         last(walk(roster(0, (1L << 62) - 1), seal, allBut())));

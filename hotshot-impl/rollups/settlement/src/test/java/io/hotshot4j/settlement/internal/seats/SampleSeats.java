@@ -61,7 +61,7 @@ final class SampleSeats {
   long now = 1_800_000_000_000L;
   long number;
   Optional<Change> due = Optional.empty();
-  Optional<Sealed> sealed = Optional.empty();
+  Optional<SealAtPosition> sealed = Optional.empty();
   boolean endsEpochs = true;
   private final List<Runnable> sent = new ArrayList<>();
 
@@ -78,15 +78,15 @@ final class SampleSeats {
   }
 
   /** Seals the keys from 4 on, with a floor of 40. A stake of 0 omits its key. */
-  Sealed seal(long... stakes) {
+  SealAtPosition seal(long... stakes) {
     List<Seat> seats =
         IntStream.range(0, stakes.length)
             .filter(i -> stakes[i] > 0)
             .mapToObj(i -> seat(4 + i, stakes[i]))
             .toList();
     Instant time = Instant.ofEpochMilli(now);
-    long next = sealed.map(Sealed::number).orElse(0L) + 1;
-    sealed = Optional.of(new Sealed(next, seats, 40, time.plus(DELAY), time));
+    long next = sealed.map(SealAtPosition::number).orElse(0L) + 1;
+    sealed = Optional.of(new SealAtPosition(next, seats, 40, time.plus(DELAY), time));
     return sealed.get();
   }
 
@@ -192,7 +192,7 @@ final class SampleSeats {
     Optional<String> stale = Optional.empty();
     Optional<String> obstacle = Optional.empty();
     Optional<String> problem = Optional.empty();
-    Optional<Sealed> lagging = Optional.empty();
+    Optional<SealAtPosition> lagging = Optional.empty();
     BiPredicate<Integer, Frame> sends = (to, frame) -> true;
     long skew;
     String detail = "";

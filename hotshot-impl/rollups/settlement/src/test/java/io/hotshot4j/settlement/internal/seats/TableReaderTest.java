@@ -122,7 +122,7 @@ class TableReaderTest implements TableReader.Source {
     Set<Instant> expiries = new HashSet<>();
     for (int hours = 0; hours < 21 * 24; hours++) {
       Instant position = SEALED.plus(Duration.ofHours(hours));
-      Instant expiry = Sealed.expiry(SEALED, position, DELAY);
+      Instant expiry = SealAtPosition.expiry(SEALED, position, DELAY);
       assertFalse(expiry.isAfter(position.plus(DELAY)));
       assertTrue(expiry.isAfter(position.plus(DELAY.dividedBy(2))));
       expiries.add(expiry);

@@ -66,7 +66,7 @@ class EndCollectorTest {
 
   private final class Node implements Peers {
     final PeerId id;
-    final Inbox inbox = new Inbox();
+    final PeerMessageQueue inbox = new PeerMessageQueue();
     final EndCollector collector;
 
     Node(int number) throws IOException {

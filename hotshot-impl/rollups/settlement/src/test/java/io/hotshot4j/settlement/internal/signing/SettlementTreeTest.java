@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SettlementTreeTest {
   private static final int LONG_WAIT =
-      PrunedVerdicts.TIMEOUT_TICKS + 2 * PrunedVerdicts.REPEAT_TICKS;
+      PrunedBlockSkipper.TIMEOUT_TICKS + 2 * PrunedBlockSkipper.REPEAT_TICKS;
 
   private final TreeNetwork network = new TreeNetwork(3);
   private final EpochHistory epochs = network.sample.epochs();
@@ -140,7 +140,7 @@ class SettlementTreeTest {
         new CertifiedSettlementTree(real.below().append(Hash.ZERO), real.certificate());
     others.get(1).prunedBelow = 7;
     others.get(1).forgery = any -> new Message.Pruned(Epoch.FIRST, 4, Optional.of(forged));
-    network.tick(2 * PrunedVerdicts.REPEAT_TICKS);
+    network.tick(2 * PrunedBlockSkipper.REPEAT_TICKS);
     assertEquals(OptionalLong.of(7), own.tree.first());
     assertEquals(Optional.of(network.root(0, 11)), own.clients.rootBelow(11));
   }
@@ -153,7 +153,7 @@ class SettlementTreeTest {
     network.sites.subList(1, 4).forEach(site -> site.prunedBelow = 7);
     network.tick(LONG_WAIT);
     assertEquals(4, own.tree.size());
-    network.tick(PrunedVerdicts.LONG_TIMEOUT_TICKS);
+    network.tick(PrunedBlockSkipper.LONG_TIMEOUT_TICKS);
     assertEquals(OptionalLong.of(7), own.tree.first());
   }
 

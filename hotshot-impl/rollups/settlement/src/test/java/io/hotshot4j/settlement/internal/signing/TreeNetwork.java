@@ -116,15 +116,15 @@ final class TreeNetwork {
     UnaryOperator<Message> forgery = UnaryOperator.identity();
 
     private final EthereumKey key;
-    private final Inbox inbox = new Inbox();
+    private final PeerMessageQueue inbox = new PeerMessageQueue();
     private final StateSigner signer;
-    private final PrunedVerdicts pruned;
+    private final PrunedBlockSkipper pruned;
 
     Site(KeyPair pair) {
       id = pair.publicKey().toPeerId();
       key = EthereumKey.ofMember(pair::deriveSecret);
       inbox.admit(sample.genesis().committee());
-      pruned = new PrunedVerdicts(chain, key.address(), this, new Random(1));
+      pruned = new PrunedBlockSkipper(chain, key.address(), this, new Random(1));
       signer = new StateSigner(chain, key, this, new Random(1));
       clients = new ClientCertificates(chain, () -> Optional.of(key), this);
     }
@@ -146,7 +146,7 @@ final class TreeNetwork {
     }
 
     private void tick() {
-      List<Inbox.Received> messages = inbox.drain();
+      List<PeerMessageQueue.Received> messages = inbox.drain();
       tree.grow();
       clients.tick(messages);
       ends.ifPresent(it -> it.tick(messages, true));

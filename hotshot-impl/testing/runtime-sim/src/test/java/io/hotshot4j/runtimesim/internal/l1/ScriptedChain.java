@@ -38,12 +38,12 @@ import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.settlement.internal.l1.BridgeKind;
-import io.hotshot4j.settlement.internal.l1.BridgeWriter;
 import io.hotshot4j.settlement.internal.l1.Committees;
 import io.hotshot4j.settlement.internal.l1.Confirmations;
 import io.hotshot4j.settlement.internal.l1.InboxContract;
 import io.hotshot4j.settlement.internal.l1.LightClientContract;
 import io.hotshot4j.settlement.internal.l1.SettledHeights;
+import io.hotshot4j.settlement.internal.l1.StateBridgeCalls;
 import io.hotshot4j.settlement.internal.l1.StateBridgeContract;
 import io.hotshot4j.settlement.internal.l1.StateUpdates;
 import io.hotshot4j.settlement.internal.signing.Certificates;
@@ -261,7 +261,7 @@ final class ScriptedChain implements BridgeAccess, Certificates, AutoCloseable {
     Destination destination =
         kind == Kind.EVM
             ? updates
-            : new BridgeWriter(new StateBridgeContract(client, l1.bridge), this, updates);
+            : new StateBridgeCalls(new StateBridgeContract(client, l1.bridge), this, updates);
     Sender sender =
         Sender.writer(
             client,
@@ -274,7 +274,7 @@ final class ScriptedChain implements BridgeAccess, Certificates, AutoCloseable {
     writers.add(writer);
     return writer
         .confirming(
-            destination instanceof BridgeWriter own
+            destination instanceof StateBridgeCalls own
                 ? own
                 : new Confirmations(l1.bridge, GENESIS.hash(), new Blocks(), time))
         .start();

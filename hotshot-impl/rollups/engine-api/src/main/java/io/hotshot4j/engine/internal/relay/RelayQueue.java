@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
  * fill the queue, because the node applies its quotas later. The transactions for a block have
  * passed the quotas, so they have a queue of their own that goes first. Thread-safe.
  */
-final class Backlog {
+final class RelayQueue {
   private static final int MAX_REMEMBERED = 100_000;
   private static final long MAX_QUEUED_BYTES = 16 << 20;
   private static final long FORCED_BYTES = 4 << 20;
@@ -34,7 +34,7 @@ final class Backlog {
   /** When a transaction was first seen, and from when it may be sent to the client again. */
   private record Seen(long firstNanos, long retryNanos) {}
 
-  Backlog(LongSupplier nanoTime, Duration period) {
+  RelayQueue(LongSupplier nanoTime, Duration period) {
     this.nanoTime = nanoTime;
     this.retryNanos = 2 * period.toNanos();
     this.lifetimeNanos = Math.max(TimeUnit.MINUTES.toNanos(1), 10 * period.toNanos());

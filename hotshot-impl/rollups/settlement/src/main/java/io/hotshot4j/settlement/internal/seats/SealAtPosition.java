@@ -16,7 +16,8 @@ import java.util.stream.Collectors;
  * @param expires the expiry of a change that is approved now
  * @param l1Time the time of the position's L1 block
  */
-public record Sealed(long number, List<Seat> seats, long floor, Instant expires, Instant l1Time) {
+public record SealAtPosition(
+    long number, List<Seat> seats, long floor, Instant expires, Instant l1Time) {
   /**
    * Returns the expiry for a seal that is still the latest at an L1 time. A stake that it lists
    * cannot be claimed before that time plus the delay. The expiry moves in halves of the delay, so

@@ -11,7 +11,7 @@ import java.util.Set;
  * hosted providers share no error codes, so the error's text is matched too. An unknown error is
  * not retried, but a read then goes to the next provider.
  */
-enum Failure {
+enum RpcFailureKind {
   /** A contract or the transaction pool has rejected the request; the provider itself works. */
   ANSWER(1),
   /** The provider will not serve this request: quota, access, pruned state or any other error. */
@@ -52,11 +52,11 @@ enum Failure {
   /** The maximum number of attempts at one provider for a request that fails in this way. */
   final int attempts;
 
-  Failure(int attempts) {
+  RpcFailureKind(int attempts) {
     this.attempts = attempts;
   }
 
-  static Failure of(String method, RpcException failure) {
+  static RpcFailureKind of(String method, RpcException failure) {
     if (failure instanceof RpcErrorException error) {
       return ofError(method, error);
     }
@@ -71,7 +71,7 @@ enum Failure {
             });
   }
 
-  private static Failure ofError(String method, RpcErrorException error) {
+  private static RpcFailureKind ofError(String method, RpcErrorException error) {
     if (error.isRevert()) {
       return ANSWER;
     }
@@ -103,7 +103,7 @@ enum Failure {
     return ofStatus(error.status()).orElse(isTransaction ? ANSWER : DECLINED);
   }
 
-  private static Optional<Failure> ofStatus(int status) {
+  private static Optional<RpcFailureKind> ofStatus(int status) {
     if (status >= SERVER_ERROR || status == REQUEST_TIMEOUT) {
       return Optional.of(BROKEN);
     }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class BacklogTest {
+class RelayQueueTest {
   private static final long SECOND = 1_000_000_000;
   private static final Bytes A = Bytes.ofHex("c10a");
   private static final Bytes B = Bytes.ofHex("c10b");
@@ -25,7 +25,7 @@ class BacklogTest {
   /** Overflows during the tests, as System.nanoTime may. */
   private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - SECOND);
 
-  private final Backlog backlog = new Backlog(nanos::get, Duration.ofSeconds(1));
+  private final RelayQueue backlog = new RelayQueue(nanos::get, Duration.ofSeconds(1));
 
   static RawTransaction hashed(Bytes raw) {
     return new RawTransaction(RawTransactions.hash(raw), raw);
@@ -93,7 +93,7 @@ class BacklogTest {
   @ParameterizedTest
   @CsvSource({"1, 60", "12, 120"})
   void aTransactionExpiresAfterAMinuteOrTenPeriodsEvenIfItIsSentAgain(int period, int lifetime) {
-    Backlog timed = new Backlog(nanos::get, Duration.ofSeconds(period));
+    RelayQueue timed = new RelayQueue(nanos::get, Duration.ofSeconds(period));
     assertFalse(timed.expire(Hash.ZERO));
     nanos.addAndGet(lifetime * SECOND - 1);
     timed.onInClient(Hash.ZERO);

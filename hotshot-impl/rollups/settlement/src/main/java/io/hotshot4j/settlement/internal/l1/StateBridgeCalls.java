@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * the state. It stores nothing: after any failure, the next round starts from what L1 shows. Not
  * thread-safe.
  */
-public final class BridgeWriter implements Destination, ConfirmCalls {
+public final class StateBridgeCalls implements Destination, ConfirmCalls {
   /**
    * How many older states of the light client to search for this writer's own. Other writers may
    * post that many between its state and its {@code confirm} call.
@@ -62,7 +62,7 @@ public final class BridgeWriter implements Destination, ConfirmCalls {
   private long dropped = -1;
 
   /** Creates the calls for one node. */
-  public BridgeWriter(StateBridgeContract bridge, BridgeAccess node, StateUpdates updates) {
+  public StateBridgeCalls(StateBridgeContract bridge, BridgeAccess node, StateUpdates updates) {
     this.bridge = bridge;
     this.node = node;
     this.updates = updates.idleIf(node::isIdle);

@@ -14,10 +14,10 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class EmptyBlocksTest {
+class EmptyBlockDeferringWriterTest {
   private final SampleChain chain = new SampleChain();
   @AutoClose private final QueryDatabase database = QueryDatabase.inMemory();
-  private final EmptyBlocks archive = new EmptyBlocks(database);
+  private final EmptyBlockDeferringWriter archive = new EmptyBlockDeferringWriter(database);
 
   @BeforeEach
   void bind() {

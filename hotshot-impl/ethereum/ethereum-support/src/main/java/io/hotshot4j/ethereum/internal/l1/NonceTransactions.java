@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
  * <p>Ethereum clients do not agree on how they refuse a transaction, so the account's nonce and the
  * provider's pool show what happened.
  */
-final class Attempt {
+final class NonceTransactions {
   private static final String SEND = "eth_sendRawTransaction";
 
   /** Records each new transaction before it is sent. If this throws, it is not sent. */
@@ -68,7 +68,7 @@ final class Attempt {
    * Creates an attempt. {@code pooled} holds the fees of an earlier pending transaction with the
    * same nonce, which this one must outbid.
    */
-  Attempt(Call call, long nonce, long gas, Origin origin, Optional<Fees> pooled) {
+  NonceTransactions(Call call, long nonce, long gas, Origin origin, Optional<Fees> pooled) {
     this.call = call;
     this.nonce = nonce;
     this.gas = gas;
@@ -120,7 +120,7 @@ final class Attempt {
   }
 
   /** Marks the transactions of another attempt with the same nonce as a different payment's. */
-  void exclude(Attempt other) {
+  void exclude(NonceTransactions other) {
     other.sent.forEach(it -> others.add(it.hash()));
   }
 
@@ -243,7 +243,7 @@ final class Attempt {
         "call", call.toJson(),
         "nonce", nonce,
         "gas", gas,
-        "sent", sent.stream().map(Attempt::toJson).toList(),
+        "sent", sent.stream().map(NonceTransactions::toJson).toList(),
         "others", others.stream().map(Hash::toString).toList(),
         "failed", hasFailed);
   }
@@ -255,9 +255,9 @@ final class Attempt {
         "cap", "0x" + offer.fees().cap().toString(16));
   }
 
-  static Attempt of(Json entry) throws JsonException {
-    Attempt attempt =
-        new Attempt(
+  static NonceTransactions of(Json entry) throws JsonException {
+    NonceTransactions attempt =
+        new NonceTransactions(
             Call.of(entry.field("call")),
             entry.field("nonce").integer(),
             entry.field("gas").integer(),

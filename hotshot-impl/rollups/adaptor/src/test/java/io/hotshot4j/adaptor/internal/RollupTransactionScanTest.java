@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class BacklogTest {
+class RollupTransactionScanTest {
   /** An idle rollup's contract stays behind, so its writer may restart at a pruned height. */
   @Test
   void prunedBlocksCauseABatch() throws Exception {
@@ -18,7 +18,8 @@ class BacklogTest {
             from -> new Namespace.Reader(most -> rest.filter(any -> from >= 5), () -> {}),
             () -> 8,
             height -> {});
-    Backlog backlog = new Backlog(Backlog.of(fromFive), () -> () -> any -> true);
+    RollupTransactionScan backlog =
+        new RollupTransactionScan(RollupTransactionScan.of(fromFive), () -> () -> any -> true);
     assertTrue(backlog.hasTransaction(4, 8));
     assertFalse(backlog.hasTransaction(5, 8));
   }

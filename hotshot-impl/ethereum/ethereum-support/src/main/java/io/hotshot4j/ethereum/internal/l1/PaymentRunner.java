@@ -20,7 +20,7 @@ import java.util.function.Predicate;
  * Sends the transactions of each {@link Sender#pay}, and waits until each is mined. It opens, locks
  * and completes the journal.
  */
-public final class Payment {
+public final class PaymentRunner {
   /** A condition for sending. It does not apply to a transaction that L1 already has. */
   @FunctionalInterface
   public interface Guard {
@@ -43,10 +43,10 @@ public final class Payment {
 
   // These fields describe the job that is running.
   private final List<String> mined = new ArrayList<>();
-  private Optional<Transfer> current = Optional.empty();
+  private Optional<AtMostOnceCall> current = Optional.empty();
   private String id = "";
 
-  Payment(Sender sender, L1Client l1, WalletSettings settings) {
+  PaymentRunner(Sender sender, L1Client l1, WalletSettings settings) {
     this.sender = sender;
     this.l1 = l1;
     this.settings = settings;
@@ -162,7 +162,7 @@ public final class Payment {
    * mined.
    */
   public Json update(EthereumAddress to, Bytes data) throws IOException, InterruptedException {
-    Optional<Attempt> earlier = earlier(new Call(Optional.of(to), data, BigInteger.ZERO));
+    Optional<NonceTransactions> earlier = earlier(new Call(Optional.of(to), data, BigInteger.ZERO));
     if (earlier.isPresent() && sender.isUsed(earlier.get().nonce)) {
       journal.remove(earlier.get());
     }
@@ -179,18 +179,18 @@ public final class Payment {
     return earlier(new Call(Optional.of(to), data, wei)).isPresent();
   }
 
-  private Optional<Attempt> earlier(Call call) throws IOException {
+  private Optional<NonceTransactions> earlier(Call call) throws IOException {
     return earlier(call::equals);
   }
 
-  private Optional<Attempt> earlier(Predicate<Call> matches) throws IOException {
+  private Optional<NonceTransactions> earlier(Predicate<Call> matches) throws IOException {
     if (id.isEmpty()) {
       return journal.attempts().stream()
           .filter(it -> it.origin.id().isEmpty() && matches.test(it.call))
           .filter(it -> !returned.contains(it.firstHash()))
           .findFirst();
     }
-    Optional<Attempt> named = journal.withId(id);
+    Optional<NonceTransactions> named = journal.withId(id);
     if (named.isPresent() && !matches.test(named.get().call)) {
       throw new IllegalArgumentException(
           "the payment id belongs to the %s, which has other arguments; use a new id"
@@ -201,7 +201,7 @@ public final class Payment {
 
   private Json send(Call call, Optional<Hash> event, Guard guard)
       throws IOException, InterruptedException {
-    Transfer transfer = new Transfer(sender, l1, journal, call, id, event, guard);
+    AtMostOnceCall transfer = new AtMostOnceCall(sender, l1, journal, call, id, event, guard);
     current = Optional.of(transfer);
     Json receipt = transfer.run(earlier(call));
     Hash hash = receipt.field("transactionHash").hash();
@@ -228,6 +228,6 @@ public final class Payment {
             ? "with the same journal"
             : "on the same object, not in a new process";
     return String.join("", mined)
-        + current.flatMap(Transfer::inDoubt).map(it -> doubt.formatted(it, where)).orElse("");
+        + current.flatMap(AtMostOnceCall::inDoubt).map(it -> doubt.formatted(it, where)).orElse("");
   }
 }

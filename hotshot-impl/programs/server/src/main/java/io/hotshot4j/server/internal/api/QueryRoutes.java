@@ -26,7 +26,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The routes for the machine's queries, simulations and searches of past calls. None blocks. */
-final class QuestionRoutes {
+final class QueryRoutes {
   /** The quota of these routes. It is separate, so that a client's calls and other reads go on. */
   static final Quota QUOTA = new Quota(256, 32);
 
@@ -68,7 +68,7 @@ final class QuestionRoutes {
   private final MachineTypes types;
   private final ClientBudget pending = new ClientBudget(QUOTA);
 
-  QuestionRoutes(ReplicatedState<?> node, MachineTypes types) {
+  QueryRoutes(ReplicatedState<?> node, MachineTypes types) {
     this.node = node;
     this.types = types;
   }
@@ -137,7 +137,7 @@ final class QuestionRoutes {
     ReadRoutes.answer(
         exchange,
         node.findCalls(admit(exchange, url), subject, url.optional("from"), limit)
-            .thenApply(QuestionRoutes::page));
+            .thenApply(QueryRoutes::page));
   }
 
   private static Found page(QueryResult<CallPage> found) {

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * <p>For a database in files it stands by while a {@link LocalWriter} writes, and takes over to
  * replace damaged files or to catch up. Thread-safe.
  */
-public final class Backlog implements ArchiveWriter {
+public final class LogCopier implements ArchiveWriter {
   /**
    * The most blocks in one database transaction. It must end long before the server counts as
    * unavailable.
@@ -98,7 +98,7 @@ public final class Backlog implements ArchiveWriter {
   private long nextSave;
   private long nextRenewal;
 
-  Backlog(QueryDatabase database, DecidedLog log, boolean retrieves, LongSupplier nanoClock) {
+  LogCopier(QueryDatabase database, DecidedLog log, boolean retrieves, LongSupplier nanoClock) {
     this.database = database;
     this.log = log;
     this.retrieves = retrieves;
@@ -114,11 +114,11 @@ public final class Backlog implements ArchiveWriter {
    *
    * @param retrieves whether the node fetches the payloads that it lacks
    */
-  public static Backlog start(QueryDatabase database, DecidedLog log, boolean retrieves) {
-    return new Backlog(database, log, retrieves, System::nanoTime).started();
+  public static LogCopier start(QueryDatabase database, DecidedLog log, boolean retrieves) {
+    return new LogCopier(database, log, retrieves, System::nanoTime).started();
   }
 
-  Backlog started() {
+  LogCopier started() {
     DaemonThreads.start("query-backlog", this::run);
     return this;
   }

@@ -18,7 +18,7 @@ import java.util.Set;
  * byte budget per tick. All other peers share one, and each of them may send only a few frames.
  * Thread-safe.
  */
-final class Inbox {
+final class PeerMessageQueue {
   private static final int BUDGET_BYTES = 64 << 10;
 
   /** The least that a frame is charged: even a short one costs a signature check or an answer. */

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
  * Finds out whether a range of HotShot blocks has a rollup transaction. It remembers one range that
  * has none. That is a fact about HotShot, so it stays true when L1 is reorganised. Not thread-safe.
  */
-public final class Backlog {
+public final class RollupTransactionScan {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /** The rollup's namespace. */
@@ -53,7 +53,7 @@ public final class Backlog {
   private boolean found;
 
   /** Creates a backlog, which reads its range again whenever the filter changes. */
-  public Backlog(Source source, Supplier<Filter> filter) {
+  public RollupTransactionScan(Source source, Supplier<Filter> filter) {
     this.source = source;
     this.filter = filter;
   }

@@ -1,7 +1,7 @@
 package io.hotshot4j.examples.sequencer.http;
 
 /** The one thread on which all streams are served, and its clock. */
-interface StreamTurns {
+interface StreamScheduler {
   /** Runs a task after those that were given before. */
   void run(Runnable task);
 

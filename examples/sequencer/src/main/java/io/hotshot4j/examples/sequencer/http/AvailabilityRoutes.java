@@ -14,7 +14,8 @@ import java.io.IOException;
  * @param lasting marks immutable responses as cacheable
  * @param large limits concurrent responses that read a whole payload
  */
-record Availability(Chain chain, BlockAnswers answers, ImmutableCaching lasting, Throttle large) {
+record AvailabilityRoutes(
+    Chain chain, BlockAnswers answers, ImmutableCaching lasting, Throttle large) {
   static final int SMALL_RANGE = 500;
   static final int LARGE_RANGE = 100;
 

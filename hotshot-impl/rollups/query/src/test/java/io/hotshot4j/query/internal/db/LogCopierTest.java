@@ -21,15 +21,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The database follows the log from whatever height it has. The test is the copying thread. */
-class BacklogTest {
+class LogCopierTest {
   private final SampleLog log = new SampleLog();
   private final QueryDatabase database = QueryDatabase.inMemory();
   private long nanos;
-  private final Backlog backlog = backlog();
+  private final LogCopier backlog = backlog();
 
-  private Backlog backlog() {
+  private LogCopier backlog() {
     database.bind(GENESIS);
-    return new Backlog(database, log, true, () -> nanos);
+    return new LogCopier(database, log, true, () -> nanos);
   }
 
   @AfterEach
@@ -116,9 +116,9 @@ class BacklogTest {
     log.decide(3, backlog);
     assertEquals(Optional.empty(), backlog.trouble());
     nanos += Lag.LIMIT.toNanos() + 1;
-    log.decide(3 * Backlog.BLOCKS_AT_ONCE - 3, backlog);
+    log.decide(3 * LogCopier.BLOCKS_AT_ONCE - 3, backlog);
     for (int step = 0; step < 3; step++) {
-      requireTrouble("it has block " + step * Backlog.BLOCKS_AT_ONCE + " of");
+      requireTrouble("it has block " + step * LogCopier.BLOCKS_AT_ONCE + " of");
       backlog.step();
     }
     assertEquals(Optional.empty(), backlog.trouble());
@@ -163,12 +163,12 @@ class BacklogTest {
     log.decide(8, backlog);
     log.lowest = 6;
     work();
-    pass(Duration.ofNanos(Backlog.GAP_TIMEOUT - 1));
+    pass(Duration.ofNanos(LogCopier.GAP_TIMEOUT - 1));
     assertEquals(2, database.height());
     database.add(log.blocks.get(2)).toCompletableFuture().join();
     pass(Duration.ofNanos(1));
     assertEquals(1, database.oldest());
-    pass(Duration.ofNanos(Backlog.GAP_TIMEOUT));
+    pass(Duration.ofNanos(LogCopier.GAP_TIMEOUT));
     log.decide(1, backlog);
     work();
     assertEquals(11, database.oldest());
@@ -187,7 +187,7 @@ class BacklogTest {
     log.decide(2, backlog);
     work();
     restore();
-    pass(Duration.ofNanos(Backlog.GAP_TIMEOUT));
+    pass(Duration.ofNanos(LogCopier.GAP_TIMEOUT));
     log.lowest = 1;
     log.requireAllIn(database);
   }
@@ -200,7 +200,7 @@ class BacklogTest {
     pass(Duration.ofSeconds(10));
     assertEquals(7, backlog().resumeFrom(7));
     try (QueryDatabase empty = QueryDatabase.inMemory()) {
-      Backlog restarted = new Backlog(empty, log, true, () -> nanos);
+      LogCopier restarted = new LogCopier(empty, log, true, () -> nanos);
       assertEquals(5, restarted.resumeFrom(7));
       assertEquals(database.treeBelow(5).root(), restarted.treeBelow(5).root());
       assertEquals(0, restarted.resumeFrom(4));

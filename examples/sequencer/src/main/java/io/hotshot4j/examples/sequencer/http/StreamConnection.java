@@ -4,7 +4,7 @@ import io.hotshot4j.api.types.Bytes;
 import org.eclipse.jetty.util.Callback;
 
 /** The connection to the reader of a stream. No method waits for the reader. */
-interface StreamLine {
+interface StreamConnection {
   /**
    * Sends a message.
    *

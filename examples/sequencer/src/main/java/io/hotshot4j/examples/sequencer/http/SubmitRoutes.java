@@ -34,7 +34,7 @@ import org.eclipse.jetty.util.component.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
 /** The routes that take transactions. They run on the server's selector, so nothing may block. */
-final class Submission {
+final class SubmitRoutes {
   static final int MAX_TRANSACTION = PoolLimits.MAX_TRANSACTION_BYTES;
   static final int MAX_PAYLOAD = MAX_TRANSACTION - NamespacedTransaction.PREFIX_LENGTH;
 
@@ -95,7 +95,7 @@ final class Submission {
    * Creates the routes. They require a token if any are configured, and reject every request if
    * {@code refusal} is present.
    */
-  Submission(
+  SubmitRoutes(
       NodeGateway node,
       ChainReader chain,
       Guards guards,

@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongPredicate;
 
 /** Waits for the node's settlement tree and its certificates, and explains what the node lacks. */
-record Verdicts(Chain chain, NodeGateway node) {
+record SettlementLookups(Chain chain, NodeGateway node) {
   /**
    * The minimum time to wait until it is known whether a stored block is void. L1 writers time out
    * after 5 s.

@@ -9,7 +9,7 @@ import java.util.List;
  * Builds one {@code forceBatches} call of the phase 1 rollup contract, within the size limits of
  * the contract and of L1's nodes. Not thread-safe.
  */
-final class ForcedParts {
+final class ForceBatchesCall {
   private static final String FORCE = "forceBatches(uint64,uint32,(uint64,uint32,bytes)[])";
 
   /** The contract's limit on the bytes of all parts in one call. The largest part fits. */
@@ -40,7 +40,7 @@ final class ForcedParts {
    * Starts a call that continues from this cursor. The contract refuses the call if its own cursor
    * differs.
    */
-  ForcedParts(long nextHeight, int nextPart) {
+  ForceBatchesCall(long nextHeight, int nextPart) {
     this.nextHeight = nextHeight;
     this.nextPart = nextPart;
   }

@@ -18,7 +18,7 @@ import java.util.function.Function;
  * An index with one row for each transaction, for a database that has no local files. A transaction
  * in several blocks has a second row for the highest one, which answers once the lowest is pruned.
  */
-final class TableIndex implements TransactionIndex {
+final class SqlTransactionIndex implements TransactionIndex {
   private static final String INSERT =
       "INSERT INTO transactions (hash, height, position) VALUES (?, ?, ?) ON CONFLICT DO NOTHING";
   private static final String SELECT = "SELECT height, position FROM transactions WHERE hash = ?";
@@ -46,7 +46,7 @@ final class TableIndex implements TransactionIndex {
    * Creates an index whose keys start with {@code prefix}. All indexes share one table, so that the
    * schema stays as released.
    */
-  TableIndex(String prefix) {
+  SqlTransactionIndex(String prefix) {
     this.prefix = prefix.getBytes(StandardCharsets.US_ASCII);
     this.repeatPrefix = ("r" + prefix).getBytes(StandardCharsets.US_ASCII);
   }
@@ -63,7 +63,8 @@ final class TableIndex implements TransactionIndex {
 
   @Override
   public Optional<TransactionPlace> find(SqlChainReader chain, Hash hash) {
-    return chain.first(FIND, TableIndex::place, key(hash), key(repeatPrefix, hash), chain.oldest());
+    return chain.first(
+        FIND, SqlTransactionIndex::place, key(hash), key(repeatPrefix, hash), chain.oldest());
   }
 
   private static TransactionPlace place(ResultSet row) throws SQLException {
@@ -99,7 +100,7 @@ final class TableIndex implements TransactionIndex {
       Connection connection, Hash hash, long height, int position, List<Long> displaced)
       throws SQLException {
     TransactionPlace first =
-        Sql.first(connection, SELECT, TableIndex::place, key(hash)).orElseThrow();
+        Sql.first(connection, SELECT, SqlTransactionIndex::place, key(hash)).orElseThrow();
     long known = first.height();
     if (known != height) {
       int index = known > height ? first.index() : position;

@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
  * retrieve it, by adopting a certified tree from a peer. It also answers such requests from others.
  * Not thread-safe.
  */
-final class PrunedVerdicts {
-  private static final Logger LOG = LoggerFactory.getLogger(PrunedVerdicts.class);
+final class PrunedBlockSkipper {
+  private static final Logger LOG = LoggerFactory.getLogger(PrunedBlockSkipper.class);
   static final int TIMEOUT_TICKS = 120;
   static final int REPEAT_TICKS = 20;
 
@@ -52,7 +52,7 @@ final class PrunedVerdicts {
   private long awaited;
   private long ticks;
 
-  PrunedVerdicts(OwnChain chain, EthereumAddress own, Peers peers, Random random) {
+  PrunedBlockSkipper(OwnChain chain, EthereumAddress own, Peers peers, Random random) {
     this.own = own;
     this.chain = chain;
     this.tree = chain.tree().orElseThrow();
@@ -60,7 +60,7 @@ final class PrunedVerdicts {
     this.random = random;
   }
 
-  void tick(List<Inbox.Received> messages) {
+  void tick(List<PeerMessageQueue.Received> messages) {
     Membership present = chain.epochs().latest();
     serve(messages, present.epoch());
     if (awaited != tree.size()
@@ -80,7 +80,7 @@ final class PrunedVerdicts {
               + " payload arrives, or when the members have pruned it",
           awaited);
     }
-    for (Inbox.Received received : messages) {
+    for (PeerMessageQueue.Received received : messages) {
       if (received.message() instanceof Message.Pruned answer && answer.height() == awaited) {
         present.committee().members().stream()
             .filter(member -> member.key().toPeerId().equals(received.from()))
@@ -136,9 +136,9 @@ final class PrunedVerdicts {
     }
   }
 
-  private void serve(List<Inbox.Received> messages, Epoch epoch) {
+  private void serve(List<PeerMessageQueue.Received> messages, Epoch epoch) {
     Map<PeerId, Long> heights = new LinkedHashMap<>();
-    for (Inbox.Received received : messages) {
+    for (PeerMessageQueue.Received received : messages) {
       if (received.message() instanceof Message.Lacking request && request.height() < tree.size()) {
         heights.put(received.from(), request.height());
       }

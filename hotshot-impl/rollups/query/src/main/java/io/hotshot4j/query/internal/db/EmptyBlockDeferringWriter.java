@@ -19,7 +19,7 @@ import java.util.concurrent.CompletionStage;
  * load up to every other block is empty, and its write would delay the view that decides a
  * transaction. After a crash, the engine repeats the held block. Thread-safe.
  */
-public final class EmptyBlocks implements ArchiveWriter {
+public final class EmptyBlockDeferringWriter implements ArchiveWriter {
   private final QueryDatabase database;
 
   // Guarded by this.
@@ -27,7 +27,7 @@ public final class EmptyBlocks implements ArchiveWriter {
   private CompletionStage<Void> flushed = CompletableFuture.completedStage(null);
 
   /** Creates the writer. The caller must {@link #flush} several times a second. */
-  public EmptyBlocks(QueryDatabase database) {
+  public EmptyBlockDeferringWriter(QueryDatabase database) {
     this.database = database;
   }
 

@@ -15,7 +15,7 @@ import java.util.Optional;
  * its nonce, whatever the provider answered, until a finalized block has used that nonce without
  * making the call. The rest of this class only decides whether to wait or to fail.
  */
-final class Transfer {
+final class AtMostOnceCall {
   private static final int MAX_STALE_NONCES = 3;
 
   /** How long to wait for finality. Ethereum normally finalizes a block within 19 minutes. */
@@ -44,17 +44,17 @@ final class Transfer {
   private final Call call;
   private final String id;
   private final Optional<Hash> event;
-  private final Payment.Guard guard;
-  private Optional<Attempt> inDoubt = Optional.empty();
+  private final PaymentRunner.Guard guard;
+  private Optional<NonceTransactions> inDoubt = Optional.empty();
 
-  Transfer(
+  AtMostOnceCall(
       Sender sender,
       L1Client l1,
       PaymentJournal journal,
       Call call,
       String id,
       Optional<Hash> event,
-      Payment.Guard guard) {
+      PaymentRunner.Guard guard) {
     this.sender = sender;
     this.l1 = l1;
     this.time = l1.scheduler();
@@ -66,15 +66,15 @@ final class Transfer {
   }
 
   /** Returns the current attempt, if it was sent and has not been given up. */
-  Optional<Attempt> inDoubt() {
-    return inDoubt.filter(Attempt::wasOffered);
+  Optional<NonceTransactions> inDoubt() {
+    return inDoubt.filter(NonceTransactions::wasOffered);
   }
 
   /** Returns the receipt of the call, which may have reverted. */
-  Json run(Optional<Attempt> earlier) throws IOException, InterruptedException {
+  Json run(Optional<NonceTransactions> earlier) throws IOException, InterruptedException {
     inDoubt = earlier;
     if (earlier.isPresent()) {
-      Attempt attempt = earlier.get();
+      NonceTransactions attempt = earlier.get();
       sender.tell(
           "resuming the earlier payment, the %s, instead of paying twice".formatted(attempt));
       if (!sender.isUsed(attempt.nonce)) {
@@ -89,7 +89,7 @@ final class Transfer {
         guard.check();
         inDoubt = Optional.of(sender.begin(call, id));
       }
-      Attempt attempt = inDoubt.get();
+      NonceTransactions attempt = inDoubt.get();
       Optional<Json> receipt = settle(attempt, inDoubt.equals(earlier));
       if (receipt.isPresent()) {
         return receipt.get();
@@ -102,7 +102,7 @@ final class Transfer {
   }
 
   /** Sends an attempt and returns its receipt, or empty once it can never make the call. */
-  private Optional<Json> settle(Attempt attempt, boolean isResumed)
+  private Optional<Json> settle(NonceTransactions attempt, boolean isResumed)
       throws IOException, InterruptedException {
     long end = time.nanoTime() + WAIT_FOR_FINALITY.toNanos();
     long finalized = -1;
@@ -154,11 +154,11 @@ final class Transfer {
     }
   }
 
-  private Optional<Use> find(NonceSearch search, Attempt attempt) throws IOException {
+  private Optional<Use> find(NonceSearch search, NonceTransactions attempt) throws IOException {
     return search.after(attempt.origin.block(), call, event);
   }
 
-  private Rival judge(Attempt attempt, Use use, boolean isResumed) throws IOException {
+  private Rival judge(NonceTransactions attempt, Use use, boolean isResumed) throws IOException {
     Json mined = use.transaction();
     if (attempt.excludes(mined.field("hash").hash())) {
       return Rival.OTHER_PAYMENT;
@@ -190,12 +190,12 @@ final class Transfer {
    * Records that the caller has been told of the attempt's failure. It is told only once: if it
    * repeats the payment, it wants to pay despite the failure.
    */
-  private void fail(Attempt attempt) throws IOException {
+  private void fail(NonceTransactions attempt) throws IOException {
     attempt.markFailed();
     journal.put(attempt);
   }
 
-  private IOException cancelled(Attempt attempt, Hash other) throws IOException {
+  private IOException cancelled(NonceTransactions attempt, Hash other) throws IOException {
     fail(attempt);
     inDoubt = Optional.empty();
     return new IOException(
@@ -209,7 +209,7 @@ final class Transfer {
    * an id adopts that transaction, so that a repeat ends it; otherwise it would block every equal
    * payment.
    */
-  private IOException unclear(Attempt attempt, Hash other) throws IOException {
+  private IOException unclear(NonceTransactions attempt, Hash other) throws IOException {
     String problem =
         ("the %s was replaced by %s, which makes an equal payment, but may be another; check"
                 + " whether you meant that one. ")
@@ -230,7 +230,7 @@ final class Transfer {
    * Returns the exception for a replacement in which the account's delegated code may have paid.
    * Every repeat fails too, because sending could pay twice and reporting success could be false.
    */
-  private IOException delegated(Attempt attempt, Hash other) {
+  private IOException delegated(NonceTransactions attempt, Hash other) {
     inDoubt = Optional.empty();
     return new IOException(
         ("the %s was replaced by %s, in which the account's code (EIP-7702) may have made this"
@@ -240,7 +240,7 @@ final class Transfer {
   }
 
   /** Returns the finalized block, once that is at least as high as the given one. */
-  private long awaitFinality(Attempt attempt, long block, long end)
+  private long awaitFinality(NonceTransactions attempt, long block, long end)
       throws IOException, InterruptedException {
     for (int polls = 0; ; polls++) {
       boolean isOver = time.nanoTime() - end >= 0;
@@ -270,7 +270,7 @@ final class Transfer {
     }
   }
 
-  private void forget(Attempt attempt) throws IOException {
+  private void forget(NonceTransactions attempt) throws IOException {
     inDoubt = Optional.empty();
     journal.remove(attempt);
   }

@@ -3,7 +3,7 @@ package io.hotshot4j.examples.sequencer.node;
 import java.time.Duration;
 
 /** Measures how long a sampled condition has held continuously. Not thread-safe. */
-final class Since {
+final class ConditionTimer {
   private boolean so;
   private long begin;
   private long now;

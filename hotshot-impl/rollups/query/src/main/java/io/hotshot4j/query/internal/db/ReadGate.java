@@ -12,7 +12,7 @@ import java.util.function.Supplier;
  * fail. While it may lack something that the node retains, an empty answer proves nothing.
  * Thread-safe.
  */
-public final class Coverage implements SqlChainReader.Gate {
+public final class ReadGate implements SqlChainReader.Gate {
   private static final long UNKNOWN = Long.MAX_VALUE;
 
   private final QueryDatabase database;
@@ -28,7 +28,7 @@ public final class Coverage implements SqlChainReader.Gate {
 
   private volatile long restored;
 
-  Coverage(QueryDatabase database) {
+  ReadGate(QueryDatabase database) {
     this.database = database;
   }
 

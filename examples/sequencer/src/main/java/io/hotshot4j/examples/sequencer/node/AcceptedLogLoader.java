@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
  * <p>The file {@code accepted.size} beside it has the log's size and the complement of that, in 8
  * bytes each. It shows when whole segments are missing, and is ignored if it is damaged itself.
  */
-final class AcceptedStart {
-  private static final Logger LOG = LoggerFactory.getLogger(AcceptedStart.class);
+final class AcceptedLogLoader {
+  private static final Logger LOG = LoggerFactory.getLogger(AcceptedLogLoader.class);
 
   private static final String SIZE = "accepted.size";
   private static final int HEADER_OF_RELEASE_2 = 8;
@@ -41,7 +41,7 @@ final class AcceptedStart {
 
   private record Place(long sequence, long position) {}
 
-  private AcceptedStart() {}
+  private AcceptedLogLoader() {}
 
   /** Reads the intact transactions that are not marked as decided, oldest first. */
   static AcceptedDamage read(Path file, Sink each) throws IOException {
