@@ -27,4 +27,6 @@ module io.hotshot4j.runtime {
       io.hotshot4j.runtimesim;
   exports io.hotshot4j.runtime.internal.lane to
       io.hotshot4j.runtimesim;
+  exports io.hotshot4j.runtime.internal.pruning to
+      io.hotshot4j.runtimesim;
 }

@@ -149,7 +149,7 @@ final class HostRules {
 
   private static boolean maySign(JavaClass type, String root) {
     String name = type.getName();
-    return name.startsWith(root + ".runtime.internal.attest.")
+    return name.startsWith(root + ".runtime.internal.signing.")
         // The spies in front of a simulated node's key, called by the signing queue.
         || name.startsWith(root + ".runtimesim.node.SimSigner")
         || name.startsWith(root + ".runtimesim.internal.host.KnownSignatures")

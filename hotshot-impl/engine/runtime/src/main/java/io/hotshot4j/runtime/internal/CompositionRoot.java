@@ -11,55 +11,55 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.safety.SafetyGuard;
-import io.hotshot4j.runtime.internal.apply.ApplicationCallDependencies;
-import io.hotshot4j.runtime.internal.apply.ApplicationDivergenceCheck;
-import io.hotshot4j.runtime.internal.apply.ApplicationLane;
-import io.hotshot4j.runtime.internal.apply.ApplicationStatesByBlock;
-import io.hotshot4j.runtime.internal.apply.DecidedBlockApplier;
-import io.hotshot4j.runtime.internal.apply.FullReplicationBlockExecution;
-import io.hotshot4j.runtime.internal.apply.PreValidationTaskRunner;
-import io.hotshot4j.runtime.internal.attest.AttestationSender;
-import io.hotshot4j.runtime.internal.boundary.DataHandoverAckCollector;
-import io.hotshot4j.runtime.internal.boundary.EpochSwitch;
-import io.hotshot4j.runtime.internal.boundary.PastPayloadTakeover;
-import io.hotshot4j.runtime.internal.boundary.PendingEpochChangeTracker;
-import io.hotshot4j.runtime.internal.boundary.RemovedMemberPoolDrainer;
-import io.hotshot4j.runtime.internal.commit.BlockLogWriter;
-import io.hotshot4j.runtime.internal.commit.BlockRepairRequestForwarder;
-import io.hotshot4j.runtime.internal.commit.PeerBlockRepair;
-import io.hotshot4j.runtime.internal.commit.RecentTransactionLoader;
-import io.hotshot4j.runtime.internal.commit.SnapshotSync;
+import io.hotshot4j.runtime.internal.application.ApplicationCallDependencies;
+import io.hotshot4j.runtime.internal.application.ApplicationDivergenceCheck;
+import io.hotshot4j.runtime.internal.application.ApplicationLane;
+import io.hotshot4j.runtime.internal.application.ApplicationStatesByBlock;
+import io.hotshot4j.runtime.internal.application.DecidedBlockApplier;
+import io.hotshot4j.runtime.internal.application.FullReplicationBlockExecution;
+import io.hotshot4j.runtime.internal.application.PreValidationTaskRunner;
+import io.hotshot4j.runtime.internal.blocklog.BlockLogWriter;
 import io.hotshot4j.runtime.internal.context.NetworkComponents;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
-import io.hotshot4j.runtime.internal.context.PeerProgressClaims;
-import io.hotshot4j.runtime.internal.context.ReadinessTracker;
 import io.hotshot4j.runtime.internal.context.ViewsAbandonedByRecovery;
-import io.hotshot4j.runtime.internal.custody.PayloadAndShareCache;
-import io.hotshot4j.runtime.internal.custody.RetrievalSink;
 import io.hotshot4j.runtime.internal.epoch.EpochEndVotingPolicy;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
 import io.hotshot4j.runtime.internal.epoch.NextCommitteeQuery;
+import io.hotshot4j.runtime.internal.epochswitch.EpochSwitch;
+import io.hotshot4j.runtime.internal.epochswitch.PendingEpochChangeTracker;
+import io.hotshot4j.runtime.internal.forwarding.ForwardedTransactionLimiter;
+import io.hotshot4j.runtime.internal.forwarding.RemovedMemberPoolDrainer;
+import io.hotshot4j.runtime.internal.forwarding.TransactionForwarder;
+import io.hotshot4j.runtime.internal.handover.DataHandoverAckCollector;
+import io.hotshot4j.runtime.internal.handover.PastPayloadTakeover;
 import io.hotshot4j.runtime.internal.health.BlockPeriodMismatchMonitor;
+import io.hotshot4j.runtime.internal.health.PeerProgressClaims;
+import io.hotshot4j.runtime.internal.health.ReadinessTracker;
 import io.hotshot4j.runtime.internal.health.SkippedLeaderTurnMonitor;
 import io.hotshot4j.runtime.internal.health.StallDetector;
 import io.hotshot4j.runtime.internal.history.HistoryBackfill;
 import io.hotshot4j.runtime.internal.inbox.InboxLimits;
 import io.hotshot4j.runtime.internal.inbox.MessageInbox;
-import io.hotshot4j.runtime.internal.joint.JointRecovery;
-import io.hotshot4j.runtime.internal.joint.RestoredBlockCertifier;
+import io.hotshot4j.runtime.internal.jointrecovery.JointRecovery;
+import io.hotshot4j.runtime.internal.jointrecovery.RestoredBlockCertifier;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.loop.ComponentNotification;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
-import io.hotshot4j.runtime.internal.loop.TransactionForwarder;
 import io.hotshot4j.runtime.internal.loop.VoteBackpressure;
-import io.hotshot4j.runtime.internal.net.ForwardedTransactionLimiter;
 import io.hotshot4j.runtime.internal.net.NonMemberSendLimits;
 import io.hotshot4j.runtime.internal.net.RequestServer;
 import io.hotshot4j.runtime.internal.net.ResponseBuilder;
+import io.hotshot4j.runtime.internal.payload.PayloadAndShareCache;
+import io.hotshot4j.runtime.internal.payload.RetrievalSink;
 import io.hotshot4j.runtime.internal.pool.PendingReceipts;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
+import io.hotshot4j.runtime.internal.pruning.PruningRule;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
+import io.hotshot4j.runtime.internal.repair.BlockRepairRequestForwarder;
+import io.hotshot4j.runtime.internal.repair.PeerBlockRepair;
+import io.hotshot4j.runtime.internal.repair.SnapshotSync;
+import io.hotshot4j.runtime.internal.signing.AttestationSender;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotManager;
 import io.hotshot4j.runtime.internal.start.ApplicationStartup;
 import io.hotshot4j.runtime.internal.start.StartupAppStateChainCheck;
@@ -320,7 +320,12 @@ final class CompositionRoot {
       ApplicationLane application = applying.application;
       AvailabilityModeComponents mode = applying.mode;
       SnapshotManager snapshots = base.startup.snapshots();
-      LongSupplier retainedFrom = () -> retainedFrom(node, applying.applied.get(), snapshots);
+      LongSupplier retainedFrom =
+          () -> {
+            BlockHeight applied = applying.applied.get();
+            return PruningRule.retainedFrom(
+                snapshots.retainedFrom(applied), node.components().application(), applied);
+          };
       epochSwitch =
           new EpochSwitch(
               node,
@@ -339,7 +344,9 @@ final class CompositionRoot {
               applying.cursor,
               base.repairRequests,
               loop,
-              () -> keptFrom(node, retainedFrom.getAsLong(), snapshots),
+              () ->
+                  PruningRule.keptFrom(
+                      retainedFrom.getAsLong(), snapshots.neededFrom(), node.epochs().neededFrom()),
               epochSwitch::onDurable);
       snapshotSync =
           new SnapshotSync(
@@ -388,24 +395,6 @@ final class CompositionRoot {
       verifyingInbox =
           newArrivals(node, base, mode.retrieval(), newRequests(node, base, applying), epochs);
     }
-  }
-
-  /** Returns the lowest height that the log must keep, for its retention, peers and application. */
-  private static long keptFrom(NodeContext node, long retained, SnapshotManager snapshots) {
-    return Math.min(retained, Math.min(snapshots.neededFrom(), node.epochs().neededFrom()));
-  }
-
-  private static long retainedFrom(
-      NodeContext node, BlockHeight applied, SnapshotManager snapshots) {
-    long retained = snapshots.retainedFrom(applied);
-    if (retained > 0) {
-      Optional<BlockHeight> needed = node.components().application().oldestNeededBlock();
-      // Also keeps the block before the oldest needed one: a replay needs that parent to determine
-      // which leaders missed their views.
-      retained =
-          Math.min(retained, needed.map(it -> Math.max(0, it.value() - 1)).orElse(applied.value()));
-    }
-    return retained;
   }
 
   private static int workerThreads(NodeContext node) {

@@ -25,7 +25,7 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.runtime.internal.context.Contexts;
 import io.hotshot4j.runtime.internal.context.NodeContext;
-import io.hotshot4j.runtime.internal.loop.TransactionForwarder;
+import io.hotshot4j.runtime.internal.forwarding.TransactionForwarder;
 import io.hotshot4j.runtime.internal.loop.VoteBackpressure;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.storage.MemoryStorage;

@@ -4,7 +4,7 @@ import io.hotshot4j.api.MessageChannel;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.PublicKey;
-import io.hotshot4j.runtime.internal.apply.CallbackFailureReporter;
+import io.hotshot4j.runtime.internal.application.CallbackFailureReporter;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.inbox.InboxFrame;
 import io.hotshot4j.runtime.internal.inbox.InboxLimits;

@@ -303,12 +303,12 @@ public final class NodeEventReporter {
    * Returns the advice to declare a first start if the network is new. A member without a safety
    * record shows it in its log and its readiness.
    */
-  static String ifNew() {
+  public static String ifNew() {
     return "if the network is new, restart once with a declared first start (%s)"
         .formatted(SettingName.FIRST_START);
   }
 
-  static String ifNoQuorum() {
+  public static String ifNoQuorum() {
     return "if the members have not changed since this node's epoch, the other members are not a"
         + " quorum, so restart once with a forced rejoin (%s)".formatted(SettingName.FORCE_REJOIN);
   }

@@ -6,7 +6,7 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.NextEpoch;
-import io.hotshot4j.runtime.internal.apply.EpochEndEligibility;
+import io.hotshot4j.runtime.internal.application.EpochEndEligibility;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.Announcement;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.Ready;

@@ -8,7 +8,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
-import io.hotshot4j.runtime.internal.apply.BuildOutageTracker;
+import io.hotshot4j.runtime.internal.application.BuildOutageTracker;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import java.time.Duration;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
-import io.hotshot4j.runtime.internal.context.StoredDataCompleteness;
+import io.hotshot4j.runtime.internal.health.StoredDataCompleteness;
 import io.hotshot4j.runtime.internal.lane.CompletionStages;
 import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Turn;

@@ -15,7 +15,7 @@ public final class Timers {
 
   /** A scheduled action and the time at which it is due. */
   public record Timer(long atNanos, long sequence, Runnable action) implements Comparable<Timer> {
-    void fire() {
+    public void fire() {
       action.run();
     }
 
@@ -56,13 +56,13 @@ public final class Timers {
   }
 
   /** Takes the next timer that is due. */
-  @Nullable Timer pollDue(long nowNanos) {
+  public @Nullable Timer pollDue(long nowNanos) {
     Timer next = queue.peek();
     return next == null || next.atNanos - nowNanos > 0 ? null : queue.poll();
   }
 
   /** Nanoseconds until the next timer is due. */
-  long untilNext(long nowNanos) {
+  public long untilNext(long nowNanos) {
     Timer next = queue.peek();
     return next == null ? Turn.IDLE : Math.max(0, next.atNanos - nowNanos);
   }

@@ -1,5 +1,5 @@
 /**
- * The loop that feeds the replica, with its timers and the forwarding of transactions.
+ * The loop that feeds the replica, with its timers and its back pressure.
  *
  * <p>Threads: the replica thread, unless a method says otherwise.
  */

@@ -12,9 +12,9 @@ import java.util.function.LongSupplier;
  * remaining new keys share one account until they send again at least a second later. A sender that
  * keeps changing its key therefore competes mostly with itself. Thread-safe.
  */
-final class NonMemberRateAccounts {
+public final class NonMemberRateAccounts {
   /** The maximum number of accounts. The one that has been silent longest is closed first. */
-  static final int MAX_ACCOUNTS = 1024;
+  public static final int MAX_ACCOUNTS = 1024;
 
   /**
    * The number of new keys that can get an account in a burst. After that, one more gets an account

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal.snapshot;
 
+import io.hotshot4j.runtime.internal.pruning.LogRetention;
 import java.util.Arrays;
 
 /**

@@ -7,7 +7,7 @@ import io.hotshot4j.core.rules.LeaderSchedule;
 import io.hotshot4j.core.verify.CertificateVerifier;
 import io.hotshot4j.core.verify.MessageVerifier;
 import io.hotshot4j.core.verify.PayloadCheck;
-import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
+import io.hotshot4j.runtime.internal.payload.PayloadAssignment;
 import io.hotshot4j.transport.PeerId;
 import java.util.List;
 

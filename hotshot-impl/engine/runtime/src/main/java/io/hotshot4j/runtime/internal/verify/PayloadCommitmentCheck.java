@@ -8,7 +8,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.verify.PayloadCheck;
-import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
+import io.hotshot4j.runtime.internal.payload.PayloadAssignment;
 import io.hotshot4j.support.internal.text.FailureText;
 import java.util.HashMap;
 import java.util.Map;

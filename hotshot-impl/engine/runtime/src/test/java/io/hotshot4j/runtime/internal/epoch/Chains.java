@@ -17,7 +17,7 @@ import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
-import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
+import io.hotshot4j.runtime.internal.payload.PayloadAssignment;
 import io.hotshot4j.storage.MemoryStorage;
 import io.hotshot4j.transport.PeerId;
 import java.io.IOException;

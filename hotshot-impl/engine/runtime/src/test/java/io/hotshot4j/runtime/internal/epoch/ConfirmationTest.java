@@ -9,7 +9,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Leaf;
-import io.hotshot4j.runtime.internal.repair.FetchedBlockChainCheck;
+import io.hotshot4j.runtime.internal.blocksearch.FetchedBlockChainCheck;
 import io.hotshot4j.runtime.internal.snapshot.SourcePeers;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,5 +1,0 @@
-/** The assignment of payloads and shares to members, and their caches. Any thread. */
-@NullMarked
-package io.hotshot4j.runtime.internal.custody;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Gets missing payloads of decided blocks, whole or from shares, and refills the log after a loss
- * of storage. Threads: a loop of its own, called by any thread.
- */
-@NullMarked
-package io.hotshot4j.runtime.internal.disperse;
-
-import org.jspecify.annotations.NullMarked;

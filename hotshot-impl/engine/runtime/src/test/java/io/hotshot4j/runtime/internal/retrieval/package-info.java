@@ -1,0 +1,5 @@
+/** Tests. */
+@NullMarked
+package io.hotshot4j.runtime.internal.retrieval;
+
+import org.jspecify.annotations.NullMarked;
