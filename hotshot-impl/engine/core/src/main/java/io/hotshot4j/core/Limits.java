@@ -1,5 +1,6 @@
 package io.hotshot4j.core;
 
+import io.hotshot4j.core.internal.ResponderSubsetSelector;
 import io.hotshot4j.core.rules.Ruleset;
 
 /** The limits of a replica. */
@@ -41,7 +42,7 @@ public final class Limits {
    * The largest committee in which every member broadcasts its votes, so that a failed collector
    * delays nobody. A member may be configured to broadcast its own votes in larger committees too.
    */
-  public static final int VOTE_TO_EVERYONE_MEMBERS = 16;
+  public static final int VOTE_TO_EVERYONE_MEMBERS = ResponderSubsetSelector.SMALL_COMMITTEE;
 
   /** How far a block's timestamp may be ahead of the voter's estimate of the current time. */
   public static final long CLOCK_DRIFT_MILLIS = 12_000;

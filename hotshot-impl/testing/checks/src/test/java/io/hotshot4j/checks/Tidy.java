@@ -59,6 +59,13 @@ final class Tidy {
     return linesWith(SourceTree.files(root, ".java"), UNFINISHED);
   }
 
+  /** Imports from {@code core} itself. Class files do not show the use of an inlined constant. */
+  static List<String> importsOfCore(Path directory) {
+    return linesWith(
+        SourceTree.files(directory, ".java"),
+        Pattern.compile("^import (static )?io.hotshot4j.core.[A-Z]"));
+  }
+
   static List<String> machinePaths(Path root) {
     return linesWith(SourceTree.files(root), MACHINE);
   }

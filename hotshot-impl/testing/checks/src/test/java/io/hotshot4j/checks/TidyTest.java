@@ -26,6 +26,15 @@ class TidyTest {
   }
 
   @Test
+  void theInternalPackageOfCoreDoesNotImportCore() throws IOException {
+    Path internal =
+        ROOT.resolve("hotshot-impl/engine/core/src/main/java/io/hotshot4j/core/internal");
+    assertEquals(List.of(), Tidy.importsOfCore(internal));
+    write("A.java", "import io.hotshot4j.core.Limits;\nimport io.hotshot4j.core.rules.Ruleset;\n");
+    assertEquals(1, Tidy.importsOfCore(untidy).size());
+  }
+
+  @Test
   void aDirectoryMayBeALink() throws IOException {
     assertEquals(List.of(), Tidy.directoriesThatCannotBeLinks(ROOT));
     write("src/main/java/A.java", "if (!Files.isDirectory(a)) { Files.createDirectories(a); }");

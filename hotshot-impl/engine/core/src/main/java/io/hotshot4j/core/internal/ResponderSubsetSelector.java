@@ -1,13 +1,14 @@
 package io.hotshot4j.core.internal;
 
-import io.hotshot4j.core.Limits;
-
 /**
  * Selects the few members of a large committee that do a task which any member could do, such as
  * sending certificates to a peer. If all did it for each other, the bytes would grow with the cube
  * of the committee. Further attempts select further members, and in the end each one.
  */
 public final class ResponderSubsetSelector {
+  /** The size of the largest committee in which every member does every task. */
+  public static final int SMALL_COMMITTEE = 16;
+
   /**
    * The number of members selected for the first attempt at a task that any member could do, such
    * as answering a lagging peer.
@@ -34,7 +35,7 @@ public final class ResponderSubsetSelector {
    * @param attempt 0 for the first attempt
    */
   public static boolean include(int members, int member, long task, int attempt) {
-    return members <= Limits.VOTE_TO_EVERYONE_MEMBERS
+    return members <= SMALL_COMMITTEE
         || member >= 0
             && (rank(members, member, task) < (attempt == 0 ? FIRST : REGULAR)
                 || isRotatedIn(members, member, task, attempt));

@@ -1,7 +1,5 @@
 package io.hotshot4j.core.internal;
 
-import io.hotshot4j.core.Limits;
-
 /**
  * Estimates how long data may be in transit on a slow link. Transports do not report what they have
  * delivered, so a node waits this long before it takes data for lost, and requests or sends it
@@ -39,7 +37,7 @@ public final class SlowLinkTransitTime {
 
   /** Returns the time that a link of 1 Gbit/s needs to send one certificate to every member. */
   public static long certificateBroadcastNanos(int members) {
-    return members <= Limits.VOTE_TO_EVERYONE_MEMBERS
+    return members <= ResponderSubsetSelector.SMALL_COMMITTEE
         ? 0
         : 8L * members * (SIGNATURE_BYTES * members * 2 / 3);
   }
