@@ -7,7 +7,6 @@
   </appender>
   <!-- Peers warn while they start and when their neighbours end. -->
   <logger name="com.alipay" level="ERROR"/>
-  <logger name="org.apache.ratis" level="ERROR"/>
   <root level="WARN">
     <appender-ref ref="stderr"/>
   </root>

@@ -31,8 +31,8 @@ final class Compare extends Series {
       names = "--systems",
       paramLabel = "S",
       split = ",",
-      description = "Systems to measure: hotshot, aeron, jraft, ratis.")
-  List<String> systems = List.of(HOTSHOT, "aeron", "jraft", "ratis");
+      description = "Systems to measure: hotshot, aeron, jraft.")
+  List<String> systems = List.of(HOTSHOT, "aeron", "jraft");
 
   @Option(
       names = "--storage",

@@ -75,8 +75,8 @@ class FiguresTest {
 
   @Test
   void whatAPeerDoesNotHaveIsNull() {
-    String json = figures(20_000, "--peer", "ratis").json();
-    assertTrue(json.startsWith("{\"system\":\"ratis\",\"bears\":\"crash\",\"nodes\":3,"), json);
+    String json = figures(20_000, "--peer", "jraft").json();
+    assertTrue(json.startsWith("{\"system\":\"jraft\",\"bears\":\"crash\",\"nodes\":3,"), json);
     assertTrue(json.contains("\"viewsPerSecond\":null"), json);
     assertFalse(hotshot(20_000).json().contains("\"viewsPerSecond\":null"));
   }

@@ -136,11 +136,6 @@ public final class Sequencer implements AutoCloseable {
     return start(settings, Disk::of);
   }
 
-  /** Starts a node that executes blocks. It closes the execution, even if it fails to start. */
-  public static Sequencer start(SequencerSettings settings, Execution execution) {
-    return start(settings, Optional.of(execution), false);
-  }
-
   /**
    * Starts a node, which executes blocks if {@code execution} is present. A node with a data
    * directory can warm up the JVM. It closes the execution, even if it fails to start.

@@ -8,7 +8,6 @@ import io.hotshot4j.bench.load.Workspace;
 import io.hotshot4j.bench.peer.aeron.AeronReplica;
 import io.hotshot4j.bench.peer.aeron.AeronTarget;
 import io.hotshot4j.bench.peer.jraft.JraftReplica;
-import io.hotshot4j.bench.peer.ratis.RatisReplica;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,9 +27,7 @@ public enum Peer {
     List<String> jarsFirst() throws IOException {
       return JraftReplica.jars();
     }
-  },
-  /** Apache Ratis. */
-  ratis("grpc", RatisReplica.class, List.of());
+  };
 
   private static final String JVM_OPTIONS = "-Xms256m -Xmx1g";
 

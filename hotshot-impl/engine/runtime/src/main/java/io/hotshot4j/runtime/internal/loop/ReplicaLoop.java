@@ -168,11 +168,6 @@ public final class ReplicaLoop implements Executor {
     loop.wake();
   }
 
-  /** Hands an input to the replica in the loop's next iteration. Any thread. */
-  public void post(Input input) {
-    execute(() -> step(input));
-  }
-
   /**
    * Handles an event in the loop's next iteration, in order with the other queued tasks. Any
    * thread.
