@@ -122,10 +122,17 @@ public final class KeyProgram extends Program {
       throw new ProgramException(
           "cannot prompt for a password: there is no terminal; use --password-file");
     }
-    char[] first = console.readPassword("Password: ");
-    char[] second = console.readPassword("Repeat password: ");
-    if (first == null || !Arrays.equals(first, second)) {
+    return confirm(console.readPassword("Password: "), console.readPassword("Repeat password: "));
+  }
+
+  /** Returns a password that was typed twice. An entry is null at the end of the input. */
+  static char[] confirm(char @Nullable [] first, char @Nullable [] second) {
+    if (first == null || second == null || !Arrays.equals(first, second)) {
       throw new ProgramException("the passwords do not match");
+    }
+    if (first.length == 0) {
+      throw new ProgramException(
+          "the password is empty; type one, or omit --password for an unencrypted key");
     }
     Arrays.fill(second, '\0');
     return first;

@@ -68,9 +68,6 @@ final class RollupNode implements AutoCloseable {
     if (Set.copyOf(ports).size() < ports.size()) {
       throw new ProgramException("--port, --operator-port and --peer-port need different ports");
     }
-    if (given.workerThreads != null && (given.workerThreads < 1 || given.workerThreads > 64)) {
-      throw new ProgramException("--worker-threads must be 1 to 64, not " + given.workerThreads);
-    }
     requireFree(given.host, given.port, "--host and --port");
     requireFree(LOOPBACK, given.operatorPort, "--operator-port");
     if (given.page != null && !Files.isDirectory(given.page)) {

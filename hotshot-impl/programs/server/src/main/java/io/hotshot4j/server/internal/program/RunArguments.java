@@ -17,11 +17,18 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of {@code run}. */
 final class RunArguments {
+  static final class WorkerThreads implements ITypeConverter<Integer> {
+    @Override
+    public Integer convert(String value) {
+      return (int) Converters.number(value, 1, 64);
+    }
+  }
 
   @Option(
       names = "--home",
@@ -87,6 +94,7 @@ final class RunArguments {
   @Option(
       names = "--worker-threads",
       paramLabel = "COUNT",
+      converter = WorkerThreads.class,
       description =
           "Most threads that verify and hash a block, from 1 to 64. From 8 on, the node also reads"
               + " state ahead. [default: one per processor, up to 32]")

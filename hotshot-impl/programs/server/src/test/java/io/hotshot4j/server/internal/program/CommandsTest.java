@@ -249,7 +249,7 @@ class CommandsTest {
         "1 | need different ports | run --home ~/a --genesis ~/genesis.json --peer-port PORT",
         "2 | use only one | run --home ~/a --genesis ~/genesis.json --first-start --rejoin",
         "2 | needs --tls-certificate | run --home ~/a --tls-key ~/a.json",
-        "1 | must be 1 to 64 | run --home ~/a --worker-threads 0",
+        "2 | from 1 to 64 | run --home ~/a --worker-threads 0",
         "1 | is not a directory | run --home ~/a --page ~/none",
         "2 | not the secret itself | run --home ~/a --payer-file SECRET",
         "2 | looks like a secret | deploy --payer SECRET",
