@@ -17,13 +17,14 @@ package io.hotshot4j.ethereum;
  *   <li>A provider that cannot be reached or does not answer gets 2 attempts. An answer may be
  *       dropped if it exceeds 10 s or 4 MiB; logs and blocks with their transactions may have 16
  *       MiB.
- *   <li>If a provider lacks a block that was seen before, the request is repeated. It fails if no
- *       provider has the block after 15 s. A lower head counts as a reorganization if it was mined
- *       after that block was seen.
+ *   <li>If a provider lacks a block that this connection has seen before, the request is repeated.
+ *       It fails if no provider has the block after 15 s. A lower head counts as a reorganization
+ *       if it was mined after that block was seen.
  *   <li>A provider's servers may lag behind each other. A Java wallet, or a command that pays,
  *       therefore calls contracts at the highest block that it has seen, which takes two requests
- *       per call. Balances and L1's time may still come from a server that lags, so a wallet can
- *       see a payment, a due seal or the closing of a bridge late.
+ *       per call. Balances and L1's time may still come from a server that lags, so a wallet can be
+ *       late to see a payment, the end of a waiting period in the stake table contract, or that a
+ *       bridge has closed to deposits.
  *   <li>If a provider limits the range of {@code eth_getLogs}, with any error, commands find a
  *       range that it accepts, from 1 to 10,000 blocks. They log their progress every 10 s.
  *   <li>If a provider denies access, is over its quota or lacks old state, the next one is asked at

@@ -3,14 +3,17 @@ package io.hotshot4j.ethereum;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** How an account pays on Ethereum (L1). Immutable. Applications must not implement it. */
+/**
+ * Options for sending an account's transactions to Ethereum (L1): a gas price limit, and a journal
+ * for resuming failed payments. Immutable. Applications must not implement it.
+ */
 public interface PaymentOptions {
   /** Returns options that write no file, and pay at most 500 gwei for gas. */
   static PaymentOptions defaults() {
     return ChosenOptions.DEFAULTS;
   }
 
-  /** Returns the journal's directory, if there is one. */
+  /** Returns the directory in which transactions are recorded before they are sent, if any. */
   Optional<Path> journal();
 
   /** Returns the limit on the gas price, in wei. */
@@ -27,7 +30,8 @@ public interface PaymentOptions {
   }
 
   /**
-   * Returns a copy with this limit on the gas price, in wei. The tip may reach a tenth of it.
+   * Returns a copy with this limit on the gas price, in wei. The priority fee may reach a tenth of
+   * the limit.
    *
    * @throws IllegalArgumentException if it is not positive
    */

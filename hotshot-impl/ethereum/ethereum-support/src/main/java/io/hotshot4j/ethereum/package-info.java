@@ -1,4 +1,4 @@
-/** The connection to L1 that objects share, and options for paying. Any thread may use them. */
+/** A shareable connection to Ethereum (L1), and options for paying there. Both are thread-safe. */
 @NullMarked
 package io.hotshot4j.ethereum;
 

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClientThreads implements ThreadFactory {
   /**
-   * Limits the wait for a thread to end. The thread may be running a callback of the host program
-   * that in turn waits for the closing thread.
+   * The longest wait for a thread to end. The wait is limited because the thread may be running an
+   * application callback that in turn waits for the closing thread.
    */
   private static final long JOIN_TIMEOUT_MILLIS = 1_000;
 
@@ -23,7 +23,7 @@ public final class ClientThreads implements ThreadFactory {
   private final String threadName;
   private volatile @Nullable Thread selector;
 
-  /** Creates threads with this name. */
+  /** Creates a factory whose threads all have this name. */
   public ClientThreads(String threadName) {
     this.threadName = threadName;
   }
@@ -53,12 +53,15 @@ public final class ClientThreads implements ThreadFactory {
     return http;
   }
 
-  /** Returns whether the calling thread is one of these. */
+  /** Returns whether the calling thread is one of the threads that this factory tracks. */
   public boolean ownsCurrent() {
     return threads.contains(Thread.currentThread());
   }
 
-  /** Ends the HTTP client's thread and the pool; waits for them unless called by one of them. */
+  /**
+   * Stops the HTTP client's selector thread and shuts down {@code pool}. Waits for the tracked
+   * threads to end, unless the caller is one of them.
+   */
   public void end(ExecutorService pool) {
     Thread adopted = selector;
     if (adopted != null) {

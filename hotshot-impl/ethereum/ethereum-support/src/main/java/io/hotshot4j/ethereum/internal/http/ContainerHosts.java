@@ -33,8 +33,8 @@ public final class ContainerHosts {
   }
 
   /**
-   * Returns the request with the placeholder of {@code defer}, if any, replaced by the host's IP
-   * address. May block for the lookup.
+   * Returns the request with its host resolved to an IP address, if {@code defer} replaced that
+   * host with a placeholder; otherwise the same request. May block for the DNS lookup.
    */
   public static HttpRequest resolve(HttpRequest request) throws UnknownHostException {
     if (!PLACEHOLDER.equals(request.uri().getHost()) || request.uri().getUserInfo() == null) {

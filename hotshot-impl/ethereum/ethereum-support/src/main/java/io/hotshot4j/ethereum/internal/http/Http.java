@@ -50,7 +50,7 @@ public final class Http implements AutoCloseable {
 
   /** A response's status, complete body and header Retry-After. */
   public record Response(int status, byte[] body, Optional<String> retryAfter) {
-    /** Creates a response without that header. */
+    /** Creates a response without a {@code Retry-After} header. */
     public Response(int status, byte[] body) {
       this(status, body, Optional.empty());
     }
@@ -76,7 +76,7 @@ public final class Http implements AutoCloseable {
         threadName, maxBytes, HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY));
   }
 
-  /** Starts a request for a path, which begins with a slash, below a base URL. */
+  /** Returns a request builder for a base URL plus a path, which begins with a slash. */
   public static HttpRequest.Builder request(URI base, String path) {
     return HttpRequest.newBuilder(ContainerHosts.defer(url(base, path)));
   }
@@ -87,8 +87,8 @@ public final class Http implements AutoCloseable {
   }
 
   /**
-   * Returns whether a URL has a host that {@link #request} can reach. With plain HTTP and no user,
-   * its name may contain underscores, as those of containers do.
+   * Returns whether a URL has a host that {@link #request} can reach. In an {@code http://} URL
+   * without user info, the host name may contain underscores, as container names do.
    */
   public static boolean hasHost(URI url) {
     return url.getHost() != null || ContainerHosts.isNamedBy(url) && ProviderUrls.isHttp(url);
@@ -109,7 +109,10 @@ public final class Http implements AutoCloseable {
     }
   }
 
-  /** Like {@link #getJson}, for the binary form of a route. */
+  /**
+   * Gets a path from a node's API as {@code application/octet-stream}, and returns the body. Throws
+   * with the node's message unless the status is 200.
+   */
   public byte[] getBinary(URI node, String path, Duration timeout) throws RpcException {
     return get(request(node, path).header("Accept", "application/octet-stream"), timeout);
   }
@@ -148,7 +151,10 @@ public final class Http implements AutoCloseable {
         });
   }
 
-  /** Posts JSON with a bearer token, or else with the URL's user and password. */
+  /**
+   * Posts a JSON body, and returns a response of at most {@code most} bytes. Authenticates with the
+   * bearer token if there is one, and otherwise with the URL's user and password.
+   */
   Response post(URI url, Optional<String> token, byte[] body, Duration timeout, int most)
       throws RpcException {
     if (!ProviderUrls.isHttp(url)) {

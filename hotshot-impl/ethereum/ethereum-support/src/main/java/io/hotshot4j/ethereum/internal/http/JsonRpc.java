@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * scheme, host and port, even if the server quotes more. Thread-safe.
  */
 public final class JsonRpc implements Rpc {
-  /** The usual limit for a response, in bytes. */
+  /** The default size limit for a response, in bytes. */
   public static final int MAX_RESPONSE_BYTES = 16 << 20;
 
   private static final int UNAUTHORIZED = 401;
@@ -42,20 +42,23 @@ public final class JsonRpc implements Rpc {
   public record Call(String method, @Nullable Object... parameters) {}
 
   /**
-   * How to get access to a server, and what to advise a user who does not get it.
+   * The credentials for a server, and the advice to append to error messages if access fails.
    *
    * @param tokens provides a bearer token for each request
-   * @param ifUnreachable ends the message if no connection can be made
-   * @param ifDenied ends the message for HTTP status 401 or 403
+   * @param ifUnreachable appended if no connection can be made
+   * @param ifDenied appended for HTTP status 401 or 403
    */
   public record Access(Optional<Supplier<String>> tokens, String ifUnreachable, String ifDenied) {}
 
-  /** Creates an endpoint with an HTTP client that is never closed, which only a program may do. */
+  /**
+   * Creates an endpoint with its own HTTP client, which is never closed. Use it only in standalone
+   * programs, not in library code.
+   */
   public JsonRpc(URI url, Duration timeout) {
     this(new Http("hotshot-json-rpc", MAX_RESPONSE_BYTES), url, timeout);
   }
 
-  /** Creates an endpoint that needs no token. */
+  /** Creates an endpoint that sends no bearer token. */
   public JsonRpc(Http http, URI url, Duration timeout) {
     this(http, url, timeout, new Access(Optional.empty(), "", ""));
   }
@@ -89,7 +92,7 @@ public final class JsonRpc implements Rpc {
     return call(new Call(method, parameters));
   }
 
-  /** Like {@link #call(String, Object...)}. */
+  /** Sends one call and returns its result, like {@link #call(String, Object...)}. */
   public Json call(Call call) throws RpcException {
     long id = ids.incrementAndGet();
     Http.Response raw = send(call.method(), request(id, call));
@@ -166,7 +169,7 @@ public final class JsonRpc implements Rpc {
     return response.unwrap("result");
   }
 
-  /** Reads the {@code error} field of a response. */
+  /** Converts the {@code error} field of a response to an exception, with URL secrets redacted. */
   public RpcErrorException error(String method, Json field) throws JsonException {
     Json error = field.mapText(secrets::hide);
     long code = error.field("code").integer();
@@ -212,7 +215,10 @@ public final class JsonRpc implements Rpc {
             : "HTTP status " + status);
   }
 
-  /** Sends an encoded request, for a proxy. Pass errors in the response through {@link #error}. */
+  /**
+   * Sends an encoded request and returns the raw response, for callers that proxy requests. Pass
+   * errors in the response through {@link #error}, which redacts URL secrets.
+   */
   public Http.Response post(byte[] body) throws RpcException {
     return server.post(body);
   }

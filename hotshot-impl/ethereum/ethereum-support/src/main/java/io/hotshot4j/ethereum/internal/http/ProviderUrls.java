@@ -14,7 +14,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Parses the URLs of providers. Messages quote no part of them, because they hold API keys. */
+/**
+ * Parses the URLs of Ethereum JSON-RPC providers. Error messages quote no part of a URL, because it
+ * may hold an API key.
+ */
 public final class ProviderUrls {
   /**
    * Matches a comma between two URLs. A comma before a plain word is part of a URL, as in {@code
@@ -37,7 +40,10 @@ public final class ProviderUrls {
 
   private ProviderUrls() {}
 
-  /** Like {@link #parse}, for URLs of which each may be a list. */
+  /**
+   * Validates provider URLs with {@link #parse}, and returns them without duplicates. Each element
+   * may itself hold several URLs.
+   */
   public static List<URI> of(List<URI> urls) {
     if (urls.isEmpty()) {
       throw new IllegalArgumentException("at least one L1 provider is required");
@@ -102,19 +108,19 @@ public final class ProviderUrls {
         && part(url, "port").map(Integer::parseInt).orElse(0) <= MAX_PORT;
   }
 
-  /** Returns the host and the port. */
+  /** Returns a URL's {@code host[:port]}, or empty if its authority is malformed. */
   static Optional<String> server(URI url) {
     return part(url, "server");
   }
 
-  /** Returns the user and the password, decoded, with a colon between them. */
+  /** Returns a URL's decoded {@code user:password}, or empty if it has no user info. */
   static Optional<String> credentials(URI url) {
     return part(url, "user")
         .map(raw -> raw.contains(":") ? raw : raw + ":")
         .map(raw -> URLDecoder.decode(raw.replace("+", "%2B"), StandardCharsets.UTF_8));
   }
 
-  /** Returns the token of basic authentication. */
+  /** Returns a URL's credentials in Base64 for HTTP basic authentication, if it has any. */
   static Optional<String> basicToken(URI url) {
     return credentials(url)
         .map(text -> Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8)));

@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 /** One JSON-RPC server, or several with failover between them. */
 public interface Rpc {
-  /** A group of calls that must all go to the same server, and that is safe to repeat. */
+  /** A sequence of JSON-RPC calls that must all go to the same server, and is safe to repeat. */
   @FunctionalInterface
   interface Read<T> {
-    /** Makes the calls. */
+    /** Makes the calls on {@code server}, and returns their result. */
     T from(Rpc server) throws IOException;
   }
 
@@ -25,12 +25,15 @@ public interface Rpc {
   /** Returns the scheme, host and port of the server in use, which are safe to print. */
   URI server();
 
-  /** Makes all calls of a read to one server. If the read throws, it starts again on the next. */
+  /**
+   * Runs {@code read} with all its calls going to one server. If it throws and there is another
+   * server, it starts again there.
+   */
   default <T> T fromOne(Read<T> read) throws IOException {
     return read.from(this);
   }
 
-  /** Returns the number of the latest block. Reads that must agree use it as their block. */
+  /** Returns the number of the latest block. Pass it to reads that must all see the same state. */
   default long head() throws IOException {
     return call("eth_blockNumber").counter();
   }

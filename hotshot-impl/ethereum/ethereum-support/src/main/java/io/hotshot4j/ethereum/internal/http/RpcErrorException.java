@@ -15,7 +15,7 @@ public final class RpcErrorException extends RpcException {
   private final String reason;
   private final transient Json data;
 
-  /** Creates an exception from the fields of an error. */
+  /** Creates an exception from the code, message ({@code reason}) and data of a JSON-RPC error. */
   public RpcErrorException(String message, long code, String reason, Json data) {
     super(message);
     this.code = code;
@@ -43,7 +43,7 @@ public final class RpcErrorException extends RpcException {
     return new RpcErrorException(message, code, reason, data);
   }
 
-  /** Returns whether the server's message or details contain a pattern, in any case. */
+  /** Returns whether the error's message or data matches a regular expression, ignoring case. */
   public boolean mentions(String pattern) {
     Object details = data.plain() instanceof Map<?, ?> fields ? fields.get("err") : data.plain();
     String text =
@@ -51,7 +51,7 @@ public final class RpcErrorException extends RpcException {
     return Pattern.compile(pattern, Pattern.CASE_INSENSITIVE).matcher(text).find();
   }
 
-  /** Returns whether an Ethereum client ran a contract, which refused the call. */
+  /** Returns whether the error's text reports an EVM revert, invalid opcode or invalid jump. */
   public boolean isRevert() {
     return mentions("revert|invalid ?(fe)?opcode|invalid ?jump|^VM execution error\\.?( 0x\\w*)?$");
   }

@@ -3,7 +3,7 @@ package io.hotshot4j.ethereum.internal.http;
 import io.hotshot4j.support.internal.json.JsonException;
 import java.util.Optional;
 
-/** A call that has no usable result. The message is safe to log. */
+/** Thrown if an HTTP or JSON-RPC call has no usable result. The message is safe to log. */
 public class RpcException extends JsonException {
   private static final long serialVersionUID = 1L;
 
@@ -33,7 +33,7 @@ public class RpcException extends JsonException {
     this(message, Kind.OTHER);
   }
 
-  /** Creates an exception of a kind. */
+  /** Creates an exception with a message and the kind of failure. */
   public RpcException(String message, Kind kind) {
     super(message);
     this.kind = kind;

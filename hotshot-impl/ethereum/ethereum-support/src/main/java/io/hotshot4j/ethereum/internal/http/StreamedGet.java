@@ -8,7 +8,8 @@ import java.net.URI;
 import java.time.Duration;
 
 /**
- * A request for server-sent events. Each read has a time limit; the caller limits what it keeps.
+ * An HTTP GET request for server-sent events. Each read has a timeout, but the body has no size
+ * limit, so the caller must limit what it buffers.
  */
 public final class StreamedGet implements AutoCloseable {
   private final HttpURLConnection connection;

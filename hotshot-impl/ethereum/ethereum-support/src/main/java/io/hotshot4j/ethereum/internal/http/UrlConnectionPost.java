@@ -13,7 +13,10 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/** One request to a host such as {@code l1_geth}, whose name the JDK's newer client refuses. */
+/**
+ * One HTTP POST through {@link HttpURLConnection}. It is used for host names with an underscore,
+ * such as {@code l1_geth}, which the JDK's {@code HttpClient} refuses.
+ */
 final class UrlConnectionPost {
   private static final int CHUNK = 16 * 1024;
 
@@ -74,7 +77,10 @@ final class UrlConnectionPost {
         status, read.toByteArray(), Optional.ofNullable(connection.getHeaderField("Retry-After")));
   }
 
-  /** Closes the connection, which an interrupt does not. It may wait for one read of the body. */
+  /**
+   * Closes the connection, because interrupting the sending thread does not. May block until a read
+   * of the body returns.
+   */
   void abort() {
     connection.disconnect();
   }

@@ -11,9 +11,10 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Executes one call of a wallet at most once. Once the call has been sent to a provider, it keeps
- * its nonce, whatever the provider answered, until a finalized block has used that nonce without
- * making the call. The rest of this class only decides whether to wait or to fail.
+ * Executes one L1 contract call or transfer at most once, despite retries and crashes. Once its
+ * transaction has been sent to a provider, the call keeps that nonce, whatever the provider
+ * answered, until a finalized block has used the nonce without making the call. The rest of this
+ * class only decides whether to wait or to fail.
  */
 final class AtMostOnceCall {
   private static final int MAX_STALE_NONCES = 3;
@@ -23,17 +24,22 @@ final class AtMostOnceCall {
 
   private static final Duration POLL = Duration.ofSeconds(6);
 
-  /** Classifies a transaction that has used this call's nonce but was not sent by this attempt. */
+  /** Classifies a transaction that was not sent for this call, but has used the call's nonce. */
   private enum Rival {
-    /** The account's owner has made the same call, usually with higher fees. */
+    /**
+     * The account's owner has resent the same call with the same nonce, usually with higher fees.
+     */
     SPEED_UP,
-    /** It is another payment: of this wallet, or one that a lagging provider did not show. */
+    /** The nonce went to a different payment: this wallet's, or one that a lagging provider hid. */
     OTHER_PAYMENT,
-    /** The account's owner has replaced the call. */
+    /** The account's owner has cancelled the call by using its nonce for something else. */
     CANCELLATION,
-    /** It is an equal call, which may be a speed-up or another payment. */
+    /** The nonce went to an identical call, which may be a fee bump or a separate payment. */
     UNCLEAR,
-    /** It has run the account's code (EIP-7702), which may have made the call. */
+    /**
+     * The nonce went to a transaction that ran the account's delegated code (EIP-7702), which may
+     * have made the call.
+     */
     DELEGATED
   }
 
@@ -65,12 +71,18 @@ final class AtMostOnceCall {
     this.guard = guard;
   }
 
-  /** Returns the current attempt, if it was sent and has not been given up. */
+  /**
+   * Returns the transactions sent for this call with its current nonce; empty if none was sent or
+   * they have been abandoned.
+   */
   Optional<NonceTransactions> inDoubt() {
     return inDoubt.filter(NonceTransactions::wasOffered);
   }
 
-  /** Returns the receipt of the call, which may have reverted. */
+  /**
+   * Sends the call, or resumes the {@code earlier} transactions for it, and returns the receipt
+   * once it is mined. The receipt may show a revert.
+   */
   Json run(Optional<NonceTransactions> earlier) throws IOException, InterruptedException {
     inDoubt = earlier;
     if (earlier.isPresent()) {
@@ -101,7 +113,10 @@ final class AtMostOnceCall {
             .formatted(sender.address()));
   }
 
-  /** Sends an attempt and returns its receipt, or empty once it can never make the call. */
+  /**
+   * Sends the call with the nonce of {@code attempt}, and returns its receipt. Returns empty once
+   * that nonce can no longer make the call, so that a new nonce is safe.
+   */
   private Optional<Json> settle(NonceTransactions attempt, boolean isResumed)
       throws IOException, InterruptedException {
     long end = time.nanoTime() + WAIT_FOR_FINALITY.toNanos();
@@ -187,8 +202,8 @@ final class AtMostOnceCall {
   }
 
   /**
-   * Records that the caller has been told of the attempt's failure. It is told only once: if it
-   * repeats the payment, it wants to pay despite the failure.
+   * Records in the journal that the attempt's failure has been reported to the caller. It is
+   * reported only once: a caller that repeats the payment wants to pay despite the failure.
    */
   private void fail(NonceTransactions attempt) throws IOException {
     attempt.markFailed();
@@ -205,9 +220,9 @@ final class AtMostOnceCall {
   }
 
   /**
-   * Returns the exception for a replacement that may or may not be this payment. A payment without
-   * an id adopts that transaction, so that a repeat ends it; otherwise it would block every equal
-   * payment.
+   * Returns the exception for an identical transaction, {@code other}, that has used the nonce and
+   * may or may not be this payment. A payment without an id records {@code other} as its own, so
+   * that repeating the payment completes it; otherwise it would block every identical payment.
    */
   private IOException unclear(NonceTransactions attempt, Hash other) throws IOException {
     String problem =
@@ -227,8 +242,9 @@ final class AtMostOnceCall {
   }
 
   /**
-   * Returns the exception for a replacement in which the account's delegated code may have paid.
-   * Every repeat fails too, because sending could pay twice and reporting success could be false.
+   * Returns the exception for a transaction, {@code other}, that has used the nonce and may have
+   * made this payment through the account's EIP-7702 code. Repeating the payment fails too, because
+   * sending could pay twice and reporting success could be false.
    */
   private IOException delegated(NonceTransactions attempt, Hash other) {
     inDoubt = Optional.empty();
@@ -239,7 +255,10 @@ final class AtMostOnceCall {
             .formatted(attempt, other));
   }
 
-  /** Returns the finalized block, once that is at least as high as the given one. */
+  /**
+   * Waits until L1 has finalized {@code block}, and returns the finalized block's number. Throws
+   * once the deadline {@code end}, in nanoseconds, has passed.
+   */
   private long awaitFinality(NonceTransactions attempt, long block, long end)
       throws IOException, InterruptedException {
     for (int polls = 0; ; polls++) {

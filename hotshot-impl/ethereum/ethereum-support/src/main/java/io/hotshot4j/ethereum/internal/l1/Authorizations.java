@@ -14,18 +14,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Collects the valid EIP-7702 authorizations in the blocks that a search has read. */
+/** Collects the valid EIP-7702 authorizations in the blocks that a {@link NonceSearch} reads. */
 final class Authorizations {
-  /** The transactions with an authorization for the searched account and nonce. */
+  /** The transactions that carry an authorization with the account and nonce being searched for. */
   final List<Json> sponsors = new ArrayList<>();
 
-  /** The addresses to whose code the searched account has delegated, with any nonce. */
+  /**
+   * The EIP-7702 delegation targets that the account being searched has authorized, at any nonce.
+   */
   final Set<EthereumAddress> delegates = new HashSet<>();
 
   /** All accounts that have signed an authorization, and whose code may thus have changed. */
   final Set<EthereumAddress> signers = new HashSet<>();
 
-  /** Whether a block was missing, or an authorization was unreadable. */
+  /** Whether the collection is incomplete: a block was missing, or an authorization unreadable. */
   boolean hasGap;
 
   private final NonceSearch search;

@@ -23,28 +23,36 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes batches to a rollup contract, or states to a light client, periodically. Each round reads
- * the contract's state, builds the next batch, simulates the call and sends it. Rounds rotate
- * through the providers, so a stale or dishonest provider costs one round or the gas of a reverted
- * transaction. Of several writers, all but one {@linkplain WriterStandby stand by}.
+ * Periodically posts transaction batches to a rollup contract on L1, or finalized states to a light
+ * client contract. Each round reads the contract's state, builds the next call, simulates it and
+ * sends it. Rounds rotate through the providers, so a stale or dishonest provider costs one round
+ * or the gas of a reverted transaction. Of several writers, all but one {@linkplain WriterStandby
+ * stand by}.
  */
 public final class BatchWriter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BatchWriter.class);
   private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
   private static final Duration URGENCY_POLL = Duration.ofSeconds(1);
 
-  /** How many more rounds read L1 after a transaction, which a reorganization may undo. */
+  /**
+   * The number of extra polling rounds that read L1 after a call was due, even if the chain is
+   * idle, because a reorganization may undo the transaction.
+   */
   private static final int WATCHED_ROUNDS = 2;
 
   private static final int INTERVALS_PER_BALANCE = 5;
 
   /**
-   * The minimum number of intervals in a bridge's window. It lets a standby writer notice a missed
-   * state, wait, and post before the window ends.
+   * The minimum number of polling intervals within a bridge's {@link MessageQueue#window}. It lets
+   * a standby writer notice a missed light client update, wait, and post one before the bridge
+   * closes to deposits.
    */
   private static final int INTERVALS_PER_WINDOW = 4;
 
-  /** The least daily gas that {@link #isLow} assumes: about a day of an idle chain's states. */
+  /**
+   * The minimum daily gas use that {@link #isLow} assumes: about a day of light client updates for
+   * an idle chain.
+   */
   private static final long MIN_DAILY_GAS = 2_500_000;
 
   private final L1Client l1;
@@ -66,20 +74,23 @@ public final class BatchWriter implements AutoCloseable {
   private Duration retry = FIRST_RETRY;
   private int turn = -1;
 
-  /** How many rounds in a row have found nothing to do. */
+  /**
+   * The number of consecutive polling rounds that found nothing to send. Negative while L1 is still
+   * being watched for a reorganization.
+   */
   private long quietRounds;
 
-  /** The account's nonce as last read. It is read only until this writer has its first receipt. */
+  /** The paying account's nonce as last read. It is tracked only until the first receipt. */
   private long lastNonce = -1;
 
   private boolean hasReceipt;
 
   private volatile BigInteger gasPrice = BigInteger.ZERO;
 
-  /** When the balance was read; empty if it has changed since. */
+  /** The time of the last read of the payer's balance; empty if a transaction was mined since. */
   private Optional<Long> balanceNanos = Optional.empty();
 
-  /** Creates a writer, which must be closed before its client. */
+  /** Creates a writer that is not yet started. Close it before closing {@code l1}. */
   public BatchWriter(
       L1Client l1,
       EthereumAddress contract,
@@ -99,15 +110,18 @@ public final class BatchWriter implements AutoCloseable {
   }
 
   /**
-   * Makes this writer also confirm an inbox's delivered messages, after each round in which L1
-   * answers. Returns this writer.
+   * Makes this writer also send the {@code confirm} calls that prove to an L1 inbox contract that
+   * its messages were delivered, after each polling round in which L1 answers. Returns this writer.
    */
   public BatchWriter confirming(ConfirmCalls confirmations) {
     confirms = Optional.of(confirmations);
     return this;
   }
 
-  /** Keeps the count of daily gas in a file, if there is one, and returns this writer. */
+  /**
+   * Persists the gas spent in the last 24 hours in {@code file}, if present, so that the daily
+   * limit survives restarts. Returns this writer.
+   */
   public BatchWriter countingGasIn(Optional<Path> file) {
     file.ifPresent(it -> sender.budget().keepIn(it, l1.scheduler()::currentTimeMillis));
     return this;
@@ -125,7 +139,7 @@ public final class BatchWriter implements AutoCloseable {
     return failure().map(L1Fault::getMessage).orElse("");
   }
 
-  /** Returns why the writer cannot write, for as long as that is so. */
+  /** Returns the fault that currently keeps the writer from posting or confirming, if any. */
   public Optional<L1Fault> failure() {
     return posting.failure.or(() -> confirming.failure);
   }
@@ -135,7 +149,7 @@ public final class BatchWriter implements AutoCloseable {
     return sender.balance();
   }
 
-  /** Returns whether the balance would not pay for another day at the current gas price. */
+  /** Returns whether the payer's balance is too low for another day at the current gas price. */
   public boolean isLow() {
     BigInteger gas = BigInteger.valueOf(Math.max(gasUsedToday(), MIN_DAILY_GAS));
     return balance().filter(wei -> wei.compareTo(gasPrice.multiply(gas)) < 0).isPresent();
@@ -146,22 +160,22 @@ public final class BatchWriter implements AutoCloseable {
     return batches.get();
   }
 
-  /** Returns the number of light client updates without a batch since the writer started. */
+  /** Returns how many light client updates without a batch this writer has had mined so far. */
   public long stateUpdates() {
     return stateUpdates.get();
   }
 
-  /** Returns the gas of the last 24 hours, which counts against the daily limit. */
+  /** Returns the gas spent in the last 24 hours, which counts against the daily limit. */
   public long gasUsedToday() {
     return sender.gasUsedToday();
   }
 
-  /** Returns the HotShot height of the contract's cursor as last read; 0 if unknown. */
+  /** Returns the HotShot height up to which the contract is written, as last read; 0 if unknown. */
   public long writtenUntil() {
     return writtenUntil;
   }
 
-  /** Runs one round and returns the delay before the next. */
+  /** Reads the contract and sends any call that is due. Returns the delay until the next run. */
   public Duration round() throws InterruptedException {
     try {
       Duration delay = write();
@@ -173,9 +187,9 @@ public final class BatchWriter implements AutoCloseable {
   }
 
   /**
-   * Runs one round and returns the remaining delay. While an urgent call is expected, it sleeps
-   * through the delay here in short steps, so that the next round starts as soon as the call is
-   * ready.
+   * Runs {@link #round} and returns the remaining delay. While the destination expects an urgent
+   * call, this method sleeps through the delay in short steps, so that the next round starts as
+   * soon as the call is ready.
    */
   private Duration roundAndWatch() throws InterruptedException {
     boolean wasUrgent = isUrgent();
@@ -267,7 +281,10 @@ public final class BatchWriter implements AutoCloseable {
     }
   }
 
-  /** Handles an unexpected exception: a bug, or a response that nothing has anticipated. */
+  /**
+   * Logs an unexpected exception, from a bug or an unforeseen response, records it as the current
+   * fault, and returns the delay before the retry.
+   */
   private Duration failed(RuntimeException defect) {
     LOG.error(
         "writing a batch failed; the writer continues. Please report this bug with the"
@@ -282,8 +299,9 @@ public final class BatchWriter implements AutoCloseable {
   }
 
   /**
-   * Reads the contract's height and passes it to the standby logic. It reads at the client's head,
-   * which, unlike the tag {@code latest}, is never behind an earlier read.
+   * Reads the HotShot height up to which the contract is written, and passes it to {@link
+   * WriterStandby}. It reads at {@code l1.head()}, which, unlike the tag {@code latest}, is never
+   * behind an earlier read.
    */
   private void readHeight() throws IOException {
     String head = Json.quantity(l1.head());
@@ -304,8 +322,8 @@ public final class BatchWriter implements AutoCloseable {
   }
 
   /**
-   * Sends the next batch or state, if one is due and not left to another writer. Returns a delay if
-   * the next round should come early.
+   * Sends the next batch or light client update, if one is due and this writer is not standing by
+   * for another. Returns a delay if the next polling round should come early.
    */
   private Optional<Duration> post() throws IOException, InterruptedException {
     readHeight();
@@ -402,8 +420,8 @@ public final class BatchWriter implements AutoCloseable {
   }
 
   /**
-   * Sends the inbox's {@code confirm} call, if one is due. A failure only raises an alarm, and
-   * delays no batch or state.
+   * Sends the {@code confirm} call that proves message delivery to the L1 inbox contract, if one is
+   * due. A failure is only logged and recorded, and delays no batch or light client update.
    */
   private void confirm() throws InterruptedException {
     if (confirms.isEmpty()) {
@@ -435,8 +453,9 @@ public final class BatchWriter implements AutoCloseable {
   }
 
   /**
-   * Returns the interval between rounds: the configured one, but for a bridge at most a quarter of
-   * its window. Wallets treat a bridge as closed once its newest state is older than the window.
+   * Returns the polling interval: the configured one, but for a bridge at most a quarter of its
+   * {@link MessageQueue#window}. Wallets treat a bridge as closed to deposits once its light
+   * client's newest state is older than the window.
    */
   private Duration intervalFor(MessageQueue inbox) throws IOException {
     try {
@@ -448,7 +467,10 @@ public final class BatchWriter implements AutoCloseable {
     }
   }
 
-  /** Logs a mined call, and raises or ends its alarm. */
+  /**
+   * Logs a mined transaction, and returns whether it succeeded. Clears {@code alarm} on success,
+   * and records the revert in it otherwise.
+   */
   private boolean succeeded(String effect, Json receipt, Alarm alarm) throws IOException {
     balanceNanos = Optional.empty();
     hasReceipt = true;
@@ -483,7 +505,10 @@ public final class BatchWriter implements AutoCloseable {
     };
   }
 
-  /** The current problem of one of the writer's tasks. Logs each new problem once, and its end. */
+  /**
+   * Holds the current fault of either posting or confirming. Logs each new fault once, and logs the
+   * recovery.
+   */
   private final class Alarm {
     private volatile Optional<L1Fault> failure = Optional.empty();
 

@@ -21,7 +21,7 @@ record Call(Optional<EthereumAddress> to, Bytes data, BigInteger wei) {
    */
   private static final double MARGIN = 1.2;
 
-  /** Reads the call of a transaction in JSON-RPC's form. */
+  /** Extracts the recipient, data and value from a JSON-RPC transaction object. */
   static Call of(Json transaction) throws JsonException {
     Json to = transaction.field("to");
     return new Call(

@@ -6,15 +6,20 @@ import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Builds the calls of {@code confirm} that a {@link BatchWriter} sends after its rounds. */
+/**
+ * Builds the {@code confirm} calls with which a {@link BatchWriter} proves to an L1 inbox contract
+ * that the chain has delivered its messages.
+ */
 public interface ConfirmCalls {
-  /** Returns the address of the inbox or bridge. */
+  /** Returns the address of the inbox or bridge contract that receives the calls. */
   EthereumAddress inbox();
 
   /**
-   * Returns the call, if one is due and the light client has a state for it.
+   * Returns the calldata of the next {@code confirm} call, if one is due and the light client
+   * contract has a state against which to prove it.
    *
-   * @throws IOException also if the inbox is overdue and nothing can be confirmed
+   * @throws IOException also if the inbox {@linkplain MessageQueue#isOverdue is overdue} and
+   *     nothing can be confirmed
    */
   Optional<Bytes> next(Rpc provider) throws IOException, InterruptedException;
 }

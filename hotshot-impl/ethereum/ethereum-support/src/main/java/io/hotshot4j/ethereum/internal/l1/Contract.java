@@ -24,7 +24,7 @@ import java.util.Optional;
 public record Contract(Rpc provider, EthereumAddress address) {
   private static final int WORD = 32;
 
-  /** Thrown if the address has no code, or its contract reverts or returns the wrong length. */
+  /** Thrown if a contract call finds no code, reverts, or returns a result of the wrong length. */
   public static final class Refused extends L1Fault {
     private static final long serialVersionUID = 1L;
 
@@ -106,9 +106,9 @@ public record Contract(Rpc provider, EthereumAddress address) {
   }
 
   /**
-   * Returns the advice for an address without code, with the age of the provider's latest block.
-   * From that age, only the user can tell whether the address is wrong or the provider has not yet
-   * seen the deployment.
+   * Returns advice to append to a "no contract at this address" error, including the age of the
+   * provider's latest block. That age lets the user tell whether the address is wrong or the
+   * provider has not yet seen the deployment.
    */
   public static String lagAdvice(Rpc provider) {
     try {
@@ -136,7 +136,9 @@ public record Contract(Rpc provider, EthereumAddress address) {
         RpcException.Kind.MALFORMED);
   }
 
-  /** Returns the contract's events with a signature's hash, in an inclusive range of blocks. */
+  /**
+   * Returns the contract's logs whose first topic is {@code event}, in an inclusive block range.
+   */
   public List<Json> logs(Hash event, long from, long to) throws IOException {
     return LogSearch.oldestFirst(this, List.of(event), from, to).all();
   }
@@ -156,7 +158,7 @@ public record Contract(Rpc provider, EthereumAddress address) {
     return number(read(function, 1), 0);
   }
 
-  /** Returns the word at an index as a number of at most 63 bits. */
+  /** Returns the 32-byte ABI word at an index as a number; throws if it exceeds 63 bits. */
   public static long number(Bytes words, int index) throws IOException {
     BigInteger value = new BigInteger(1, words.slice(WORD * index, WORD).toByteArray());
     if (value.bitLength() >= Long.SIZE) {
@@ -166,7 +168,7 @@ public record Contract(Rpc provider, EthereumAddress address) {
     return value.longValue();
   }
 
-  /** Returns the word at an index as an address. */
+  /** Returns the 32-byte ABI word at an index as an address. */
   public static EthereumAddress addressAt(Bytes words, int index) {
     int from = WORD * (index + 1) - EthereumAddress.LENGTH;
     return new EthereumAddress(words.slice(from, EthereumAddress.LENGTH));

@@ -15,9 +15,9 @@ public final class CreationGas {
   private CreationGas() {}
 
   /**
-   * Simulates a creation, and throws unless its transaction could be sent.
+   * Simulates a contract deployment, and throws if it fails or exceeds the block gas limit.
    *
-   * @param proxy the contract that creates it, if any
+   * @param proxy the factory contract that deploys it, if any
    */
   public static void require(
       Rpc l1, EthereumAddress payer, String contract, Optional<EthereumAddress> proxy, Bytes data)
@@ -37,9 +37,9 @@ public final class CreationGas {
   }
 
   /**
-   * Returns a failure that may be due to a gas cap with the contract's name and that hint added,
-   * and any other failure unchanged. A revert without a reason counts, because that is how a
-   * creation runs out of gas.
+   * Wraps a deployment failure that a gas cap may have caused in an exception that names the
+   * contract and that likely cause. Returns any other failure unchanged. A revert without a reason
+   * is wrapped too, because that is how a deployment runs out of gas.
    */
   public static IOException explain(String contract, IOException failure) {
     String text = String.valueOf(failure.getMessage());

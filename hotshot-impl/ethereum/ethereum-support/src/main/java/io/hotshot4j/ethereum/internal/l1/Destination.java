@@ -2,40 +2,56 @@ package io.hotshot4j.ethereum.internal.l1;
 
 import java.io.IOException;
 
-/** What a {@link BatchWriter} needs to know about the kind of contract that it writes to. */
+/**
+ * Adapts a {@link BatchWriter} to one kind of L1 contract, such as a rollup or a light client:
+ * builds the calls, and reads how far the contract is written.
+ */
 public interface Destination extends Batches {
-  /** Whether the next call must go out without waiting for the interval or another writer. */
+  /**
+   * Whether the next L1 call must be sent without waiting for the polling interval or for another
+   * {@link BatchWriter}.
+   */
   enum Urgency {
     NONE,
-    /** An urgent call may become ready at any moment. */
+    /** No call is urgent yet, but one may become ready at any moment. */
     EXPECTED,
     NOW
   }
 
-  /** Returns the urgency while the contract is at a height. Sends no request. */
+  /**
+   * Returns how urgent the next call is, given the HotShot height up to which the contract is
+   * written. Sends no request.
+   */
   default Urgency urgency(long written) {
     return Urgency.NONE;
   }
 
   /**
-   * Returns the HotShot height up to which the contract is written. A round calls this before
-   * {@link #next}, and again after its transaction.
+   * Returns the HotShot height up to which the contract is written. {@link BatchWriter} calls this
+   * before {@link #next}, and again once the resulting transaction is mined.
    */
   long writtenUntil(Contract contract) throws IOException;
 
-  /** Returns whether nothing has happened since the last round that needs L1. Sends no request. */
+  /**
+   * Returns whether the {@link BatchWriter} may skip reading L1, because nothing new needs posting
+   * since its last poll. Sends no request.
+   */
   default boolean isIdle() throws IOException, InterruptedException {
     return false;
   }
 
-  /** Returns the height of the state that a call posts; 0 if no other writer could send it. */
+  /**
+   * Returns the HotShot height of the finalized state that a call posts, or 0 if no other {@link
+   * BatchWriter} could send that call.
+   */
   default long heightOf(Batch batch) throws IOException {
     return 0;
   }
 
   /**
-   * Returns whether inbox messages that were due at a height are still unconfirmed, so that this
-   * writer must post a state of its own to confirm them.
+   * Returns whether the L1 inbox contract still lacks proof of messages that the chain had
+   * delivered by this HotShot height. The {@link BatchWriter} must then post a light client update
+   * of its own to prove them.
    */
   default boolean isUnconfirmed(long height) {
     return false;

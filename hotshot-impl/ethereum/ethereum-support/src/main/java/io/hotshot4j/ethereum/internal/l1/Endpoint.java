@@ -16,13 +16,19 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One provider, with retries. All threads observe a pause that it asks for. Thread-safe. */
+/**
+ * A client for one JSON-RPC provider that retries failed requests. If the provider is rate-limited
+ * or sends {@code Retry-After}, all threads pause. Thread-safe.
+ */
 final class Endpoint {
   private static final long FIRST_PAUSE_MILLIS = 50;
   private static final long LONGEST_PAUSE_MILLIS = 1000;
   private static final Duration LONGEST_RETRY_AFTER = Duration.ofMinutes(2);
 
-  /** The longest pause that a caller with no other provider waits out, as for per-minute limits. */
+  /**
+   * The longest pause demanded by a provider that a caller waits out if it has no other provider to
+   * try. It is long enough for per-minute rate limits.
+   */
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(90);
 
   private record Pause(long untilNanos, RpcException cause) {}
@@ -40,12 +46,15 @@ final class Endpoint {
     return rpc.server();
   }
 
-  /** Returns the pauses between attempts, for {@link #backOff}. */
+  /** Returns a new exponential backoff for the delays between retries, for {@link #backOff}. */
   static Backoff pauses() {
     return new Backoff(FIRST_PAUSE_MILLIS, LONGEST_PAUSE_MILLIS);
   }
 
-  /** Calls a method, and repeats it until the time for retries has passed. */
+  /**
+   * Calls a JSON-RPC method, and retries for up to {@code retryTime}, as often as the {@link
+   * RpcFailureKind} of the failure allows.
+   */
   Json call(Duration retryTime, String method, @Nullable Object... parameters) throws RpcException {
     long began = time.nanoTime();
     long deadline = began + retryTime.toNanos();

@@ -6,11 +6,11 @@ import java.io.IOException;
 import java.math.BigInteger;
 
 /**
- * Chooses fees. All amounts are in wei for each unit of gas.
+ * Chooses the EIP-1559 fees of a transaction. All amounts are in wei per unit of gas.
  *
- * @param suggested the provider's tip
- * @param limit the maximum gas price
- * @param affordable the highest cap that the payer's balance covers
+ * @param suggested the tip that the provider suggests
+ * @param limit the configured maximum gas price
+ * @param affordable the highest fee cap that the payer's balance covers
  */
 record FeePolicy(
     BigInteger baseFee, BigInteger suggested, BigInteger limit, BigInteger affordable) {
@@ -34,7 +34,7 @@ record FeePolicy(
   /**
    * Returns the fees for replacing a pending transaction, or its current fees if the limits allow
    * no replacement. The tip exceeds {@link #maxTip} only if the pending transaction pays less than
-   * the market demands, and then rises by the tenth that a replacement needs.
+   * {@link #demandedTip}, and then rises by the 10 % that a replacement needs.
    */
   Fees after(Fees pending) {
     Fees next = atLeast(Fees.raised(pending.tip()), Fees.raised(pending.cap()));
@@ -44,10 +44,10 @@ record FeePolicy(
   }
 
   /**
-   * Returns higher fees after a refusal, to outbid a pending transaction whose fees are unknown. At
-   * the limits, it returns the same fees. A stuck transaction has a tip below the market's tip, or
-   * a cap, and thus a tip, below the market's price, so the tip need not rise beyond a tenth above
-   * that price.
+   * Returns higher fees after the provider has rejected {@code refused}, to outbid a pending
+   * transaction whose fees are unknown. Returns the same fees if they cannot rise further. A stuck
+   * transaction has a tip below the market's tip, or a cap, and thus a tip, below the market's
+   * price, so the tip need not rise beyond a tenth above that price.
    */
   Fees afterRefusal(Fees refused) {
     BigInteger tip = refused.tip().shiftLeft(1).max(maxTip().shiftRight(10));
@@ -56,8 +56,8 @@ record FeePolicy(
   }
 
   /**
-   * Returns the fees to offer after a failed offer: what the market demands, but at least the given
-   * tip and cap, as far as the price limit and the balance allow.
+   * Returns the fees for resending a transaction: the current market fees, but at least the given
+   * tip and fee cap, as far as the gas price limit and the payer's balance allow.
    */
   Fees atLeast(BigInteger minTip, BigInteger minCap) {
     BigInteger tip = minTip.max(demandedTip());
@@ -75,9 +75,9 @@ record FeePolicy(
   }
 
   /**
-   * Returns the tip to offer once the first offer has failed: the provider's suggestion, up to a
-   * tenth of the price limit, and no less than the first tip. Some chains demand a tip far above
-   * their base fee.
+   * Returns the tip for resending a transaction that was rejected or not mined: the provider's
+   * suggestion, up to a tenth of the gas price limit, and no less than the tip of {@link #first}.
+   * Some chains demand a tip far above their base fee.
    */
   private BigInteger demandedTip() {
     return suggested.min(limit.divide(LIMIT_PER_DEMANDED_TIP)).max(first().tip());

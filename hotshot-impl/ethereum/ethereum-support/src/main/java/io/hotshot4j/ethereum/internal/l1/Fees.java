@@ -6,7 +6,10 @@ import java.math.BigInteger;
 
 /** The prices that a transaction offers, in wei for each unit of gas (EIP-1559). */
 record Fees(BigInteger tip, BigInteger cap) {
-  /** Reads the fees of a transaction in JSON-RPC's form. Before EIP-1559, it has one price. */
+  /**
+   * Reads the fees of a JSON-RPC transaction object. For one from before EIP-1559, its gas price is
+   * both tip and cap.
+   */
   static Fees of(Json transaction) throws JsonException {
     boolean hasCap = transaction.field("maxFeePerGas").isText();
     return new Fees(

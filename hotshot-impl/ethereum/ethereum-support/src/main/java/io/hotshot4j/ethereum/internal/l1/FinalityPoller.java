@@ -14,24 +14,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Polls the height that a contract has reached in L1's finalized block, at an interval or whenever
- * finality moves. The height never decreases, so a provider that fails or lags does no harm.
- * Providers are trusted not to report too much. Thread-safe.
+ * Polls the HotShot height up to which a contract is written in L1's finalized block, at a fixed
+ * interval or whenever that block changes. The height never decreases, so a provider that fails or
+ * lags does no harm. Providers are trusted not to overstate it. Thread-safe.
  */
 public final class FinalityPoller implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FinalityPoller.class);
 
-  /** The delay before reading again after finality has moved, in case a server was lagging. */
+  /**
+   * The delay before the contract is read a second time after L1's finalized block has changed, in
+   * case the first read reached a lagging server.
+   */
   private static final Duration SECOND_READ = Duration.ofSeconds(15);
 
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
 
-  /** Reads one kind of contract. */
+  /** Reads the HotShot height up to which one kind of contract is written in finalized L1 state. */
   @FunctionalInterface
   public interface Reader {
     /**
-     * Passes the height in L1's finalized block to {@code found}, which ignores heights below
-     * {@code known}.
+     * Reads the HotShot height up to which the contract is written in L1's finalized block, and
+     * passes it to {@code found}. Heights below {@code known}, the highest so far, are ignored.
      */
     void read(Rpc provider, long known, LongConsumer found)
         throws IOException, InterruptedException;
@@ -47,7 +50,7 @@ public final class FinalityPoller implements AutoCloseable {
   private int turn;
 
   /**
-   * Creates a poller, which does not close the client. Without an interval, it polls when L1's
+   * Creates a poller, which never closes {@code l1}. Without an interval, it polls when L1's
    * finalized block changes.
    */
   public FinalityPoller(L1Client l1, Optional<Duration> interval, Reader reader) {
@@ -79,7 +82,10 @@ public final class FinalityPoller implements AutoCloseable {
     return this;
   }
 
-  /** Returns the HotShot height below which everything is in a finalized L1 block; 0 if unknown. */
+  /**
+   * Returns the HotShot height below which all blocks have reached the contract in a finalized L1
+   * block; 0 if unknown.
+   */
   public long finalizedUntil() {
     return finalizedUntil.get();
   }
@@ -89,7 +95,7 @@ public final class FinalityPoller implements AutoCloseable {
     return fault.map(L1Fault::getMessage).orElse("");
   }
 
-  /** Returns the {@link #problem} with its kind. */
+  /** Returns the failure of the last poll, or empty if it succeeded. */
   public Optional<L1Fault> fault() {
     return fault;
   }
@@ -110,7 +116,10 @@ public final class FinalityPoller implements AutoCloseable {
     return true;
   }
 
-  /** Asks providers until one answers. Each poll starts with another, since one may lag. */
+  /**
+   * Reads the contract's finalized height once, trying providers until one answers. Each poll
+   * starts with a different provider, because one may lag.
+   */
   public void poll() {
     l1.prefer(turn);
     turn = (turn + 1) % l1.providers().size();

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 public final class FinalizedValue<T> {
   private static final int MAX_READINGS = 64;
 
-  /** Reads the value. */
+  /** A function that reads a value from L1's state at a given block. */
   @FunctionalInterface
   public interface At<T> {
     /** Returns the value in the block with a tag or number, or empty if there is none. */

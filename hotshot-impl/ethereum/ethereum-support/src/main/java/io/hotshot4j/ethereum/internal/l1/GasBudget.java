@@ -15,16 +15,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits the gas that an account pays for in 24 hours, because anyone can cause batches by
- * submitting to HotShot for free. L1 mines at most one transaction for each nonce, so replacements
- * and repeated attempts share one entry. Thread-safe.
+ * Limits the gas that an account spends in 24 hours. Without a limit, anyone could drain it by
+ * submitting free HotShot transactions that must then be posted to L1. Gas is counted per nonce,
+ * because L1 mines at most one of a transaction's replacements and retries. Thread-safe.
  */
 final class GasBudget {
   private static final Logger LOG = LoggerFactory.getLogger(GasBudget.class);
   private static final long DAY_NANOS = Duration.ofDays(1).toNanos();
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  /** An entry of the file is the nonce, the time in Unix milliseconds, and the gas. */
+  /** The size of one entry in the budget's file: nonce, time in Unix milliseconds, and gas. */
   private static final int ENTRY_BYTES = 3 * Long.BYTES;
 
   private record Storage(Path file, LongSupplier millisClock) {}
@@ -42,8 +42,9 @@ final class GasBudget {
   }
 
   /**
-   * Adds the gas that a file records, and keeps the count there from now on. A file that cannot be
-   * read or written causes only a warning, because a writer that stops can close a bridge.
+   * Loads the spent gas that a file records, and saves every later change to it. A file that cannot
+   * be read or written causes only a warning, because a bridge closes to deposits if posting to L1
+   * stops.
    */
   synchronized void keepIn(Path file, LongSupplier millisClock) {
     storage = new Storage(file, millisClock);
@@ -74,20 +75,22 @@ final class GasBudget {
     return limit;
   }
 
-  /** Returns the gas of the last 24 hours. A transaction without a receipt counts in full. */
+  /**
+   * Returns the gas spent in the last 24 hours. An unmined transaction counts with its gas limit.
+   */
   synchronized long used() {
     long now = nanoClock.getAsLong();
     byNonce.values().removeIf(spent -> now - spent.atNanos() >= DAY_NANOS);
     return byNonce.values().stream().mapToLong(Spent::gas).sum();
   }
 
-  /** Returns whether a transaction with this nonce and gas limit may be sent. */
+  /** Returns whether a transaction with this nonce and gas limit fits in the remaining budget. */
   synchronized boolean allows(long nonce, long gas) {
     long left = limit - used();
     return gas - counted(nonce) <= left;
   }
 
-  /** Counts a transaction that may have reached L1. */
+  /** Charges the gas limit of a transaction that may have reached L1 to the budget. */
   synchronized void sent(long nonce, long gas) {
     count(nonce, Math.max(gas, counted(nonce)));
   }

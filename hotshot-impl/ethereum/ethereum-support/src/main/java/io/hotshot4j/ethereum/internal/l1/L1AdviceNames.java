@@ -2,7 +2,7 @@ package io.hotshot4j.ethereum.internal.l1;
 
 import io.hotshot4j.support.internal.text.SettingName;
 
-/** The settings that messages about L1 and its contracts recommend. */
+/** The names of the configuration settings that error messages about L1 tell users to check. */
 public final class L1AdviceNames {
   public static final SettingName PROTOCOL_VERSION =
       new SettingName("PROTOCOL_VERSION", "NodeBuilder.protocolVersion");

@@ -30,17 +30,18 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connection to L1 of one node or command. It repeats failed requests and fails over, so it
- * must only get requests that are safe to repeat, such as reads and signed transactions.
+ * A JSON-RPC client for L1, shared within one node or command. It retries failed requests and fails
+ * over between providers, so it must only get requests that are safe to repeat, such as reads and
+ * signed transactions.
  *
  * <p>{@code eth_blockNumber} does not decrease, and {@code latest} includes the receipts that this
  * client has returned, unless the provider lacks those blocks for several seconds. Thread-safe.
  */
 public final class L1Client implements Rpc, L1Connection, AutoCloseable {
-  /** The time between polls of an L1 that finalizes quickly. */
+  /** The shortest polling interval, used for an L1 that finalizes quickly. */
   public static final Duration FASTEST_PACE = Duration.ofSeconds(4);
 
-  /** How long a request is repeated while another provider has not been tried. */
+  /** How long a request is retried at one provider while another has not been tried yet. */
   static final Duration BRIEF_RETRIES = Duration.ofSeconds(3);
 
   private static final Duration RETRIES = Duration.ofSeconds(30);
@@ -50,12 +51,12 @@ public final class L1Client implements Rpc, L1Connection, AutoCloseable {
   private static final Duration SLOWEST_PACE = Duration.ofSeconds(24);
 
   /**
-   * Divides the age of the finalized block to give the time between polls, so that polling adds
-   * about 2 % to the time that L1 takes to finalize a block.
+   * The divisor that turns the age of the finalized block into the polling interval, so that
+   * polling adds about 2 % to the time that L1 takes to finalize a block.
    */
   private static final int POLLS_UNTIL_FINAL = 48;
 
-  /** The advice for a provider that denies access. */
+  /** The access settings for L1 providers: no bearer token, and advice for HTTP 401 and 403. */
   public static final JsonRpc.Access ACCESS =
       new JsonRpc.Access(
           Optional.empty(),
@@ -122,7 +123,7 @@ public final class L1Client implements Rpc, L1Connection, AutoCloseable {
     return open(urls, TIMEOUT);
   }
 
-  /** Like {@link #open(List)}, with a time limit for each attempt other than 10 seconds. */
+  /** Like {@link #open(List)}, with this timeout for each attempt instead of 10 seconds. */
   public static L1Client open(List<URI> urls, Duration timeout) {
     List<URI> valid = ProviderUrls.of(urls);
     Http http = new Http("hotshot-l1-http", JsonRpc.MAX_RESPONSE_BYTES);
@@ -156,12 +157,15 @@ public final class L1Client implements Rpc, L1Connection, AutoCloseable {
     return provider instanceof L1Client client ? client.scheduler : Scheduler.SYSTEM;
   }
 
-  /** Returns a separate client for each provider, with brief retries and no failover. */
+  /** Returns a separate client for each provider, which retries for 3 s and never fails over. */
   public List<Rpc> providers() {
     return each(BRIEF_RETRIES);
   }
 
-  /** Like {@link #providers}, with long retries, for a caller that cannot try again later. */
+  /**
+   * Returns a separate client for each provider, which retries for 30 s and never fails over. It
+   * suits a caller that cannot try again later.
+   */
   public List<Rpc> patientProviders() {
     return each(RETRIES);
   }
@@ -172,14 +176,14 @@ public final class L1Client implements Rpc, L1Connection, AutoCloseable {
         .toList();
   }
 
-  /** Sends the calling thread's requests to one of the {@link #providers} until it fails. */
+  /** Sends the calling thread's requests to the provider with this index until it fails. */
   public void prefer(int index) {
     providers.prefer(index);
   }
 
   /**
-   * Ensures that a contract call at {@code latest} never sees an older block than an earlier one.
-   * This costs a second request for each call.
+   * Makes every later {@code eth_call} at {@code latest} run on a block no older than the one that
+   * the previous call saw. This costs a second request for each call.
    */
   void readMonotonically() {
     lagGuard.makeMonotonic();
@@ -230,7 +234,7 @@ public final class L1Client implements Rpc, L1Connection, AutoCloseable {
   }
 
   /**
-   * Returns the time between polls that suits this L1: longer, the older its finalized block is.
+   * Returns the polling interval for this L1: 4 to 24 s, growing with its finalized block's age.
    */
   public Duration pace() {
     Finality known = finality.get();
@@ -275,7 +279,7 @@ public final class L1Client implements Rpc, L1Connection, AutoCloseable {
         : failOver(read, failure -> L1Fault.of(failure).kind() == L1Fault.Kind.NODE_BEHIND);
   }
 
-  /** Like {@link #fromOne}, but gives up after a time. The read runs as another task. */
+  /** Runs a read like {@link #fromOne}, but on another thread, and throws after {@code limit}. */
   public <T> T within(Duration limit, Read<T> read) throws IOException {
     FutureTask<T> result = new FutureTask<>(() -> fromOne(read));
     Scheduler.Task task = scheduler.start("hotshot-l1-check", result);
@@ -301,8 +305,8 @@ public final class L1Client implements Rpc, L1Connection, AutoCloseable {
   }
 
   /**
-   * Runs a read on each provider with brief retries, until one succeeds. Then tries those again,
-   * with long retries, that were rate-limited, lagging or temporarily broken.
+   * Runs a read on each provider in turn, with brief retries, until one succeeds. If none does,
+   * tries the rate-limited, lagging and temporarily broken providers again with long retries.
    */
   private <T> T failOver(Read<T> read, Predicate<IOException> isAnswer) throws IOException {
     List<Endpoint> order = providers.inOrder();
@@ -378,7 +382,10 @@ public final class L1Client implements Rpc, L1Connection, AutoCloseable {
     closer.run();
   }
 
-  /** One provider, which may give large answers only for logs and blocks with transactions. */
+  /**
+   * A provider with two response size limits: {@code large} serves logs and blocks with their
+   * transactions, and {@code usual} serves all other requests.
+   */
   private record Bounded(Rpc usual, Rpc large) implements Rpc {
     @Override
     public Json call(String method, @Nullable Object... parameters) throws RpcException {

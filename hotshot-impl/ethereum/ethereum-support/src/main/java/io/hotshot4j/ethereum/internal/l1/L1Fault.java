@@ -10,7 +10,7 @@ import java.io.IOException;
 public class L1Fault extends IOException {
   private static final long serialVersionUID = 1L;
 
-  /** Where the cause lies. */
+  /** The category of an L1 failure. */
   public enum Kind {
     /** No provider gave a usable answer. */
     PROVIDER,
@@ -18,27 +18,27 @@ public class L1Fault extends IOException {
     CONTRACT,
     /** L1, as the provider shows it, contradicts what this node has decided. */
     OTHER_HISTORY,
-    /** L1 knows more of the chain than this node does yet. */
+    /** L1 shows that the HotShot chain is further ahead than this node has seen so far. */
     NODE_BEHIND,
     /** The payer cannot afford the transaction. */
     NO_FUNDS,
-    /** The base fee has reached the maximum gas price. */
+    /** L1's base fee has reached the configured maximum gas price. */
     PRICE_ABOVE_LIMIT,
     /** The transaction would exceed the daily gas limit. */
     OVER_BUDGET,
     /** The payer's mnemonic has an unknown word or a wrong checksum. */
     INVALID_PAYER,
-    /** The contract refuses the call in a simulation. */
+    /** The contract call reverts in gas estimation. */
     WOULD_REVERT,
-    /** The provider's pool refuses the transaction. */
+    /** The provider's transaction pool rejects the transaction. */
     REJECTED,
     /** This transaction, or an earlier one of the account, still waits to be mined. */
     PENDING,
-    /** A writer's transaction was mined, and has reverted. */
+    /** A {@link BatchWriter}'s transaction was mined, and has reverted. */
     REVERTED,
-    /** A writer cannot post, for another reason. */
+    /** Posting a batch or a light client update failed for a reason that no other kind covers. */
     POST,
-    /** A writer cannot confirm, for another reason. */
+    /** Proving message delivery to an inbox contract failed for a reason no other kind covers. */
     CONFIRM,
     /** The node's own code has thrown an unexpected exception. */
     DEFECT
@@ -46,7 +46,7 @@ public class L1Fault extends IOException {
 
   private final Kind kind;
 
-  /** Creates a fault whose message says what to do. */
+  /** Creates a fault. The message should tell the operator what to do. */
   public L1Fault(Kind kind, String message) {
     super(message);
     this.kind = kind;
@@ -64,7 +64,7 @@ public class L1Fault extends IOException {
             FailureText.text(failure));
   }
 
-  /** Returns where the cause lies. */
+  /** Returns the category of this failure. */
   public Kind kind() {
     return kind;
   }

@@ -9,12 +9,12 @@ import io.hotshot4j.support.internal.json.JsonException;
 import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 
-/** The fields of an L1 block that readers need. */
+/** The number, hash and timestamp of an L1 block. */
 public record L1Header(long number, Hash hash, long timeSeconds) {
-  /** The tag of the latest finalized block. */
+  /** The JSON-RPC block tag for the latest finalized block. */
   public static final String FINALIZED = "finalized";
 
-  /** Reads the block with a number. */
+  /** Fetches the header of the L1 block with this number. */
   public static L1Header read(Rpc provider, long number) throws IOException {
     L1Header block = read(provider, Json.quantity(number));
     if (block.number() != number) {
@@ -24,7 +24,7 @@ public record L1Header(long number, Hash hash, long timeSeconds) {
     return block;
   }
 
-  /** Reads the block with a tag. */
+  /** Fetches the header of the L1 block with this JSON-RPC tag, such as {@code latest}. */
   public static L1Header read(Rpc provider, String tag) throws IOException {
     String advice =
         tag.equals(FINALIZED)
@@ -52,7 +52,10 @@ public record L1Header(long number, Hash hash, long timeSeconds) {
     }
   }
 
-  /** Throws unless a provider has the hash that the chain has decided for an L1 block. */
+  /**
+   * Throws unless the hash that a provider reports for an L1 block, {@code found}, equals the one
+   * that the HotShot chain has recorded for it, {@code decided}.
+   */
   public static void requireSame(long number, Hash decided, Hash found) throws L1Fault {
     if (!found.equals(decided)) {
       throw new L1Fault(

@@ -37,17 +37,17 @@ public final class LogSearch {
   private Consumer<String> progress = LOG::info;
   private long reportedNanos;
 
-  /** The first and last of the blocks that have not been read. */
+  /** The lowest unread block number; {@code high} is the highest. */
   private long low;
 
   private long high;
 
-  /** The index of the current range. */
+  /** The index in {@code RANGES} of the number of blocks currently requested at once. */
   private int level = RANGES.size() - 1;
 
   private boolean hasJustGrown;
 
-  /** The range grows after this many successful requests. */
+  /** The number of successful requests after which the next larger block range is tried. */
   private long growthDelay = 1;
 
   private long successes;
@@ -84,7 +84,7 @@ public final class LogSearch {
     return this;
   }
 
-  /** Returns whether any block has not been read. */
+  /** Returns whether any block of the searched range is still unread. */
   public boolean hasNext() {
     return low <= high;
   }
@@ -94,7 +94,7 @@ public final class LogSearch {
     return low;
   }
 
-  /** Returns the events of all remaining ranges. */
+  /** Reads all remaining blocks, and returns their matching events. */
   public List<Json> all() throws IOException {
     List<Json> events = new ArrayList<>();
     while (hasNext()) {
@@ -103,7 +103,7 @@ public final class LogSearch {
     return events;
   }
 
-  /** Returns the events of the next range that has any; none if there is no such range. */
+  /** Reads block ranges until one has matching events, and returns those; empty if none has. */
   public List<Json> nextFound() throws IOException {
     List<Json> events = List.of();
     while (events.isEmpty() && hasNext()) {
@@ -113,9 +113,10 @@ public final class LogSearch {
   }
 
   /**
-   * Returns the events of the next range, oldest first.
+   * Reads the next range of blocks, and returns its matching events, oldest first.
    *
-   * @throws IOException if the provider does not even serve one block. Another call resumes
+   * @throws IOException if the provider does not even serve one block. Calling this method again
+   *     resumes the search
    */
   public List<Json> next() throws IOException {
     while (hasNext()) {

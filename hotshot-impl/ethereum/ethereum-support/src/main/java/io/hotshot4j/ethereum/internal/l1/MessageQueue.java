@@ -11,15 +11,20 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the queue of messages that an inbox and both bridges have, in the latest L1 block. */
+/**
+ * Reads the queue of L1-to-HotShot messages in an inbox or bridge contract, at the latest block.
+ */
 public class MessageQueue {
-  /** The contract's limit on the step, in blocks. */
+  /** The largest {@link #step}, in L1 blocks, with which an inbox contract can be deployed. */
   public static final int MAX_STEP = 1024;
 
-  /** The contract's limit on the window. */
+  /** The longest {@link #window} (confirmation deadline) that an inbox contract accepts. */
   public static final Duration MAX_WINDOW = Duration.ofDays(30);
 
-  /** The default time after which an unconfirmed message stops deposits. */
+  /**
+   * The default time after which a bridge refuses deposits if the delivery of a message has not
+   * been proven to it.
+   */
   public static final Duration WINDOW = Duration.ofHours(12);
 
   static final Hash SENT = Keccak.hash(Bytes.ofUtf8("Sent(uint64,address,uint64,uint64)"));
@@ -31,7 +36,10 @@ public class MessageQueue {
     contract = new Contract(provider, address);
   }
 
-  /** Returns a step that the contract accepts, or throws {@link IllegalArgumentException}. */
+  /**
+   * Returns {@code step} if it is a valid {@link #step} of 1 to 1,024 L1 blocks, or throws {@link
+   * IllegalArgumentException}.
+   */
   public static long requireStep(long step) {
     if (step < 1 || step > MAX_STEP) {
       throw new IllegalArgumentException("the step must be 1 to 1,024 blocks, not " + step);
@@ -39,7 +47,10 @@ public class MessageQueue {
     return step;
   }
 
-  /** Returns a window that the contract accepts, or throws {@link IllegalArgumentException}. */
+  /**
+   * Returns {@code window} if it is a valid {@link #window} (confirmation deadline) of 1 s to 30
+   * days, or throws {@link IllegalArgumentException}.
+   */
   public static Duration requireWindow(Duration window) {
     if (window.toSeconds() < 1 || window.compareTo(MAX_WINDOW) > 0) {
       throw new IllegalArgumentException("the window must be 1 s to 30 days, not " + window);
@@ -47,12 +58,15 @@ public class MessageQueue {
     return window;
   }
 
-  /** Returns the reader for the contract's other functions. */
+  /** Returns the underlying contract, for calling functions that this class does not wrap. */
   public Contract contract() {
     return contract;
   }
 
-  /** Returns the step: members read up to L1 blocks whose numbers are multiples of it. */
+  /**
+   * Returns the granularity, in L1 blocks, at which committee members read the queue: they read
+   * only up to block numbers that are multiples of it.
+   */
   public long step() throws IOException {
     long step = contract.number("step()");
     if (step == 0) {
@@ -66,42 +80,54 @@ public class MessageQueue {
     return contract.address();
   }
 
-  /** Returns the hash of the network's genesis. */
+  /** Returns the genesis hash of the HotShot network that the contract belongs to. */
   public Hash genesis() throws IOException {
     return contract.hash("genesis()");
   }
 
-  /** Returns the light client's address, if the inbox has one. */
+  /** Returns the address of the light client contract that verifies delivery proofs, if any. */
   public Optional<EthereumAddress> lightClient() throws IOException {
     return addressOf("lightClient()");
   }
 
-  /** Returns the exit address, or empty if this is not a bridge. */
+  /**
+   * Returns the result of the contract's {@code exit()}, or empty if it is not a bridge. For an EVM
+   * chain, that is the address on the chain to which users send coins to withdraw them to L1. A
+   * state machine's bridge returns its own address.
+   */
   public Optional<EthereumAddress> exit() throws IOException {
     return addressOf("exit()");
   }
 
-  /** Returns the number of messages that have been sent. */
+  /** Returns the number of messages that have ever been added to the queue. */
   public long count() throws IOException {
     return contract.number("count()");
   }
 
-  /** Returns the index of the first unconfirmed message. A bridge is closed while this is 0. */
+  /**
+   * Returns the index of the first message whose delivery has not been proven to the contract. A
+   * bridge is closed to deposits while this is 0.
+   */
   public long next() throws IOException {
     return contract.number("next()");
   }
 
-  /** Returns the age of the oldest unconfirmed message by L1's clock; zero if there is none. */
+  /**
+   * Returns the age, by L1's clock, of the oldest message whose delivery has not been proven to the
+   * contract; zero if there is none.
+   */
   public Duration age() throws IOException {
     return Duration.ofSeconds(contract.number("age()"));
   }
 
-  /** Returns the {@link #age} above which a bridge refuses deposits. */
+  /**
+   * Returns how long a message may wait for proof of its delivery before a bridge refuses deposits.
+   */
   public Duration window() throws IOException {
     return Duration.ofSeconds(contract.number("window()"));
   }
 
-  /** Returns whether the {@link #age} is above the {@link #window}. */
+  /** Returns whether a message has waited longer than {@link #window} for proof of its delivery. */
   public boolean isOverdue() throws IOException {
     return contract.number("overdue()") != 0;
   }
@@ -126,8 +152,8 @@ public class MessageQueue {
   }
 
   /**
-   * Returns a member's poll interval if it is 100 ms to a minute, or throws {@link
-   * IllegalArgumentException}.
+   * Returns {@code period} if it is a valid interval for polling L1, 100 ms to a minute, or throws
+   * {@link IllegalArgumentException}.
    */
   public static Duration requirePollInterval(Duration period) {
     if (period.compareTo(Duration.ofMillis(100)) < 0

@@ -19,20 +19,21 @@ record NonceSearch(L1Client l1, long chainId, EthereumAddress account, long nonc
   private static final int RECENT_BLOCKS = 16;
 
   /**
-   * How many blocks to search below the one in which the nonce was unused. A reorganization can
-   * move the transaction there.
+   * How many blocks to search below the block in which the nonce was last seen unused. A
+   * reorganization can move the transaction there.
    */
   private static final int MAX_REORGANIZED = 128;
 
   /**
-   * If more blocks than this would have to be read, the contract's logs are searched first. Finding
-   * nothing there proves nothing.
+   * The number of blocks to scan above which the called contract's logs are searched first, as a
+   * shortcut. If the logs show nothing, the blocks are still scanned.
    */
   private static final int MAX_READ_BLOCKS = 256;
 
   /**
-   * How many blocks after the nonce's use to search for further sponsors. Anybody can copy an
-   * authorization, so its real sponsor may follow some blocks later.
+   * How many blocks after the nonce's use to search for more transactions that carry the same
+   * EIP-7702 authorization. Anybody can copy an authorization, so the transaction that it was meant
+   * for may follow some blocks later.
    */
   private static final int SPONSOR_BLOCKS = 64;
 
@@ -40,11 +41,14 @@ record NonceSearch(L1Client l1, long chainId, EthereumAddress account, long nonc
   enum Way {
     /** The account sent the transaction itself, with that nonce. */
     OWN,
-    /** The transaction has an authorization with that nonce, and has not made the payment. */
+    /**
+     * The transaction carries the account's EIP-7702 authorization with that nonce, and has not
+     * made the payment.
+     */
     AUTHORIZATION,
     /**
-     * The transaction used the nonce in either way, and the account's delegated code may have made
-     * the payment's call.
+     * The transaction used the nonce as its own or in an EIP-7702 authorization, and the account's
+     * delegated code may have made the payment's call.
      */
     MAY_HAVE_CALLED
   }
@@ -52,7 +56,7 @@ record NonceSearch(L1Client l1, long chainId, EthereumAddress account, long nonc
   /** The transaction that has used the nonce, and a block by which the nonce was used. */
   record Use(long block, Json transaction, Way way) {}
 
-  /** Looks for the account's own transaction in the latest blocks. */
+  /** Searches the latest 16 blocks for a transaction that the account sent with the nonce. */
   Optional<Use> recent() throws IOException {
     long head = l1.head();
     return read(head, Math.max(1, head - RECENT_BLOCKS + 1), new Authorizations(this));
@@ -63,7 +67,8 @@ record NonceSearch(L1Client l1, long chainId, EthereumAddress account, long nonc
    * does not show it.
    *
    * @param unused a block in which the nonce was unused
-   * @param event one that the call emits, with the account as its second indexed argument
+   * @param event the signature hash of an event that the call emits, with the account as its second
+   *     indexed argument
    */
   Optional<Use> after(long unused, Call call, Optional<Hash> event) throws IOException {
     long first = Math.max(1, unused - MAX_REORGANIZED);
@@ -126,7 +131,10 @@ record NonceSearch(L1Client l1, long chainId, EthereumAddress account, long nonc
     return Optional.of(new Use(last, seen.sponsors.get(0), Way.AUTHORIZATION));
   }
 
-  /** Returns false only with proof that the account's code made no such call in a transaction. */
+  /**
+   * Returns whether the account's EIP-7702 code may have made {@code call} within the transaction
+   * {@code mined}. Returns false only with proof that it did not.
+   */
   private boolean mayHaveCalled(
       Json mined, Call call, Optional<Hash> event, Authorizations seen, long block)
       throws IOException {
@@ -184,7 +192,10 @@ record NonceSearch(L1Client l1, long chainId, EthereumAddress account, long nonc
     }
   }
 
-  /** Reads an inclusive range of blocks, in either direction. */
+  /**
+   * Searches an inclusive range of blocks, in either direction, for the account's own transaction
+   * with the nonce. Adds the EIP-7702 authorizations that it passes to {@code seen}.
+   */
   private Optional<Use> read(long from, long to, Authorizations seen) throws IOException {
     long step = from <= to ? 1 : -1;
     for (long number = from; number != to + step; number += step) {

@@ -20,11 +20,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The transactions that make one call with one nonce, and differ only in their fees. L1 mines at
- * most one of them.
+ * One attempt at an L1 call: the transactions that make it with one nonce, and differ only in their
+ * fees. L1 mines at most one of them.
  *
- * <p>Ethereum clients do not agree on how they refuse a transaction, so the account's nonce and the
- * provider's pool show what happened.
+ * <p>Ethereum clients do not agree on how they refuse a transaction, so the outcome is read from
+ * the account's nonce and the provider's transaction pool.
  */
 final class NonceTransactions {
   private static final String SEND = "eth_sendRawTransaction";
@@ -36,11 +36,11 @@ final class NonceTransactions {
   }
 
   /**
-   * The circumstances in which the nonce was chosen.
+   * The payment for which a nonce was chosen, and when it was chosen.
    *
-   * @param id the caller's name for the payment; may be empty
+   * @param id the caller's id for the payment; may be empty
    * @param block a block in which the nonce was unused
-   * @param seconds the local time
+   * @param seconds the local clock, in Unix seconds
    */
   record Origin(String id, long block, long seconds) {}
 
@@ -65,8 +65,8 @@ final class NonceTransactions {
   private boolean isOutbid;
 
   /**
-   * Creates an attempt. {@code pooled} holds the fees of an earlier pending transaction with the
-   * same nonce, which this one must outbid.
+   * Creates an instance with no transaction sent yet. {@code pooled} holds the fees of an earlier
+   * pending transaction with the same nonce, which the new ones must outbid.
    */
   NonceTransactions(Call call, long nonce, long gas, Origin origin, Optional<Fees> pooled) {
     this.call = call;
@@ -76,7 +76,7 @@ final class NonceTransactions {
     this.pooled = pooled;
   }
 
-  /** Returns the last fees that a pool has accepted for the nonce. */
+  /** Returns the fees of the last transaction with this nonce that a mempool accepted, if any. */
   Optional<Fees> pooled() {
     return pooled;
   }
@@ -87,7 +87,7 @@ final class NonceTransactions {
 
   /**
    * Returns whether a transaction may be in a provider's pool; false if every one was refused.
-   * False only shortens the wait, and does not prove that none will be mined.
+   * False only lets the sender give up sooner, and does not prove that none will be mined.
    */
   boolean mayBePooled() {
     return mayBePooled;
@@ -97,7 +97,7 @@ final class NonceTransactions {
     return !sent.isEmpty();
   }
 
-  /** Returns the hash of the first transaction sent, which identifies a sent attempt. */
+  /** Returns the hash of the first transaction sent, which identifies this set of transactions. */
   Hash firstHash() {
     return sent.getLast().hash();
   }
@@ -119,7 +119,10 @@ final class NonceTransactions {
     sent.addFirst(new Offer(hash, lastFees()));
   }
 
-  /** Marks the transactions of another attempt with the same nonce as a different payment's. */
+  /**
+   * Records that the transactions of {@code other}, which has the same nonce, belong to a different
+   * payment.
+   */
   void exclude(NonceTransactions other) {
     other.sent.forEach(it -> others.add(it.hash()));
   }
@@ -132,7 +135,7 @@ final class NonceTransactions {
     return others.contains(hash);
   }
 
-  /** Returns whether the caller has been told that this attempt reverted or was replaced. */
+  /** Returns whether a revert or cancellation of this call has been reported to the caller. */
   boolean hasFailed() {
     return hasFailed;
   }
@@ -141,17 +144,26 @@ final class NonceTransactions {
     hasFailed = true;
   }
 
-  /** Returns the provider's reason for the first refusal, or an empty string. */
+  /**
+   * Returns the reason that a provider gave when it first rejected one of these transactions, or an
+   * empty string.
+   */
   String refusal() {
     return refusal;
   }
 
-  /** Returns whether the last refusal says that a pool has another transaction with the nonce. */
+  /**
+   * Returns whether the last transaction to be rejected was rejected because the provider's mempool
+   * has another one with the same nonce.
+   */
   boolean isOutbid() {
     return isOutbid;
   }
 
-  /** Signs a transaction, sends it, and returns whether the provider has it. */
+  /**
+   * Signs and sends a transaction with these fees, and returns whether the provider accepted it or
+   * already has it.
+   */
   boolean offer(Rpc l1, EthereumKey key, long chainId, Fees fees, Recorder recorder)
       throws IOException {
     SignedTransaction transaction =
@@ -201,7 +213,10 @@ final class NonceTransactions {
     pooled = Optional.of(fees);
   }
 
-  /** Returns whether the provider has one of the transactions, which then counts as accepted. */
+  /**
+   * Returns whether the provider knows one of the sent transactions, and if so records that
+   * transaction as accepted.
+   */
   boolean isKnown(Rpc l1) throws IOException {
     for (Offer offer : sent) {
       if (lookUp(l1, "eth_getTransactionByHash", offer.hash()).isPresent()) {
@@ -234,7 +249,9 @@ final class NonceTransactions {
     }
   }
 
-  /** Returns this attempt as an entry of the payment journal. */
+  /**
+   * Returns the call, nonce and sent transactions as a JSON entry of the {@link PaymentJournal}.
+   */
   Map<String, Object> toJson() {
     return Map.of(
         "id", origin.id(),

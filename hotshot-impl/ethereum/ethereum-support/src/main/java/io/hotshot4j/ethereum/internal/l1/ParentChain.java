@@ -9,7 +9,7 @@ import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.util.Map;
 
-/** Checks, before anything is paid, that the contracts can work on the chain that serves as L1. */
+/** Checks, before anything is deployed, that HotShot's contracts can run on the given L1. */
 public final class ParentChain {
   /**
    * EVM code that tests the chain: it returns the chain id, the block number and the SHA-256 of no
@@ -26,14 +26,17 @@ public final class ParentChain {
       Bytes.ofHex("e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855");
 
   /**
-   * The default step on Anvil, in blocks. Anvil finalizes blocks one at a time, so with a step of
-   * 1, members would seldom read up to the same block.
+   * The default {@link MessageQueue#step} on Anvil, in blocks. Anvil finalizes blocks one at a
+   * time, so with a step of 1, committee members would seldom read up to the same L1 block.
    */
   private static final int ANVIL_STEP = 4;
 
   private ParentChain() {}
 
-  /** Returns the step of an inbox or a bridge that suits this L1. */
+  /**
+   * Returns the default {@link MessageQueue#step} for a new inbox or bridge contract: 4 blocks on
+   * Anvil, and 1 elsewhere.
+   */
   public static long defaultStep(Rpc l1) throws IOException {
     try {
       Json client = l1.call("web3_clientVersion");
@@ -43,14 +46,17 @@ public final class ParentChain {
     }
   }
 
-  /** Requires what all contracts need: the instructions of Cancun, and SHA-256. */
+  /**
+   * Throws unless L1 supports Cancun's opcodes and the SHA-256 precompile, as all contracts need.
+   */
   public static void requireEvm(Rpc l1) throws IOException {
     probe(l1, "latest");
   }
 
   /**
-   * Also requires what members need to follow an inbox, a bridge or a stake table: finalized
-   * blocks, and contracts that see the block number and chain id of JSON-RPC.
+   * Throws unless L1 passes {@link #requireEvm}, reports finalized blocks, and shows contracts the
+   * same block number and chain id as JSON-RPC. Committee members need this to read an inbox,
+   * bridge or stake table contract.
    */
   public static void requireFollowable(Rpc l1) throws IOException {
     // The call names its block, so a server that lags fails instead of returning another number.

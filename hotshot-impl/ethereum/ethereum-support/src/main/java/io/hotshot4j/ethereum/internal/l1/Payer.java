@@ -66,7 +66,7 @@ public final class Payer {
     return parse(text, text);
   }
 
-  /** Like {@link #of(String)}, for the text of a file. */
+  /** Parses a private key or mnemonic from the content of a file, like {@link #of(String)}. */
   public static Payer ofFile(String text) {
     return parse(text, text.lines().findFirst().orElse(""));
   }
@@ -104,8 +104,8 @@ public final class Payer {
   }
 
   /**
-   * Returns the key without asking L1: the one already chosen, or else the one that standard
-   * wallets derive.
+   * Returns the private key without asking L1: the one that {@link #key} has already settled on, or
+   * else the one that standard wallets derive.
    *
    * @throws IllegalArgumentException if the mnemonic is invalid
    */
@@ -127,7 +127,8 @@ public final class Payer {
   }
 
   /**
-   * Returns the key. Asks L1 only if earlier releases read the secret differently, and only once.
+   * Returns the paying account's private key. If earlier releases derived a different account from
+   * the same text, asks L1 once whether that account is in use, and if so returns its key.
    */
   public EthereumKey key(Rpc l1) throws IOException {
     if (chosen.isEmpty()) {

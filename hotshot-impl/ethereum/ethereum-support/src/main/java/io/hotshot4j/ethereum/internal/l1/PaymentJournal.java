@@ -26,9 +26,9 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * The payments of one account on one chain that can be resumed, in memory or in a directory. Other
- * processes share a directory, so it is used only between {@link #lock} and the lock's release. Not
- * thread-safe.
+ * Records the L1 payments of one account on one chain, in memory or in a directory, so that an
+ * interrupted payment can be resumed. Other processes may share the directory, so use it only while
+ * holding {@link #lock}. Not thread-safe.
  */
 public final class PaymentJournal {
   private static final int FORMAT = 1;
@@ -109,7 +109,10 @@ public final class PaymentJournal {
     }
   }
 
-  /** Waits until no other wallet uses the directory, and reads it. */
+  /**
+   * Locks the journal's directory, waiting up to 2 minutes for other users, and loads its content.
+   * Close the result to unlock.
+   */
   Closeable lock(Scheduler time, Consumer<String> notices)
       throws IOException, InterruptedException {
     if (directory.isEmpty()) {
@@ -149,7 +152,10 @@ public final class PaymentJournal {
     next = read(place.resolve(FILE), attempts);
   }
 
-  /** Adds a file's payments to a list, and returns its next nonce. */
+  /**
+   * Adds the payments in a journal file to {@code into}, and returns the next nonce that the file
+   * records; 0 if it does not exist.
+   */
   private static long read(Path file, List<NonceTransactions> into) throws IOException {
     try {
       Json content = Json.parse("it", Files.readAllBytes(file));
@@ -175,7 +181,7 @@ public final class PaymentJournal {
     return List.copyOf(attempts);
   }
 
-  /** Returns the payment with an id, however old. */
+  /** Returns the payment with this caller-chosen id, even if it has moved to a file of its own. */
   Optional<NonceTransactions> withId(String id) throws IOException {
     Predicate<NonceTransactions> hasId = it -> it.origin.id().equals(id);
     if (directory.isPresent() && attempts.stream().noneMatch(hasId)) {
@@ -193,7 +199,7 @@ public final class PaymentJournal {
     return next;
   }
 
-  /** Makes an attempt's present state durable. */
+  /** Adds or updates a payment's transactions, and saves the journal durably. */
   void put(NonceTransactions attempt) throws IOException {
     boolean isNew = !attempts.contains(attempt);
     if (isNew) {
@@ -221,12 +227,17 @@ public final class PaymentJournal {
     next = Math.max(next, nonce + 1);
   }
 
-  /** Resets the next nonce, because no provider shows the transactions from it on any more. */
+  /**
+   * Resets the account's next nonce to {@code nonce}, because no provider shows a transaction with
+   * that or a higher nonce any more.
+   */
   void restartAt(long nonce) {
     next = nonce;
   }
 
-  /** Forgets an attempt that can have no effect any more. */
+  /**
+   * Removes a payment's transactions once they can no longer take effect, and saves the journal.
+   */
   void remove(NonceTransactions attempt) throws IOException {
     if (attempts.remove(attempt)) {
       save();

@@ -17,14 +17,17 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Sends the transactions of each {@link Sender#pay}, and waits until each is mined. It opens, locks
- * and completes the journal.
+ * Sends the L1 transactions of a job passed to {@link Sender#pay}, and waits until each is mined.
+ * It locks the {@link PaymentJournal} during the job, and marks the job's payments complete there.
  */
 public final class PaymentRunner {
-  /** A condition for sending. It does not apply to a transaction that L1 already has. */
+  /**
+   * A precondition that is checked before a transaction is sent. It is skipped when resuming a
+   * transaction that L1 already has.
+   */
   @FunctionalInterface
   public interface Guard {
-    /** Throws if nothing may be sent. */
+    /** Throws if the transaction must not be sent. */
     void check() throws IOException;
   }
 
@@ -33,8 +36,8 @@ public final class PaymentRunner {
   private final WalletSettings settings;
 
   /**
-   * The first hashes of the attempts that have succeeded but are not yet marked complete in the
-   * journal. An equal call does not resume them.
+   * The {@link NonceTransactions#firstHash} of each payment that has succeeded but is not yet
+   * marked complete in the journal. An identical call pays again instead of resuming these.
    */
   private final List<Hash> returned = new ArrayList<>();
 
@@ -108,12 +111,15 @@ public final class PaymentRunner {
     returned.clear();
   }
 
-  /** Appends the arguments to a creation code. */
+  /** Returns a contract's creation code with its ABI-encoded constructor arguments appended. */
   public static Bytes creation(Bytes code, AbiWriter arguments) {
     return new CanonicalWriter(code.length() + 128).raw(code).raw(arguments.toBytes()).toBytes();
   }
 
-  /** Returns an id of 1 to 256 characters, or throws {@link IllegalArgumentException}. */
+  /**
+   * Returns {@code id} if it is a valid payment id of 1 to 256 characters, or throws {@link
+   * IllegalArgumentException}.
+   */
   public static String requireId(String id) {
     if (id.isEmpty() || id.length() > 256 || !StandardCharsets.UTF_8.newEncoder().canEncode(id)) {
       throw new IllegalArgumentException("a payment id must be a text of 1 to 256 characters");
@@ -121,7 +127,7 @@ public final class PaymentRunner {
     return id;
   }
 
-  /** Returns where transactions are sent. */
+  /** Returns the L1 client through which transactions are sent. */
   public L1Client provider() {
     return l1;
   }
@@ -149,7 +155,10 @@ public final class PaymentRunner {
     return send(new Call(Optional.of(to), data, wei), Optional.empty(), () -> {});
   }
 
-  /** Like {@code send}, for a call that adds a message to a queue. */
+  /**
+   * Sends a transaction that adds a message to an inbox or bridge contract, and returns its receipt
+   * if it succeeds. {@code guard} is checked before sending.
+   */
   public Json enqueue(MessageQueue queue, Bytes data, BigInteger wei, Guard guard)
       throws IOException, InterruptedException {
     Call call = new Call(Optional.of(queue.address()), data, wei);
@@ -157,9 +166,9 @@ public final class PaymentRunner {
   }
 
   /**
-   * Like {@code send}, for an idempotent call that sets a contract's state. An equal earlier call
-   * is resumed only while its nonce is unused, because the state may have changed since it was
-   * mined.
+   * Sends an idempotent call that sets a contract's state, and returns its receipt. An identical
+   * earlier call is resumed only while its nonce is unused, because the state may have changed
+   * since it was mined.
    */
   public Json update(EthereumAddress to, Bytes data) throws IOException, InterruptedException {
     Optional<NonceTransactions> earlier = earlier(new Call(Optional.of(to), data, BigInteger.ZERO));
@@ -169,12 +178,12 @@ public final class PaymentRunner {
     return send(to, data);
   }
 
-  /** Returns whether a call of this recipient with this value may resume an earlier payment. */
+  /** Returns whether the journal has a resumable payment with this recipient and value. */
   public boolean mayResume(EthereumAddress to, BigInteger wei) throws IOException {
     return earlier(it -> it.to().equals(Optional.of(to)) && it.wei().equals(wei)).isPresent();
   }
 
-  /** Returns whether exactly this call would resume an earlier payment. */
+  /** Returns whether sending this call would resume a payment in the journal instead of paying. */
   public boolean resumes(EthereumAddress to, Bytes data, BigInteger wei) throws IOException {
     return earlier(new Call(Optional.of(to), data, wei)).isPresent();
   }

@@ -18,14 +18,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides which provider is asked first, and keeps out those of another chain. With one provider,
- * it sends no request. Thread-safe.
+ * Decides which L1 provider is asked first, and rejects providers that serve another chain. If
+ * there is only one provider, it sends no requests of its own. Thread-safe.
  */
 final class ProviderChoice {
   private static final Logger LOG = LoggerFactory.getLogger(ProviderChoice.class);
   private static final Duration CHECK_INTERVAL = Duration.ofMinutes(1);
 
-  /** The client switches to another provider if that is more than this many blocks ahead. */
+  /**
+   * The number of blocks by which another provider may be ahead before the client switches to it.
+   */
   private static final int MAX_LAG = 4;
 
   /**
@@ -46,7 +48,7 @@ final class ProviderChoice {
   private volatile Endpoint current;
   private volatile long checkedHead = -1;
 
-  /** The ID of the chain on which a contract has first answered; 0 until then. */
+  /** The chain ID of the first provider that returned data for a contract call; 0 until then. */
   private final AtomicLong provenChain = new AtomicLong();
 
   ProviderChoice(List<Endpoint> all, Scheduler time) {
@@ -65,7 +67,10 @@ final class ProviderChoice {
     return own == null ? current : own;
   }
 
-  /** Returns all providers, starting with the preferred and the current one. */
+  /**
+   * Returns all providers in the order to try them: the calling thread's preferred one, the current
+   * one, then the rest. Once a minute, first replaces a current provider that lags.
+   */
   List<Endpoint> inOrder() {
     long due = nextCheck.get();
     long now = time.nanoTime();

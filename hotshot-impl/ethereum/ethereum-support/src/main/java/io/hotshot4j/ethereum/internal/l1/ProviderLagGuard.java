@@ -19,23 +19,27 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hides the lag between a provider's servers, by tracking the highest block that the client has
- * seen. An answer that lacks a block already seen is requested again. If that does not help, the
- * request fails, unless the provider shows that L1 has been reorganized or that the earlier answer
- * was false. Thread-safe.
+ * Keeps reads from going back in time when an L1 provider balances requests over servers that lag
+ * behind each other, by tracking the highest block that the client has seen. An answer that lacks a
+ * block already seen is requested again. If that does not help, the request fails, unless the
+ * provider shows that L1 has been reorganized or that the earlier answer was false. Thread-safe.
  */
 final class ProviderLagGuard {
   private static final String BLOCK = "eth_getBlockByNumber";
   private static final String HEAD = "eth_blockNumber";
 
-  /** After this time or {@code LAG_BLOCKS}, all servers are assumed to have a receipt's block. */
+  /**
+   * How long after a receipt some of a provider's servers may still lack its block. All are assumed
+   * to have it after this time, or after {@code LAG_BLOCKS} more blocks.
+   */
   private static final Duration LAG = Duration.ofMinutes(1);
 
   private static final int LAG_BLOCKS = 4;
 
   /**
-   * The largest gap that counts as lag if the provider gives no block timestamp: two weeks of
-   * Ethereum. A larger gap means that the head seen earlier was false.
+   * The most blocks by which a provider's head may trail the highest head seen and still count as
+   * lagging, if it gives no block timestamp: two weeks of Ethereum. A larger gap means that the
+   * head seen earlier was false.
    */
   private static final int PLAUSIBLE_LAG_BLOCKS = 100_000;
 
@@ -43,14 +47,14 @@ final class ProviderLagGuard {
   static final Duration SLOT = Duration.ofSeconds(15);
 
   /**
-   * How often to ask for a contract that appears to have no code. Such an address is more often
-   * wrong than new, so the attempts take under a second.
+   * The number of attempts to read a contract that appears to have no code. They take under a
+   * second in total, because such an address is more often wrong than newly deployed.
    */
   private static final int ATTEMPTS_FOR_CODE = 5;
 
   private record Receipt(long block, long nanos) {}
 
-  /** The highest block, and the local time at which it was first seen. */
+  /** The highest L1 block number seen so far, and the local time at which it was first seen. */
   private record Head(long number, long seconds) {}
 
   private final Scheduler time;

@@ -31,7 +31,7 @@ public final class Reverts {
 
   private Reverts() {}
 
-  /** Returns the reason in words, or empty if the error is not a revert. */
+  /** Returns the revert reason as readable text, or empty if the error is not a revert. */
   public static Optional<String> explain(RpcErrorException error) {
     Optional<String> known = find(error).map(Reverts::text);
     return known.isEmpty() && error.isRevert()
@@ -39,7 +39,7 @@ public final class Reverts {
         : known;
   }
 
-  /** Returns the name of the contract's error, or an empty string if it is unknown. */
+  /** Returns the name of the Solidity error in a revert, or an empty string if it is unknown. */
   public static String name(RpcErrorException error) {
     return find(error).map(it -> it.signature().replaceAll("\\(.*", "")).orElse("");
   }

@@ -24,9 +24,10 @@ import org.slf4j.LoggerFactory;
  * continues after failed requests, and raises the fees of a transaction that waits too long.
  *
  * <p>A {@linkplain #wallet wallet} shares its account with other programs, so it replaces only the
- * transaction that it is waiting for, and earlier ones of its own that no pool shows. {@link
- * AtMostOnceCall} keeps it from paying twice. A {@linkplain #writer writer} owns its account, and
- * replaces whatever is stuck there. Not thread-safe.
+ * transaction that it is waiting for, and earlier ones of its own that no mempool shows. {@link
+ * AtMostOnceCall} keeps it from paying twice. A {@linkplain #writer writer} serves a {@link
+ * BatchWriter}, owns its account, and replaces any transaction that is stuck there. Not
+ * thread-safe.
  */
 public final class Sender {
   private static final Logger LOG = LoggerFactory.getLogger(Sender.class);
@@ -48,13 +49,13 @@ public final class Sender {
   /** The work of one payment: its transactions, and the reads and waits that depend on them. */
   @FunctionalInterface
   public interface Job<T> {
-    /** Does the job. */
+    /** Sends the job's transactions through {@code payment}, and returns the job's result. */
     T run(PaymentRunner payment) throws IOException, InterruptedException;
   }
 
   /**
-   * How a nonce was used: by one of the attempt's transactions, which has this receipt, or else by
-   * a rival transaction.
+   * How a nonce was used: either by a transaction of this sender, whose {@code receipt} is present,
+   * or by some other transaction, the {@code rival}.
    */
   record Outcome(Optional<Json> receipt, Optional<Use> rival) {}
 
@@ -74,7 +75,10 @@ public final class Sender {
   private final GasBudget budget;
   private final PaymentRunner payment;
 
-  /** A writer's last attempt, until it is mined. A later call with its nonce must outbid it. */
+  /**
+   * The transactions of the last {@link #post}, until one is mined. A later call with the same
+   * nonce must outbid them.
+   */
   private Optional<NonceTransactions> posted = Optional.empty();
 
   private volatile Optional<BigInteger> balance = Optional.empty();
@@ -99,7 +103,7 @@ public final class Sender {
     this.payment = new PaymentRunner(this, l1, settings);
   }
 
-  /** Returns a sender for {@link #pay} that logs its hashes. */
+  /** Returns a sender for {@link #pay}, with default options, that logs each transaction's hash. */
   public static Sender wallet(L1Client l1, Payer payer) {
     return wallet(l1, payer, PaymentOptions.defaults());
   }
@@ -110,7 +114,8 @@ public final class Sender {
   }
 
   /**
-   * Returns a sender for {@link #pay} that reports each hash, and each wait for others, as a line.
+   * Returns a sender for {@link #pay} that passes progress messages to {@code notices}: each
+   * transaction's hash, and each wait for other transactions.
    */
   public static Sender wallet(L1Client l1, Payer payer, Consumer<String> notices) {
     return wallet(l1, payer, notices, PaymentOptions.defaults());
@@ -133,7 +138,8 @@ public final class Sender {
   }
 
   /**
-   * Returns a sender for {@link #post}.
+   * Returns a sender for {@link #post}, which has the account to itself and so may replace any of
+   * its pending transactions.
    *
    * @param feeRaiseDelay how long a transaction may wait before its fees are raised
    * @param maxGasPrice the maximum gas price in wei, whatever a provider says
@@ -153,7 +159,7 @@ public final class Sender {
     return budget;
   }
 
-  /** Returns the gas of the last 24 hours. Any thread may call this. */
+  /** Returns the gas spent in the last 24 hours. Any thread may call this. */
   public long gasUsedToday() {
     return budget.used();
   }
@@ -171,16 +177,16 @@ public final class Sender {
   }
 
   /**
-   * Runs a job that pays. Once it has sent a transaction, the message of any failure or interrupt
-   * includes the hash. Equal calls in a later job then resume those of the failed job instead of
-   * paying again.
+   * Runs a job that sends L1 transactions, and returns its result. Once the job has sent a
+   * transaction, the message of any failure or interrupt includes the hash. Identical calls in a
+   * later job then resume the failed job's transactions instead of paying again.
    */
   public <T> T pay(Job<T> job) throws IOException, InterruptedException {
     return pay("", job);
   }
 
   /**
-   * Like {@link #pay(Job)}, for a job with one call.
+   * Like {@link #pay(Job)}, for a job that makes one L1 call, with an idempotency key.
    *
    * @param id unless empty, only a job with this id resumes the call, also after it has succeeded
    */
@@ -189,10 +195,13 @@ public final class Sender {
   }
 
   /**
-   * Sends a writer's call with the nonce after the last mined one, and waits until that is used.
+   * Sends a call with the account's first unmined nonce, replacing any pending transaction, and
+   * waits until that nonce is used. Only a sender from {@link #writer} may call this.
    *
-   * @param canWait whether it must leave half of the daily gas, and at most 5 million, to others
-   * @return its receipt, also if it has reverted; empty if another transaction has used the nonce
+   * @param canWait whether the call must leave a reserve of the daily gas limit for urgent calls:
+   *     half of it, and at most 5 million
+   * @return the receipt, also if the call has reverted; empty if another transaction has used the
+   *     nonce
    * @throws IOException if it cannot be sent or no receipt comes; it may be mined nevertheless
    */
   public Optional<Json> post(EthereumAddress to, Bytes data, boolean canWait)
@@ -249,9 +258,9 @@ public final class Sender {
   }
 
   /**
-   * Returns a new attempt with the account's next nonce. It first waits for the account's pending
-   * transactions, on which the call's result may depend. A transaction that a provider showed
-   * earlier gets some time to reappear, and is then considered dropped.
+   * Chooses the nonce and gas limit for a call, without sending it. It first waits for the
+   * account's pending transactions, on which the call's result may depend. A transaction that a
+   * provider showed earlier gets some time to reappear, and is then considered dropped.
    */
   NonceTransactions begin(Call call, String id) throws IOException, InterruptedException {
     for (long polls = 0; ; polls++) {
@@ -320,7 +329,10 @@ public final class Sender {
     }
   }
 
-  /** Sends the attempt in each round, with higher fees if needed, until its nonce is used. */
+  /**
+   * Sends a call with the nonce of {@code attempt}, and resends it periodically, with higher fees
+   * if needed, until some transaction has used that nonce.
+   */
   Outcome send(NonceTransactions attempt, Search search) throws IOException, InterruptedException {
     int turn = 0;
     long lastRound = time.nanoTime() + MAX_RAISES * feeRaiseDelay.toNanos();
@@ -416,9 +428,9 @@ public final class Sender {
   }
 
   /**
-   * Returns a wallet's next fees after a refusal. If another transaction holds the nonce, they
-   * outbid only this wallet's own payments, never someone else's transaction. After any other
-   * refusal, they rise to what the chain may demand.
+   * Returns the fees with which {@link #pay} resends a rejected transaction. If another transaction
+   * holds the nonce, they outbid only this sender's own payments, never someone else's transaction.
+   * After any other rejection, they rise to what the chain may demand.
    */
   private Fees nextBid(NonceTransactions attempt, FeePolicy feePolicy, Fees refused) {
     if (!attempt.isOutbid()) {

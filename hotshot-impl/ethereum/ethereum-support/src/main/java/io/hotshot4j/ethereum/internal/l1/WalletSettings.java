@@ -7,22 +7,22 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The settings of a {@linkplain Sender#wallet wallet}.
+ * The journal directory and gas price limit with which a {@link Sender#wallet} pays on L1.
  *
  * @param maxGasPrice in wei
  * @param deferred if present, receives the step that marks a successful payment as complete; until
- *     that runs, the payment can be resumed. A command runs it after printing its result
+ *     that runs, the payment can be resumed. A CLI command runs it after printing its result
  */
 public record WalletSettings(
     Optional<Path> journal, long maxGasPrice, Optional<Consumer<Completion>> deferred)
     implements PaymentOptions {
   /**
-   * Records in the journal that the user has seen the result of a wallet's payments, so that an
-   * equal call pays again instead of resuming one.
+   * A deferred step that marks successful payments as complete in the {@link PaymentJournal}, once
+   * the user has seen their result. An identical call then pays again instead of resuming one.
    */
   @FunctionalInterface
   public interface Completion {
-    /** Writes the record. */
+    /** Marks the successful payments as complete in the {@link PaymentJournal}. */
     void run() throws IOException, InterruptedException;
   }
 

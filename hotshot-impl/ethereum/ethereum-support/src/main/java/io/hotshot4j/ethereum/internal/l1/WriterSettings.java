@@ -12,8 +12,9 @@ import java.util.Optional;
  * @param feeRaiseDelay how long to wait before raising a transaction's fee
  * @param gasPerDay the maximum gas to spend in 24 hours
  * @param maxGasPrice the maximum gas price, in wei
- * @param maxStateAge the age at which the light client gets a new state; zero for never
- * @param inbox the inbox whose deliveries the writer confirms
+ * @param maxStateAge the age of the light client contract's newest state at which the writer posts
+ *     a new one; zero for never
+ * @param inbox the inbox contract to which the writer proves that its messages were delivered
  */
 public record WriterSettings(
     EthereumAddress contract,
@@ -32,7 +33,7 @@ public record WriterSettings(
   /** The default of {@link #gasPerDay}. */
   public static final long GAS_PER_DAY = 500_000_000;
 
-  /** Returns a writer with these settings. */
+  /** Returns a {@link BatchWriter} with these settings, not yet started. */
   public BatchWriter writer(L1Client l1, Payer payer, Destination destination) {
     Sender sender = Sender.writer(l1, payer, feeRaiseDelay, maxGasPrice, gasPerDay);
     return new BatchWriter(l1, contract, interval, sender, destination);

@@ -10,55 +10,65 @@ import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 
 /**
- * Keeps the writers of one contract from racing, without any message between them. The writer that
- * wrote last is active, and so is one that has seen nobody write. The others stand by, and send a
- * call only after it has been due for longer than an active writer needs.
+ * Keeps several {@link BatchWriter}s of one L1 contract from sending the same calls, without any
+ * message between them. The writer that wrote last is active, and so is one that has seen nobody
+ * write. The others stand by, and send a call only after it has been due for longer than an active
+ * writer needs.
  *
  * <p>A writer is <em>established</em> once it has written alone for 2 minutes or has taken over
- * twice. Because anyone can post a state, such a writer stays active despite a limited number of
- * states from others, which doubles with each takeover. The limit makes one of two established
- * writers yield.
+ * twice. Because anyone can update the contract, such a writer stays active despite a limited
+ * number of updates by others. That limit doubles with each takeover. It makes one of two
+ * established writers yield.
  */
 final class WriterStandby {
   private static final long MAX_BLOCK_SECONDS = 12;
 
   /**
-   * The shortest wait of a standby writer, in L1 blocks. The active writer may have to finish two
-   * transactions, and then send two more.
+   * The shortest time that a standby writer waits before taking over, in L1 blocks. The active
+   * writer may have to finish two transactions, and then send two more.
    */
   private static final int MIN_BLOCKS = 6;
 
   /**
-   * The longest wait of a standby writer, in L1 blocks. Each wait has a random length, so that one
-   * of several writers takes over first.
+   * The longest time that a standby writer waits before taking over, in L1 blocks. Each wait has a
+   * random length, so that one of several writers takes over first.
    */
   private static final int MAX_BLOCKS = 12;
 
-  /** Extra waiting time for the active writer to collect signatures and poll for receipts. */
+  /**
+   * The time added to a standby writer's wait before it takes over, so that the active writer can
+   * collect signatures and poll for receipts.
+   */
   private static final Duration MARGIN = Duration.ofSeconds(5);
 
   /**
-   * Extra waiting time while another writer's call is in the pending block. Such a call is mined by
-   * then, unless it was sent only to hold other writers back.
+   * The time added to a standby writer's wait while another writer's call is in L1's pending block.
+   * Such a call is mined by then, unless it was sent only to hold other writers back.
    */
   private static final Duration PENDING = Duration.ofSeconds(2 * MAX_BLOCK_SECONDS);
 
   /**
-   * How long a writer must write alone to become established. Writers that start or take over
-   * together have seen each other by then.
+   * How long a writer must be the only one posting before it starts to ignore occasional posts by
+   * others. Writers that start or take over together have seen each other by then.
    */
   private static final Duration ALONE = Duration.ofMinutes(2);
 
   private static final int FIRST_TOLERANCE = 8;
   private static final int MAX_DOUBLINGS = 7;
 
-  /** The kinds of call, which become due independently. */
+  /**
+   * The L1 calls that a standby writer waits for separately: posting a batch or state, and
+   * confirming message delivery to an inbox contract.
+   */
   enum Duty {
     POST,
     CONFIRM
   }
 
-  /** Identifies a wait. Waits are per provider, so that a dishonest one cannot end the others. */
+  /**
+   * The map key of a standby writer's takeover timer. Timers are per provider, so that a dishonest
+   * provider cannot cancel those of the others.
+   */
   private record Key(Duty duty, int provider) {}
 
   private record Wait(long height, long sinceNanos, long nanos) {}
@@ -67,22 +77,31 @@ final class WriterStandby {
   private final Supplier<Duration> interval;
   private final Map<Key, Wait> waits = new HashMap<>();
 
-  /** The height that this writer claims. If the contract is above it, another has written last. */
+  /**
+   * The HotShot height up to which this writer counts the contract's progress as its own. If the
+   * contract is above it, another writer has written last.
+   */
   private long own;
 
   private boolean isStandby;
   private int provider;
 
-  /** Whether this writer's last wait has expired. Reset once no confirmation is due. */
+  /**
+   * Whether this writer's last standby wait expired, so that it took over from the active writer.
+   * Reset once no {@code confirm} call is due.
+   */
   private boolean hasTakenOver;
 
-  /** When this writer's first call was mined since it was last on standby. */
+  /** The time at which this writer's first call since leaving standby was mined; empty if none. */
   private OptionalLong aloneSinceNanos = OptionalLong.empty();
 
   private boolean isEstablished;
   private int takeovers;
 
-  /** How many states of others this writer has ignored since its last takeover. */
+  /**
+   * How many contract updates by other writers this one has ignored, instead of going on standby,
+   * since it last took over.
+   */
   private int ignored;
 
   WriterStandby(L1Client l1, Supplier<Duration> interval) {
@@ -94,7 +113,10 @@ final class WriterStandby {
     return isStandby;
   }
 
-  /** Takes note of the contract's height, as the provider with an index reports it. */
+  /**
+   * Records the HotShot height up to which the provider with this index reports the contract
+   * written, and puts this writer on standby if another has written last.
+   */
   void onRead(int index, long written) {
     provider = index;
     if (written > own && isTolerant()) {
@@ -113,7 +135,7 @@ final class WriterStandby {
     return isEstablished && ignored < (FIRST_TOLERANCE << takeovers);
   }
 
-  /** Takes note that a call of this writer was mined. */
+  /** Records that a call of this writer was mined, which starts its time as the only writer. */
   void onWritten() {
     aloneSinceNanos = OptionalLong.of(aloneSinceNanos.orElseGet(l1.scheduler()::nanoTime));
   }
@@ -122,7 +144,7 @@ final class WriterStandby {
     return own;
   }
 
-  /** Makes this writer the active one, until the contract is above a height. */
+  /** Makes this writer the active one until the contract is written beyond this HotShot height. */
   void claim(long height) {
     own = height;
     isStandby = false;
@@ -130,8 +152,8 @@ final class WriterStandby {
   }
 
   /**
-   * Returns the height that this writer would have posted when it began to wait for another writer;
-   * empty if it is not waiting.
+   * Returns the HotShot height that this writer would have posted when it began to wait for another
+   * writer; empty if it is not waiting.
    */
   Optional<Long> awaited() {
     return Optional.ofNullable(waits.get(new Key(Duty.POST, provider))).map(Wait::height);
@@ -143,7 +165,8 @@ final class WriterStandby {
   }
 
   /**
-   * Returns whether a call that is due should still be left to another writer.
+   * Returns whether this writer should still leave a due call to another writer. The first such
+   * query on standby starts a timer, and this writer takes over once it expires.
    *
    * @param isPending whether another writer's call waits to be mined, which prolongs the wait
    */
@@ -171,7 +194,8 @@ final class WriterStandby {
   }
 
   /**
-   * Returns the delay before the next round. During a wait, each provider is read each interval.
+   * Returns the delay before the {@link BatchWriter} polls again. While it waits to take over, the
+   * delay is shortened so that every provider is read once per interval.
    */
   Duration delay() {
     Duration delay = interval.get().dividedBy(waits.isEmpty() ? 1 : l1.providers().size());

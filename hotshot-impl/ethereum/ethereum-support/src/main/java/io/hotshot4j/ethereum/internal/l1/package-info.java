@@ -1,4 +1,4 @@
-/** Reads from Ethereum and pays there, through providers that may fail, limit and lag. */
+/** Reads from Ethereum and sends transactions, through providers that may fail, throttle or lag. */
 @NullMarked
 package io.hotshot4j.ethereum.internal.l1;
 

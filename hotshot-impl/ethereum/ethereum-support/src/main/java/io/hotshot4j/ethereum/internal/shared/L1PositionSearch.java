@@ -4,8 +4,8 @@ import io.hotshot4j.api.types.Block;
 import java.util.Optional;
 
 /**
- * Finds the header that records the L1 position in effect at a block of a sequencer or an EVM
- * chain. A block may inherit its position from an ancestor.
+ * Finds the block header that records how far the chain had read L1 (its {@code L1Position}) at a
+ * given block of a sequencer or an EVM chain. A block may inherit that position from an ancestor.
  */
 public final class L1PositionSearch {
   /** Looks up the ancestors of a block. */
@@ -20,9 +20,9 @@ public final class L1PositionSearch {
   private L1PositionSearch() {}
 
   /**
-   * Returns the latest block, at or below {@code top}, whose header starts with the L1 position, if
-   * the chain has one. Blocks that end an epoch or leave the state commitment unchanged inherit
-   * their position, and are skipped.
+   * Returns the latest block, at or below {@code top}, whose header starts with the chain's {@code
+   * L1Position} (how far it has read L1), if there is one. Blocks that end an epoch or leave the
+   * state commitment unchanged inherit their position, and are skipped.
    */
   public static <E extends Exception> Block from(Block top, Ancestors<E> chain) throws E {
     Block at = top;
@@ -37,8 +37,8 @@ public final class L1PositionSearch {
   }
 
   /**
-   * Returns whether a block is known from its header alone not to inherit its L1 position: it has a
-   * payload and does not end an epoch.
+   * Returns whether a block's header alone shows that the block records its own {@code L1Position}
+   * instead of inheriting an ancestor's: it has a payload and does not end an epoch.
    */
   public static boolean showsPosition(Block block) {
     return block.header().payloadLength() > 0 && block.header().end().isEmpty();

@@ -10,7 +10,7 @@ import java.util.List;
  * @param keys storage keys of that account
  */
 public record AccessEntry(EthereumAddress address, List<Hash> keys) {
-  /** Copies the list. */
+  /** Creates an entry with an immutable copy of {@code keys}. */
   public AccessEntry {
     keys = List.copyOf(keys);
   }

@@ -5,9 +5,9 @@ import org.bouncycastle.math.ec.ECLookupTable;
 import org.bouncycastle.math.ec.ECPoint;
 
 /**
- * Precomputed multiples of a point, for the comb method of Lim and Lee. A scalar is written in
- * rows, and each column of its bits selects one entry. Not constant-time, so only for public
- * values.
+ * Precomputed multiples of an elliptic curve point, for scalar multiplication by the comb method of
+ * Lim and Lee. A scalar is written in rows, and each column of its bits selects one entry. Not
+ * constant-time, so only for public values.
  */
 final class Comb {
   private static final int BITS = 256;
@@ -15,7 +15,10 @@ final class Comb {
   private final int rows;
   private final int columns;
 
-  /** Entry i - 1 is the sum of the point times 2^(row * columns), over the rows set in i. */
+  /**
+   * The precomputed multiples of the base point P. Entry i - 1 is the sum of P * 2^(row * columns)
+   * over every bit position {@code row} that is set in i.
+   */
   private final ECLookupTable table;
 
   Comb(ECPoint point, int rows) {
@@ -32,7 +35,7 @@ final class Comb {
     table = point.getCurve().createCacheSafeLookupTable(sums, 1, sums.length - 1);
   }
 
-  /** Returns a * p + b * q, for scalars from 0 to the order. */
+  /** Returns the curve point a * p + b * q, for scalars from 0 to the order of secp256k1. */
   static ECPoint sum(Comb p, BigInteger a, Comb q, BigInteger b) {
     ECPoint sum = Secp256k1.CURVE.getCurve().getInfinity();
     for (int column = Math.max(p.columns, q.columns) - 1; column >= 0; column--) {

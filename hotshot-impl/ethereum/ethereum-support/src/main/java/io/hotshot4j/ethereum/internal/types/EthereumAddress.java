@@ -13,7 +13,7 @@ public record EthereumAddress(Bytes bytes) implements Comparable<EthereumAddress
   /** The zero address. */
   public static final EthereumAddress ZERO = new EthereumAddress(Bytes.wrap(new byte[LENGTH]));
 
-  /** Checks the length. */
+  /** Creates an address; throws {@link IllegalArgumentException} unless it has 20 bytes. */
   public EthereumAddress {
     if (bytes.length() != LENGTH) {
       throw new IllegalArgumentException("an address must be 20 bytes, not " + bytes.length());
@@ -29,7 +29,10 @@ public record EthereumAddress(Bytes bytes) implements Comparable<EthereumAddress
     return parse("an account or contract", text);
   }
 
-  /** Like {@link #parse(String)} for an argument, which may be an unset environment variable. */
+  /**
+   * Parses an address like {@link #parse(String)}, but also rejects null, as from an unset
+   * environment variable. {@code what} names the argument in that error message.
+   */
   public static EthereumAddress parse(String what, @Nullable String text) {
     if (text == null) {
       throw new IllegalArgumentException(

@@ -31,7 +31,7 @@ public record EthereumCommittee(SortedMap<EthereumAddress, Long> stakes) {
   private static final int ENDING_PART = 2;
   private static final int MAX_NAMED = 4;
 
-  /** Copies the map. */
+  /** Creates a committee with an unmodifiable copy of {@code stakes}. */
   public EthereumCommittee {
     stakes = Collections.unmodifiableSortedMap(new TreeMap<>(stakes));
   }
@@ -59,7 +59,10 @@ public record EthereumCommittee(SortedMap<EthereumAddress, Long> stakes) {
     return of(genesis).isEmpty() ? List.of() : read(genesis).orElseThrow();
   }
 
-  /** Returns a committee with one distinct address for each member, or zero if it has none. */
+  /**
+   * Returns the contract form of a committee, given each member's Ethereum address in member order.
+   * Addresses must be distinct, except for the zero address of members that have none.
+   */
   public static EthereumCommittee ofAddresses(Committee committee, List<Bytes> addresses) {
     SortedMap<EthereumAddress, Long> stakes = new TreeMap<>();
     for (int i = 0; i < committee.size(); i++) {
@@ -91,7 +94,8 @@ public record EthereumCommittee(SortedMap<EthereumAddress, Long> stakes) {
    * has one.
    *
    * @param addresses in the order of the members, empty for a member without an address
-   * @throws DecodeException if the proof of an address is invalid; the message names the member
+   * @throws DecodeException if an address's proof of ownership is invalid; the message names the
+   *     member
    */
   public static Bytes genesisOf(Committee committee, List<Optional<MemberAddress>> addresses)
       throws DecodeException {
@@ -133,8 +137,9 @@ public record EthereumCommittee(SortedMap<EthereumAddress, Long> stakes) {
   }
 
   /**
-   * Returns the {@link #hash} of the next committee from a sequencer's header that ends an epoch,
-   * where it follows the first byte of the application data. Empty for any other header.
+   * Returns the {@link #hash} of the next epoch's committee from a block header that ends an epoch,
+   * where the sequencer application stores it after the first byte of the application data. Empty
+   * for any other header.
    */
   public static Optional<Hash> nextHash(BlockHeader header) {
     Bytes part = header.application();
@@ -143,7 +148,10 @@ public record EthereumCommittee(SortedMap<EthereumAddress, Long> stakes) {
         : Optional.empty();
   }
 
-  /** Returns whether a trusted genesis names this committee, without verifying its addresses. */
+  /**
+   * Returns whether this is the committee that a trusted genesis lists. Does not verify the
+   * addresses' proofs of ownership.
+   */
   boolean isNamedBy(Genesis genesis) {
     try {
       return read(genesis)
@@ -161,7 +169,7 @@ public record EthereumCommittee(SortedMap<EthereumAddress, Long> stakes) {
     }
   }
 
-  /** Returns the encoding for contracts: 20 bytes of address and 8 of stake for each seat. */
+  /** Returns the encoding for contracts: 20 bytes of address and 8 of stake for each entry. */
   public Bytes encoded() {
     CanonicalWriter writer = new CanonicalWriter(28 * stakes.size());
     for (Map.Entry<EthereumAddress, Long> seat : stakes.entrySet()) {
@@ -170,7 +178,7 @@ public record EthereumCommittee(SortedMap<EthereumAddress, Long> stakes) {
     return writer.toBytes();
   }
 
-  /** Returns the hash that contracts store. */
+  /** Returns the Keccak-256 hash of {@link #encoded}, by which contracts identify the committee. */
   public Hash hash() {
     return Keccak.hash(encoded());
   }
@@ -197,12 +205,18 @@ public record EthereumCommittee(SortedMap<EthereumAddress, Long> stakes) {
     return new EthereumCommittee(signers);
   }
 
-  /** Returns whether the members that have an address are a quorum, which a contract needs. */
+  /**
+   * Returns whether the members with an Ethereum address hold a quorum of the stake. Otherwise no
+   * contract could accept this committee's signatures.
+   */
   public boolean canSign() {
     return isQuorum(signers().stakes().keySet());
   }
 
-  /** Describes the stake of these members, the stake of a quorum and the first missing members. */
+  /**
+   * Returns a status text for signature collection: the stake of {@code signers}, the stake that a
+   * quorum needs, and up to four members that have not signed.
+   */
   public String progress(Collection<EthereumAddress> signers) {
     List<String> missing =
         signers().stakes().keySet().stream()

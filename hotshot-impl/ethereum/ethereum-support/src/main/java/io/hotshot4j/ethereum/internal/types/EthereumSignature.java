@@ -25,7 +25,7 @@ public record EthereumSignature(BigInteger r, BigInteger s, int parity) {
   /** The length of the encoding, in bytes. */
   public static final int LENGTH = 65;
 
-  /** Checks the ranges. */
+  /** Creates a signature; throws {@link IllegalArgumentException} if a value is out of range. */
   public EthereumSignature {
     if (r.signum() <= 0 || r.compareTo(Secp256k1.ORDER) >= 0) {
       throw new IllegalArgumentException("the signature's r is out of range");
@@ -90,7 +90,7 @@ public record EthereumSignature(BigInteger r, BigInteger s, int parity) {
     return writer;
   }
 
-  /** Reads what {@link #writeAll} wrote for the members of one committee. */
+  /** Reads a list that {@link #writeAll} wrote, of at most {@link Committee#MAX_MEMBERS} items. */
   public static List<EthereumSignature> readAll(CanonicalReader reader) throws DecodeException {
     List<EthereumSignature> signatures = new ArrayList<>();
     for (int left = reader.count(Committee.MAX_MEMBERS, "number of signatures"); left > 0; left--) {

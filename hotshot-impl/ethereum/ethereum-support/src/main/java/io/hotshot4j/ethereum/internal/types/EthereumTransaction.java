@@ -37,9 +37,9 @@ public record EthereumTransaction(
   public enum Type {
     /** The original format, with replay protection (EIP-155). */
     LEGACY,
-    /** With an access list (EIP-2930). */
+    /** A type 1 transaction, which has an access list (EIP-2930). */
     ACCESS_LIST,
-    /** With a priority fee and a fee cap (EIP-1559). */
+    /** A type 2 transaction, which has a priority fee and a fee cap (EIP-1559). */
     DYNAMIC_FEE
   }
 
@@ -51,7 +51,7 @@ public record EthereumTransaction(
   private static final long TOKEN_GAS = 4;
   private static final long TOKEN_FLOOR_GAS = 10;
 
-  /** Copies the list. */
+  /** Creates a transaction with an immutable copy of the access list. */
   public EthereumTransaction {
     accessList = List.copyOf(accessList);
   }

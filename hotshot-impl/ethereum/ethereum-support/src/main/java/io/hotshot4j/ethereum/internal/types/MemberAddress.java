@@ -20,7 +20,10 @@ public record MemberAddress(EthereumAddress address, EthereumSignature proof) {
 
   private static final String TAG = "hotshot4j/member-address";
 
-  /** Returns the address of the key that {@link EthereumKey#ofMember} derives. */
+  /**
+   * Derives a member's Ethereum key with {@link EthereumKey#ofMember}, and returns its address with
+   * a proof of ownership: its signature over the member's consensus key.
+   */
   public static MemberAddress of(PublicKey member, Function<String, byte[]> deriveSecret) {
     EthereumKey key = EthereumKey.ofMember(deriveSecret);
     return new MemberAddress(key.address(), key.sign(claim(member)));
@@ -36,7 +39,9 @@ public record MemberAddress(EthereumAddress address, EthereumSignature proof) {
     return new CanonicalWriter(LENGTH).raw(address.bytes()).raw(proof.encoded()).toBytes();
   }
 
-  /** Reads what {@link #encoded} gave. */
+  /**
+   * Decodes an address and its proof from the result of {@link #encoded}, without verifying them.
+   */
   public static MemberAddress decode(Bytes encoded) throws DecodeException {
     if (encoded.length() != LENGTH) {
       throw new DecodeException(

@@ -21,9 +21,10 @@ public final class Mnemonic {
   private Mnemonic() {}
 
   /**
-   * Returns the key of an account. Pass a user's text through {@link MnemonicWords} first.
+   * Derives the private key of an account from a BIP-39 mnemonic. Pass a user's text through {@link
+   * MnemonicWords} first.
    *
-   * @param number from 0
+   * @param number the account's index, from 0
    * @throws IllegalArgumentException unless there are 12, 15, 18, 21 or 24 words
    */
   public static EthereumKey account(String words, int number) {

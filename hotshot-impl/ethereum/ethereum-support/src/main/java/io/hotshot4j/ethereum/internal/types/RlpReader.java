@@ -78,7 +78,7 @@ public final class RlpReader {
     }
   }
 
-  /** Checks that nothing is left. */
+  /** Throws if any bytes are unread. {@code what} names the last item in the error message. */
   public void end(String what) throws DecodeException {
     if (hasMore()) {
       throw new DecodeException(

@@ -28,7 +28,10 @@ final class Secp256k1 {
     }
   }
 
-  /** Inverts a public scalar from 1 to the order, exclusive. */
+  /**
+   * Returns the inverse of a scalar modulo the curve order, for 0 &lt; scalar &lt; order. Not
+   * constant-time, so only for public values.
+   */
   static BigInteger inverse(BigInteger scalar) {
     return BigIntegers.modOddInverseVar(ORDER, scalar);
   }

@@ -14,18 +14,18 @@ import org.jspecify.annotations.Nullable;
  * accounts that sign often. Only successful recoveries add an account to the cache. Thread-safe.
  */
 public final class SignerCache {
-  /** The memory that an account takes at most. */
+  /** The maximum memory that one cached account takes, in bytes. */
   public static final int BYTES_PER_ACCOUNT = 4_400;
 
   /**
-   * The number of recoveries after which an account gets a precomputed table. Building one costs
-   * about as much as a recovery.
+   * The number of public key recoveries after which the cache precomputes multiples of an account's
+   * key, to check its signatures faster. Precomputing costs about as much as a recovery.
    */
   static final int RECOVERIES = 4;
 
   private static final int KEY_ROWS = 6;
 
-  /** Holds the generator's precomputed table. Built lazily, because many nodes never use it. */
+  /** Holds precomputed multiples of the curve's generator. Lazy, as many nodes never use them. */
   private static final class Generator {
     static final Comb TABLE = new Comb(Secp256k1.CURVE.getG(), 12);
   }
@@ -40,12 +40,12 @@ public final class SignerCache {
   /** The cached accounts, least recently used first. Guarded by this. */
   private final Map<BigInteger, Entry> accounts = new LinkedHashMap<>(16, 0.75f, true);
 
-  /** Creates a cache for so many accounts. */
+  /** Creates a cache that holds at most {@code capacity} accounts. */
   public SignerCache(int capacity) {
     this.capacity = capacity;
   }
 
-  /** Returns whether recovery from this hash and signature gives the account. */
+  /** Returns whether public key recovery from this hash and signature yields {@code account}. */
   public boolean isSigner(EthereumAddress account, Hash hash, EthereumSignature signature) {
     Comb table = table(account);
     if (table != null && recovers(table, hash, signature)) {

@@ -4,7 +4,8 @@ import io.hotshot4j.api.types.Hash;
 import java.util.List;
 
 /**
- * The EIP-712 hashes of a finalized state, which is given as the seven words that contracts get.
+ * Computes the EIP-712 hashes of a {@code FinalizedState}, the Solidity struct that committee
+ * members sign about a decided block. A state is given as its seven 32-byte ABI words.
  */
 public final class StateHashes {
   private static final Hash TYPE =
@@ -14,12 +15,15 @@ public final class StateHashes {
 
   private StateHashes() {}
 
-  /** Returns the hash that members of the network with this genesis hash sign. */
+  /**
+   * Returns the EIP-712 digest that committee members sign for a {@code FinalizedState}, in the
+   * network with this genesis hash.
+   */
   public static Hash signingHash(Hash genesis, List<Hash> state) {
     return TypedData.signingHash(genesis, hash(state));
   }
 
-  /** Returns the hash that the light client contract stores. */
+  /** Returns the EIP-712 struct hash of a {@code FinalizedState}, which the light client stores. */
   public static Hash hash(List<Hash> state) {
     return TypedData.struct(TYPE, state);
   }

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads one signed transaction of a wallet. */
+/** Decodes one raw signed Ethereum transaction, and recovers its sender unless that is given. */
 final class TransactionDecoder {
 
   private static final String ALLOWED =

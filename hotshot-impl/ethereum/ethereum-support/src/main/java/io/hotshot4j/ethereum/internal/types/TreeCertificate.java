@@ -19,10 +19,10 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Signatures on a finalized state of a network with a DA committee, as
- * doc/spec/committee.md#certificates specifies.
+ * Committee signatures on a decided block and on the Merkle root of all blocks before it, in a
+ * network with a data availability (DA) committee. See doc/spec/committee.md#certificates.
  *
- * @param state the seven words that contracts get
+ * @param state the signed {@code FinalizedState} struct, as its seven 32-byte ABI words
  * @param signers the epoch whose members have signed, which may be later than the state's
  */
 public record TreeCertificate(
@@ -32,23 +32,28 @@ public record TreeCertificate(
     List<EthereumSignature> signatures) {
   private static final int WORDS = 7;
 
-  /** Copies the lists. */
+  /** Creates a certificate with immutable copies of the lists. */
   public TreeCertificate {
     state = List.copyOf(state);
     signatures = List.copyOf(signatures);
   }
 
-  /** Returns the height of the state, which is the number of entries under {@link #blocks}. */
+  /** Returns the certified block's height, which is the number of leaves under {@link #blocks}. */
   public long height() {
     return number(1);
   }
 
-  /** Returns the settlement tree's entry at that height. */
+  /**
+   * Returns the certified block's leaf commitment, or that of an empty stand-in if the block's
+   * erasure-coded shares yield no valid payload.
+   */
   public Hash leaf() {
     return state.get(2);
   }
 
-  /** Returns the root of the entries below that height. */
+  /**
+   * Returns the Merkle root over the {@link #leaf} values of all blocks below the certified one.
+   */
   public Hash blocks() {
     return state.get(3);
   }

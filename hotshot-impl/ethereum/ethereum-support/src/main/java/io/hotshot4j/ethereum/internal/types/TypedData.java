@@ -5,7 +5,7 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Hash;
 import java.util.List;
 
-/** EIP-712 hashes in the domain of a network. */
+/** Computes EIP-712 hashes whose domain identifies a HotShot network by its genesis hash. */
 public final class TypedData {
   private static final Hash DOMAIN_TYPE =
       text("EIP712Domain(string name,string version,bytes32 salt)");
@@ -14,7 +14,9 @@ public final class TypedData {
 
   private TypedData() {}
 
-  /** Returns what a key signs, given the hashes of the genesis and of a struct. */
+  /**
+   * Returns the EIP-712 digest to sign for a struct hash, in the network with this genesis hash.
+   */
   public static Hash signingHash(Hash genesis, Hash struct) {
     return Keccak.hash(
         new CanonicalWriter(2 + 2 * Hash.LENGTH)
@@ -31,7 +33,7 @@ public final class TypedData {
     return Keccak.hash(fields.toBytes());
   }
 
-  /** Returns the hash of a type or a string. */
+  /** Returns the Keccak-256 hash of UTF-8 text, as EIP-712 encodes type signatures and strings. */
   public static Hash text(String text) {
     return Keccak.hash(Bytes.ofUtf8(text));
   }
