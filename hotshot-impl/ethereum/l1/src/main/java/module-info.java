@@ -1,4 +1,4 @@
-/** Finalized L1 blocks and messages from L1, for any application. */
+/** Delivers finalized L1 blocks and messages from L1 to any HotShot application. */
 @SuppressWarnings("module") // The digit is part of the name, not a version.
 module io.hotshot4j.l1 {
   requires static transitive org.jspecify;

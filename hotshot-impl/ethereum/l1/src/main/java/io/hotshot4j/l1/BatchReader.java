@@ -15,9 +15,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** Reads the batches that may follow a position. Not thread-safe. */
+/**
+ * Reads from the L1 inbox contract the batches of messages that could be delivered next, given how
+ * far the chain has read it (its {@link L1Position}). Not thread-safe.
+ */
 final class BatchReader {
-  /** The provider's answers show that the follower is configured for the wrong inbox. */
+  /** Thrown if the node is configured with an L1 inbox contract that this chain cannot follow. */
   static final class WrongInbox extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -32,13 +35,22 @@ final class BatchReader {
   private final boolean needsBridge;
   private final Optional<Function<L1Bridge, Optional<String>>> bridge;
 
-  /** The inbox's constants as last read. Empty before the first read, and after {@link #doubt}. */
+  /**
+   * The inbox contract's immutable settings as last read. Empty before the first read, and after
+   * {@link #doubt}.
+   */
   private volatile Optional<Provider.Terms> known = Optional.empty();
 
-  /** The inbox's constants once two answers in a row agree, so that one false one is not kept. */
+  /**
+   * The inbox contract's immutable settings, once two consecutive reads agree. The second read
+   * keeps a single false answer from being cached.
+   */
   private volatile Optional<Provider.Terms> repeated = Optional.empty();
 
-  /** The batches for the lower L1 blocks that other members have signed, by block number. */
+  /**
+   * The cached batches for L1 blocks that other members have signed and that are below this
+   * member's own latest finalized block, by L1 block number.
+   */
   private final NavigableMap<Long, L1Batch> lower = new TreeMap<>();
 
   private int turn;
@@ -57,8 +69,8 @@ final class BatchReader {
   }
 
   /**
-   * Checks the configured inbox at a start, unless the chain already follows it. In that case a
-   * provider that contradicts it is wrong, and must not keep the node from starting.
+   * Validates the configured inbox contract at startup, unless the chain already follows it. In
+   * that case a provider that contradicts it is wrong, and must not keep the node from starting.
    */
   void checkAtStart(Optional<L1Position> position) throws IOException {
     if (!position.map(L1Position::inbox).equals(Optional.of(inbox))) {
@@ -66,7 +78,10 @@ final class BatchReader {
     }
   }
 
-  /** Checks that the inbox is the chain's, or could become it, and returns its constants. */
+  /**
+   * Returns the immutable settings of the configured inbox contract, after checking that the chain
+   * follows that contract or could start to.
+   */
   Provider.Terms terms(Optional<L1Position> position) throws IOException {
     String name = Fields.shown(inbox);
     if (position.isPresent() && !position.get().inbox().equals(inbox)) {
@@ -104,20 +119,34 @@ final class BatchReader {
     return terms;
   }
 
-  /** Returns the bridge, if {@link #exit} shows one. Any thread. */
+  /**
+   * Returns the bridge contract's settings; empty if the inbox is not a bridge, or two reads have
+   * not agreed yet. Any thread may call this.
+   */
   Optional<L1Bridge> bridge() {
     return repeated.flatMap(Provider.Terms::bridge);
   }
 
-  /** Returns the exit address, or no bytes for a plain inbox, once that is known. Any thread. */
+  /**
+   * Returns the bridge's withdrawal address ({@link L1Bridge#exit}), or no bytes if the inbox is
+   * not a bridge; empty until two reads agree. Any thread may call this.
+   */
   Optional<Bytes> exit() {
     return repeated.map(terms -> terms.bridge().map(L1Bridge::exit).orElse(Bytes.EMPTY));
   }
 
-  /** The result of a poll. A node that is not a member reads no batches. */
+  /**
+   * The result of one poll of L1: the batches to sign, and the number of inbox messages that the
+   * chain has not delivered. A node outside the committee reads no batches.
+   */
   record Reading(List<L1Batch> batches, long undelivered) {}
 
-  /** Reads from the first provider that passes all checks. See {@link Provider#poll}. */
+  /**
+   * Polls the L1 inbox once, using the first provider whose answers pass all checks.
+   *
+   * @param others the highest L1 block number that each member has signed
+   * @param isQuiet whether cached answers may be reused
+   */
   Reading poll(Optional<L1Position> position, List<Long> others, boolean isMember, boolean isQuiet)
       throws IOException {
     long named =
@@ -136,15 +165,16 @@ final class BatchReader {
         });
   }
 
-  /** Discards the cached constants and batches, in case an answer was false. */
+  /** Discards the cached inbox settings and batches, in case a provider's answer was false. */
   void doubt() {
     lower.clear();
     known = Optional.empty();
   }
 
   /**
-   * Returns the batch of the highest finalized block, followed by those of the other members' lower
-   * blocks.
+   * Returns the batches that could follow {@code position}: first the one for the highest finalized
+   * L1 block whose number is a multiple of {@link Provider.Terms#step}, then those for the lower L1
+   * blocks in {@code others}, which other members have signed.
    */
   List<L1Batch> read(Optional<L1Position> position, List<Long> others) throws IOException {
     Provider.Terms terms = terms(position);
@@ -201,9 +231,10 @@ final class BatchReader {
   }
 
   /**
-   * Reads and caches the batches for the lower L1 blocks that other members have signed. Each poll
-   * starts with a different block, because faulty members may name more blocks than the provider
-   * serves in one poll, or one from before the inbox existed.
+   * Reads and caches the batches for the L1 blocks in {@code named}, which other members have
+   * signed and which are below this member's own. Each poll starts with a different block, because
+   * faulty members may name more blocks than the provider serves in one poll, or one from before
+   * the inbox existed.
    */
   private void readLower(long first, List<Long> named) {
     lower.values().removeIf(old -> old.first() != first || !named.contains(old.block().number()));

@@ -10,8 +10,8 @@ import io.hotshot4j.api.types.Signature;
 import java.nio.ByteBuffer;
 
 /**
- * A member's signature on a batch, as it travels: {@code 0xE7 | key | L1 number i64 | hash |
- * signature}.
+ * A committee member's signature on the hash of an {@link L1Batch}. Its wire format is {@code 0xE7
+ * | key | L1 number i64 | hash | signature}.
  */
 record BatchSignature(PublicKey signer, long number, Hash batch, Signature signature) {
   static final int MARK = 0xE7;

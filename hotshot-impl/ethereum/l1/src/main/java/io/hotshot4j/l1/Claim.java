@@ -9,16 +9,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The proof with which a state machine's bridge pays out a withdrawal. Anyone may send it. It never
- * expires once L1 has finalized the confirmation of its root.
+ * A Merkle proof that makes a state machine's bridge contract on L1 pay out a withdrawal. Anyone
+ * may submit it. It never expires once L1 has finalized the transaction that stored its root in the
+ * bridge.
  *
- * @param count a number of withdrawals whose root the bridge has stored
+ * @param count the size of a Merkle tree of withdrawals whose root the bridge has stored
  * @param path the withdrawal's audit path to that root
  */
 public record Claim(Withdrawal withdrawal, long count, List<Hash> path) {
   private static final int MAX_PATH = 63;
 
-  /** Checks the count and the length of the path. */
+  /**
+   * Creates a claim; throws {@link IllegalArgumentException} unless {@code count} exceeds the
+   * withdrawal's index and the path has at most 63 hashes.
+   */
   public Claim {
     path = List.copyOf(path);
     if (count <= withdrawal.index()) {

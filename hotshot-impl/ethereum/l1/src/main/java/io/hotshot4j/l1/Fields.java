@@ -5,7 +5,7 @@ import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 
-/** Checks of the fields that the formats share. */
+/** Helpers that read, validate and print the numbers and addresses in this package's records. */
 final class Fields {
   static final int ADDRESS_BYTES = 20;
 

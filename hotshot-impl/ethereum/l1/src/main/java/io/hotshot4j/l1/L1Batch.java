@@ -11,8 +11,9 @@ import io.hotshot4j.api.types.Statement;
 import java.util.List;
 
 /**
- * What members sign: a finalized L1 block, and the next messages that were sent up to that block.
- * If it has fewer than 16 messages, there are no more up to that block.
+ * A finalized L1 block, and the next messages that the L1 inbox contract had received by that
+ * block. Committee members sign a batch so that the chain can deliver its messages. If it has fewer
+ * than 16 messages, there are no more up to that block.
  *
  * @param inbox the 20 bytes of the inbox's address
  * @param block the finalized L1 block
@@ -25,7 +26,10 @@ public record L1Batch(Bytes inbox, L1Block block, long first, List<L1Message> me
 
   static final int MAX_BYTES = L1Position.BYTES + 1 + MAX_MESSAGES * L1Message.MAX_BYTES;
 
-  /** Checks the address and the messages' number and indices. */
+  /**
+   * Creates a batch; throws {@link IllegalArgumentException} unless the address has 20 bytes and
+   * there are at most 16 messages, numbered consecutively from {@code first}.
+   */
   public L1Batch {
     inbox = Fields.address(inbox);
     messages = List.copyOf(messages);
@@ -46,12 +50,12 @@ public record L1Batch(Bytes inbox, L1Block block, long first, List<L1Message> me
     return "a batch has at most " + MAX_MESSAGES + " messages, not " + count;
   }
 
-  /** Returns the position of a chain after this batch. */
+  /** Returns how far the chain has read the L1 inbox once it has delivered this batch. */
   public L1Position position() {
     return new L1Position(inbox, block, first + messages.size());
   }
 
-  /** Returns what a member signs, given the signing domain of the genesis. */
+  /** Returns the statement that a member signs to approve this batch, in the genesis's domain. */
   public Statement statement(SigningDomain domain) {
     return statement(domain, hash());
   }

@@ -12,14 +12,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A batch with members' signatures, as a block carries it. Only {@link L1Rules} says whether it is
- * valid.
+ * A batch of messages from L1 with committee members' signatures, in the form that a block carries.
+ * Constructing one does not validate it; {@link L1Rules} does.
  *
- * @param batch the batch
+ * @param batch the signed L1 block and messages
  * @param signatures signatures of 64 bytes, by the signer's index in the block's committee
  */
 public record L1Entry(L1Batch batch, SortedMap<Integer, Signature> signatures) {
-  /** The reserved namespace of entries: {@code hotshotL} in ASCII. */
+  /** The transaction namespace that is reserved for L1 entries: {@code hotshotL} in ASCII. */
   public static final long NAMESPACE = 0x686f7473686f744cL;
 
   static final int SIGNATURE_BYTES = 64;
@@ -71,12 +71,12 @@ public record L1Entry(L1Batch batch, SortedMap<Integer, Signature> signatures) {
     return new L1Entry(batch, signatures);
   }
 
-  /** Returns this entry as a transaction of the reserved namespace. */
+  /** Returns this entry as a transaction whose first 8 bytes are {@link #NAMESPACE}. */
   public Transaction toTransaction() {
     return Transaction.of(write(new CanonicalWriter(512).i64(NAMESPACE)));
   }
 
-  /** Returns whether a transaction is in the reserved namespace. */
+  /** Returns whether a transaction starts with {@link #NAMESPACE}, which marks L1 entries. */
   public static boolean isIn(Transaction transaction) {
     Bytes bytes = transaction.bytes();
     return bytes.length() >= Long.BYTES && bytes.slice(0, Long.BYTES).toLong() == NAMESPACE;

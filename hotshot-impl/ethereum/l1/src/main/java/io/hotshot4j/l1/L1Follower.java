@@ -33,13 +33,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads an inbox on L1, signs its batches, and collects the other members' signatures. It serves
- * one node. Give it to the application as its {@link L1Source}, {@link #wrap} the engine's
- * transport, and {@link #start} it after the engine. Thread-safe.
+ * Reads the messages of an inbox contract on L1, signs them in batches, and collects the other
+ * members' signatures, so that a leader can put a batch into a block. It serves one node. Give it
+ * to the application as its {@link L1Source}, {@link #wrap} the engine's transport, and {@link
+ * #start} it after the engine. Thread-safe.
  *
  * <p>A provider that is down or wrong only keeps this member from signing. It affects neither
- * consensus nor readiness; see {@link #status}. With a DA committee, the follower waits for
- * protocol version 3.
+ * consensus nor readiness; see {@link #status}. In a network with a data availability (DA)
+ * committee, the follower is idle until protocol version 3.
  */
 public final class L1Follower implements L1Source {
   private static final Logger LOG = LoggerFactory.getLogger(L1Follower.class);
@@ -82,7 +83,7 @@ public final class L1Follower implements L1Source {
   }
 
   /**
-   * Returns a builder.
+   * Returns a builder for a follower of an inbox contract on L1.
    *
    * @param inbox the address of the inbox contract, as {@code 0x} and 40 hexadecimal digits
    * @param provider a JSON-RPC endpoint of L1, which no other member should use, or several with
@@ -103,7 +104,10 @@ public final class L1Follower implements L1Source {
     return new Builder(EthereumAddress.parse("the inbox", inbox), () -> L1Client.borrow(l1));
   }
 
-  /** Returns the transport for the engine, which also carries signatures. Call it for each run. */
+  /**
+   * Wraps a transport so that it also carries members' signatures on L1 batches, and returns the
+   * wrapper to give to the consensus engine. Call it before each start of an engine.
+   */
   public Transport wrap(Transport transport) {
     Mailbox mailbox = new Mailbox();
     Transport router = SideChannels.register(transport, TOPIC, BatchSignature.MARK, mailbox::offer);
@@ -112,20 +116,21 @@ public final class L1Follower implements L1Source {
   }
 
   /**
-   * Starts a thread that polls L1 for an engine. Call it after the application has reported its
-   * position. Before the first batch, the first call waits for the provider's answers about the
-   * inbox, up to 10 seconds, and goes on without them.
+   * Starts the thread that polls L1 and signs batches. Call it after the application has called
+   * {@link #onDecided}. If the chain has no L1 batch yet, the first call waits up to 10 seconds for
+   * the provider in order to validate the inbox contract, and starts anyway if it gets no answer.
    *
-   * @return what stops the thread; close it before the engine
-   * @throws IllegalStateException if no transport is wrapped, or the inbox is not one that this
-   *     chain can follow
+   * @return a handle that stops the thread; close it before the engine
+   * @throws IllegalStateException if {@link #wrap} has not been called, or the inbox is not one
+   *     that this chain can follow
    */
   public AutoCloseable start(HotShotNode engine, CryptoSuite crypto) {
     return start(engine, crypto, CHECK_LIMIT);
   }
 
   /**
-   * Like {@link #start(HotShotNode, CryptoSuite)}, with another limit on the wait for the provider.
+   * Like {@link #start(HotShotNode, CryptoSuite)}, but waits up to {@code limit} instead of 10
+   * seconds for the L1 provider.
    */
   public AutoCloseable start(HotShotNode engine, CryptoSuite crypto, Duration limit) {
     Channel wrapped = channel;
@@ -191,21 +196,25 @@ public final class L1Follower implements L1Source {
   }
 
   /**
-   * Returns the exit address, or no bytes if the inbox is not a bridge. It is empty until the
-   * provider has given the same answer twice in a row. Does not block.
+   * Returns the address to which users send coins to withdraw them to L1 ({@link L1Bridge#exit}),
+   * or no bytes if the inbox contract is not a bridge. The result is empty until the provider has
+   * given the same answer twice in a row. Does not block.
    */
   public Optional<Bytes> exit() {
     return reading.flatMap(BatchReader::exit);
   }
 
-  /** Returns the bridge's settings, once {@link #exit} shows that it is one. Does not block. */
+  /**
+   * Returns the bridge contract's settings; empty if the inbox is not a bridge, or the provider has
+   * not yet given the same answer twice in a row. Does not block.
+   */
   public Optional<L1Bridge> bridge() {
     return reading.flatMap(BatchReader::bridge);
   }
 
   /**
-   * Asks the provider for the bridge, if the inbox is one, and waits up to 10 seconds. The follower
-   * need not have started.
+   * Fetches the bridge contract's settings from L1, waiting up to 10 seconds; empty if the inbox is
+   * not a bridge. The follower need not have started.
    */
   public Optional<L1Bridge> readBridge() throws IOException {
     try (L1Client l1 = clients.get()) {
@@ -214,14 +223,15 @@ public final class L1Follower implements L1Source {
   }
 
   /**
-   * Sets a second check beside that of {@link Builder#allowBridge}, replacing any set before. While
-   * it returns a reason, this member signs neither a bridge's first batch nor a deposit.
+   * Sets a check of the bridge contract that applies in addition to that of {@link
+   * Builder#allowBridge}, and replaces any set here before. While it returns a rejection reason,
+   * this member signs neither the bridge's first batch of messages nor a batch with a deposit.
    */
   public void restrictBridge(Function<L1Bridge, Optional<String>> objection) {
     restriction = objection;
   }
 
-  /** Returns the position, and what the last poll found. Does not block. */
+  /** Returns how far the chain has read L1, and what the last poll of L1 found. Does not block. */
   public L1Status status() {
     Signing run = signing;
     return run == null
@@ -230,8 +240,8 @@ public final class L1Follower implements L1Source {
   }
 
   /**
-   * The follower's periodic task. It polls L1 when the interval has passed or the position has
-   * moved, and requests a block when a signed batch is ready.
+   * The follower's periodic task. It polls L1 when the interval has passed or the chain's {@link
+   * L1Position} has changed, and requests a block when a signed batch is ready.
    */
   private final class Rounds implements Scheduler.Round {
     private final HotShotNode engine;
@@ -304,8 +314,9 @@ public final class L1Follower implements L1Source {
     }
 
     /**
-     * Asks the engine for a block, less often the longer the batch has waited. Otherwise a batch
-     * that leaders cannot execute would cause empty blocks at full speed.
+     * Asks the consensus engine for a block to carry a signed L1 batch, less often the longer that
+     * batch has waited. Otherwise a batch that leaders cannot execute would cause empty blocks at
+     * full speed.
      */
     private void requestBlock() {
       long now = time.nanoTime();
@@ -347,13 +358,13 @@ public final class L1Follower implements L1Source {
     }
 
     /**
-     * Allows the inbox to be the bridge of an EVM chain. On any other chain, its deposits could not
-     * be withdrawn.
+     * Allows the inbox contract to be a bridge, which also takes ether deposits. Use it only for an
+     * EVM chain: on any other chain, the deposits could not be withdrawn.
      *
      * @param objection returns why the bridge must not be followed, or empty. It must ask both
      *     {@code Settlement.objectionToBridge} and {@code EngineClient.objectionToExit}. It is
-     *     called on the follower's thread in each poll before the first batch, and in each that
-     *     finds a deposit.
+     *     called on the follower's thread in each poll of L1 before the chain's first L1 batch, and
+     *     in each that finds a deposit.
      */
     public Builder allowBridge(Function<L1Bridge, Optional<String>> objection) {
       this.bridge = Optional.of(objection);
@@ -361,8 +372,9 @@ public final class L1Follower implements L1Source {
     }
 
     /**
-     * Like {@link #allowBridge}, but refuses a plain inbox, which the first batch would fix for
-     * good. {@code Rollup} uses this with the checks of a state machine's bridge.
+     * Like {@link #allowBridge}, but also rejects an inbox contract that is not a bridge, because a
+     * chain can never change its inbox after the first L1 batch. {@code Rollup} uses this with the
+     * checks of a state machine's bridge.
      */
     public Builder requireBridge(Function<L1Bridge, Optional<String>> objection) {
       needsBridge = true;

@@ -23,7 +23,10 @@ public record L1Message(long index, Bytes sender, long namespace, long gwei, Byt
   static final int MAX_BYTES =
       Fields.ADDRESS_BYTES + 2 * Long.BYTES + Integer.BYTES + MAX_DATA_BYTES;
 
-  /** Checks the limits that the inbox enforces. */
+  /**
+   * Creates a message; throws {@link IllegalArgumentException} unless the sender has 20 bytes, the
+   * index and amount are not negative, and the data has 1 to 4,096 bytes.
+   */
   public L1Message {
     sender = Fields.address(sender);
     if (index < 0 || gwei < 0) {

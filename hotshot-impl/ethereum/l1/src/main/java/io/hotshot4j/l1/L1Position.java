@@ -7,23 +7,26 @@ import io.hotshot4j.api.types.DecodeException;
 import java.util.Optional;
 
 /**
- * How far a chain has followed L1.
+ * How far a chain has read its inbox, the L1 contract that queues messages for it.
  *
- * @param inbox the 20 bytes of the inbox's address, which the first batch fixes
- * @param block the L1 block of the latest batch
+ * @param inbox the 20 bytes of the inbox's address, which cannot change after the first batch
+ * @param block the L1 block of the latest {@link L1Batch} in the chain
  * @param next the index of the first message that has not been delivered
  */
 public record L1Position(Bytes inbox, L1Block block, long next) {
   /** The length of an encoded position. */
   public static final int BYTES = Fields.ADDRESS_BYTES + L1Block.BYTES + Long.BYTES;
 
-  /** The length of a {@link #headerPrefix}. */
+  /** The length in bytes of a position as a block header records it; see {@link #headerPrefix}. */
   public static final int PREFIX_BYTES = 1 + BYTES;
 
   private static final int PREFIX_KIND = 3;
   private static final int ENTRY_MARK = 4;
 
-  /** Checks the address and the index. */
+  /**
+   * Creates a position; throws {@link IllegalArgumentException} unless the address has 20 bytes and
+   * {@code next} is not negative.
+   */
   public L1Position {
     inbox = Fields.address(inbox);
     if (next < 0) {
@@ -50,9 +53,9 @@ public record L1Position(Bytes inbox, L1Block block, long next) {
   }
 
   /**
-   * Returns the position with which the application's part of a header starts, if any.
+   * Decodes the position at the start of a block header's application data; empty if there is none.
    *
-   * @throws DecodeException if the part starts like a prefix but is not one
+   * @throws DecodeException if the data starts like a {@link #headerPrefix} but is malformed
    */
   public static Optional<L1Position> ofHeader(Bytes application) throws DecodeException {
     if (!hasPrefix(application)) {
@@ -62,17 +65,18 @@ public record L1Position(Bytes inbox, L1Block block, long next) {
   }
 
   /**
-   * Returns the {@link #headerPrefix}, followed by the byte that marks a block as having an entry;
-   * see {@link #announcesEntry}.
+   * Returns the {@link #headerPrefix}, followed by the byte that declares that the block contains
+   * an {@link L1Entry}; see {@link #announcesEntry}.
    */
   public Bytes announcingPrefix() {
     return new CanonicalWriter(PREFIX_BYTES + 1).raw(headerPrefix()).u8(ENTRY_MARK).toBytes();
   }
 
   /**
-   * Returns whether the application's part of a header announces an entry. In a network with a DA
-   * committee, only such a block has one, and readers must ignore the reserved namespace of all
-   * others. In other networks, no valid header announces one.
+   * Returns whether a header's application data declares that its block contains an {@link
+   * L1Entry}. In a network with a data availability committee, only such a block has one, and
+   * readers must ignore transactions in {@link L1Entry#NAMESPACE} in all other blocks. In other
+   * networks, no valid header has this mark.
    */
   public static boolean announcesEntry(Bytes application) {
     return hasPrefix(application)
@@ -80,7 +84,10 @@ public record L1Position(Bytes inbox, L1Block block, long next) {
         && application.get(PREFIX_BYTES) == ENTRY_MARK;
   }
 
-  /** Returns what follows the prefix, or the whole part if it has no complete prefix. */
+  /**
+   * Returns a header's application data without its leading {@link #headerPrefix}, or unchanged if
+   * it has no complete one.
+   */
   public static Bytes afterPrefix(Bytes application) {
     return hasPrefix(application) && application.length() >= PREFIX_BYTES
         ? application.slice(PREFIX_BYTES, application.length() - PREFIX_BYTES)

@@ -14,26 +14,27 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Validates an L1 entry: a quorum has signed it (I1), it starts at the next message of the chain's
- * inbox (I2), and it makes progress (I3). These rules depend only on the chain, and never call L1.
- * The application checks the rest, rule I4: a block has at most one entry, and none if it ends its
- * epoch. Thread-safe.
+ * Validates an {@link L1Entry}, a signed batch of messages from L1: a quorum has signed it (rule
+ * I1), it starts at the next message of the chain's inbox (I2), and it makes progress (I3). These
+ * rules depend only on the chain, and never call L1. The application checks the rest, rule I4: a
+ * block has at most one entry, and none if it ends its epoch. Thread-safe.
  */
 public final class L1Rules {
   private final SigningDomain domain;
   private final Verifier verifier;
 
-  /** Creates the rules of a network. */
+  /** Creates the validator for the network with this genesis. */
   public L1Rules(Genesis genesis, Verifier verifier) {
     this.domain = genesis.domain();
     this.verifier = verifier;
   }
 
   /**
-   * Returns why a block must not have this entry, or empty if it may. The position after the block
-   * is then {@link L1Batch#position}.
+   * Returns why a block must not have this entry, or empty if it may. If it may, the L1 position
+   * after the block is {@link L1Batch#position}.
    *
-   * @param parent the position after the block's parent; empty before the first batch
+   * @param parent how far the chain had read L1 after the parent block; empty before the first
+   *     batch
    * @param committee the members of the block's epoch
    */
   public Optional<String> objectionTo(

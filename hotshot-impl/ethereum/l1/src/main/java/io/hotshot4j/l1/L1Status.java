@@ -5,16 +5,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The status of a follower. Only the position comes from the chain.
+ * The status of an {@link L1Follower}. Only {@code position} comes from the chain; the rest is this
+ * node's local view.
  *
- * @param position the position after the last decided block; empty before the first batch
- * @param undelivered the messages that the provider last reported beyond the position, including
- *     those that L1 has not finalized yet
+ * @param position how far the chain has read L1 as of the last decided block; empty before the
+ *     first batch
+ * @param undelivered the number of messages that the provider last reported beyond the position,
+ *     including those that L1 has not finalized yet
  * @param missingSigners the members that have signed none of this member's recent batches; empty
  *     while this node signs nothing
- * @param dropped the number of malformed answers, malformed frames and invalid signatures
- * @param problem why the last poll signed nothing or a signed batch is overdue, and what to do;
- *     free of the provider's secrets
+ * @param dropped the number of malformed provider answers, malformed frames and invalid signatures
+ * @param problem why the last poll of L1 signed nothing or a signed batch is still in no block, and
+ *     what to do; free of the provider's secrets
  */
 public record L1Status(
     Optional<L1Position> position,
@@ -22,7 +24,7 @@ public record L1Status(
     List<PublicKey> missingSigners,
     long dropped,
     Optional<String> problem) {
-  /** Copies the list. */
+  /** Creates a status with an immutable copy of {@code missingSigners}. */
   public L1Status {
     missingSigners = List.copyOf(missingSigners);
   }

@@ -13,11 +13,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The batch signatures that current members have sent during the last polls, unverified. They are
- * kept because another member may sign a batch before this one does. Thread-safe.
+ * Buffers the unverified signatures on L1 batches that committee members have sent during the last
+ * few polls of L1. They are kept because another member may sign a batch before this one has read
+ * it. Thread-safe.
  */
 final class Mailbox {
-  /** For how many polls a signature or a batch is kept unless it is repeated. */
+  /** The number of L1 polls for which a signature or batch is kept, unless it is seen again. */
   static final int POLLS = 3;
 
   private final Map<PeerId, Map<BatchSignature, Long>> received = new HashMap<>();
@@ -25,7 +26,7 @@ final class Mailbox {
   private long dropped;
   private boolean hasNews;
 
-  /** Begins a poll: forgets old signatures, and those of former members. */
+  /** Starts the next L1 poll: drops expired signatures, and those of former committee members. */
   synchronized void advance(Committee committee) {
     poll++;
     hasNews = true;
@@ -65,7 +66,7 @@ final class Mailbox {
     }
   }
 
-  /** Returns whether a poll has begun or a signature has arrived since the last call. */
+  /** Returns whether an L1 poll has begun or a signature has arrived since the last call. */
   synchronized boolean takeNews() {
     boolean had = hasNews;
     hasNews = false;
@@ -76,13 +77,15 @@ final class Mailbox {
     return List.copyOf(received.getOrDefault(member.toPeerId(), Map.of()).keySet());
   }
 
-  /** Forgets everything from a member that has sent an invalid signature. */
+  /**
+   * Drops all buffered signatures of a member that has sent an invalid one, and counts the event.
+   */
   synchronized void reject(PublicKey member) {
     dropped++;
     received.computeIfPresent(member.toPeerId(), (peer, own) -> new LinkedHashMap<>());
   }
 
-  /** Returns the highest L1 block number that each member has signed. */
+  /** Returns, for each member with a buffered signature, the highest L1 block number it signed. */
   synchronized List<Long> numbers() {
     return received.values().stream()
         .flatMap(

@@ -20,7 +20,10 @@ final class PacedProvider implements Provider {
   private static final Duration COUNT_AGE = Duration.ofMinutes(1);
   private static final Duration MAX_AGE = Duration.ofMinutes(30);
 
-  /** The limit on cached blocks. Faulty members can name any number of new blocks. */
+  /**
+   * The number of cached L1 blocks above which the cache is cleared. The limit is needed because
+   * faulty members can make this node read any number of blocks by signing batches for them.
+   */
   private static final int MAX_BLOCKS = 64;
 
   private record Range(long first, long until) {}
@@ -40,7 +43,9 @@ final class PacedProvider implements Provider {
   private long finalized;
   private boolean asksForFinality;
 
-  /** Creates a provider. If {@code isPaced} is false, every poll sends its requests again. */
+  /**
+   * Creates a provider. If {@code isPaced} is false, no answer is cached from one poll to the next.
+   */
   PacedProvider(L1Client l1, EthereumAddress inbox, boolean isPaced) {
     this.l1 = l1;
     this.rpc = new RpcProvider(l1, inbox);
@@ -76,8 +81,8 @@ final class PacedProvider implements Provider {
   }
 
   /**
-   * Returns the inbox's constants. They are cached only after two equal answers, so that one false
-   * answer is not kept.
+   * Returns the inbox contract's immutable settings. They are cached only after two equal answers,
+   * so that one false answer is not kept.
    */
   @Override
   public Terms terms() throws IOException {

@@ -6,12 +6,16 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** What a follower reads from L1. Any answer may be false. */
+/**
+ * The queries that an {@link L1Follower} makes about L1 and its inbox contract. Any answer may be
+ * false.
+ */
 interface Provider {
   /**
-   * The constants of an inbox.
+   * The immutable settings of an L1 inbox contract.
    *
-   * @param bridge empty for a plain inbox
+   * @param step members read up to L1 blocks whose numbers are multiples of this
+   * @param bridge empty unless the contract also holds deposits
    */
   record Terms(Hash genesis, long step, Optional<L1Bridge> bridge) {}
 
@@ -32,7 +36,7 @@ interface Provider {
   }
 
   /**
-   * Runs a poll, with all its requests going to one provider.
+   * Runs one poll of L1, with all its requests going to one provider.
    *
    * @param isQuiet whether cached answers may be reused
    * @param named the highest L1 block that the chain or a member claims to be finalized
@@ -48,10 +52,13 @@ interface Provider {
 
   L1Block block(long number) throws IOException;
 
-  /** Returns up to 16 messages from an index on, of those that were sent up to a block. */
+  /**
+   * Returns up to 16 inbox messages from index {@code first} on, of those that were sent in L1
+   * blocks up to {@code until}.
+   */
   List<L1Message> read(long first, long until) throws IOException;
 
-  /** Returns the number of messages that have been sent. */
+  /** Returns the number of messages that have ever been sent to the L1 inbox contract. */
   long count() throws IOException;
 
   /** Returns the number of messages whose delivery has been proven to the inbox. */

@@ -20,8 +20,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads an inbox over JSON-RPC. It uses neither logs nor old state, which providers limit. Clients
- * word their errors differently, so an error's text only selects the advice that is added to it.
+ * Reads an L1 inbox contract over JSON-RPC. It uses neither logs nor old state, which providers
+ * limit. Ethereum clients word their errors differently, so an error's text only selects the advice
+ * that is added to it.
  *
  * <p>For each client, this list gives the answer for {@code finalized} before the first finality,
  * the answer for a pruned block, and the default limits of a call:

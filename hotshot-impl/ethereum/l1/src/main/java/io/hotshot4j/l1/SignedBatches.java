@@ -14,10 +14,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The batches that this member has signed lately, with the valid signatures on them. Thread-safe.
+ * The batches of L1 messages that this member has signed recently, with all members' verified
+ * signatures on them. Thread-safe.
  */
 final class SignedBatches {
-  /** After how many polls without a signature a member counts as missing. */
+  /** The number of L1 polls without a valid signature after which a member is reported missing. */
   private static final int POLLS_UNTIL_MISSING = 5;
 
   private static final Comparator<L1Batch> PROGRESS =
@@ -51,12 +52,18 @@ final class SignedBatches {
 
   private final Map<Hash, Signed> signed = new HashMap<>();
 
-  /** For each member, the last poll with a valid signature from it, or the one when it joined. */
+  /**
+   * For each member, the number of the last L1 poll in which it sent a valid signature, or else of
+   * the poll in which it joined the committee.
+   */
   private final Map<PublicKey, Long> heard = new LinkedHashMap<>();
 
   private long poll;
 
-  /** Begins a poll in which this member signs. Forgets the batches that were not read lately. */
+  /**
+   * Starts the next L1 poll: drops the batches that were not read in the last few polls, and
+   * updates the set of members whose signatures are expected.
+   */
   synchronized void advance(Committee committee) {
     poll++;
     signed.values().removeIf(old -> old.poll + Mailbox.POLLS <= poll);
@@ -70,7 +77,7 @@ final class SignedBatches {
 
   /**
    * Returns whether a signature should be verified: its batch is known here and has none from that
-   * signer yet. A repeat of a stored signature marks the signer as recently heard.
+   * signer yet. A repeat of a stored signature keeps the signer from being reported missing.
    */
   synchronized boolean wants(BatchSignature signature) {
     Signed known = signed.get(signature.batch());
@@ -89,7 +96,7 @@ final class SignedBatches {
     }
   }
 
-  /** Returns a member's signatures on the kept batches. */
+  /** Returns a member's signatures on the stored batches, by batch hash. */
   synchronized Map<Hash, BatchSignature> by(PublicKey member) {
     Map<Hash, BatchSignature> all = new HashMap<>();
     signed.forEach(
@@ -103,7 +110,10 @@ final class SignedBatches {
     return all;
   }
 
-  /** Returns the entry that delivers the most messages after a position. */
+  /**
+   * Returns, of the batches that a quorum has signed and that may follow {@code parent}, the one
+   * with the most messages; empty if there is none.
+   */
   synchronized Optional<L1Entry> entry(Optional<L1Position> parent, Committee committee) {
     return signed.values().stream()
         .filter(known -> L1Rules.objectionTo(known.batch, parent).isEmpty())

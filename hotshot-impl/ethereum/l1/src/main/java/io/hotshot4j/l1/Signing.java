@@ -22,18 +22,21 @@ import java.util.function.Consumer;
 
 /**
  * Signs the L1 batches that this member reads, and collects the other members' signatures on them.
- * It has no thread and no clock. One thread polls and collects, and any thread may ask for an entry
- * or the status.
+ * It has no thread and no clock. One thread polls and collects, and any thread may call {@link
+ * #entry} or {@link #status}.
  */
 final class Signing {
   private static final Duration SIGNER_TIMEOUT = Duration.ofSeconds(10);
 
-  /** The number of polls without a quorum after which cached answers are no longer used. */
+  /**
+   * The number of L1 polls in which a new batch gets no quorum of signatures, after which the
+   * provider's cached answers are no longer used.
+   */
   private static final int USUAL_POLLS = 4;
 
   /**
-   * The number of polls after which cached answers are discarded, and after which a batch that has
-   * a quorum but is in no block is reported.
+   * The number of L1 polls after which a batch that a quorum has signed but no block includes is
+   * reported as a problem. Cached inbox settings and batches are also discarded this often.
    */
   private static final int POLLS_UNTIL_OVERDUE = 15;
 
@@ -51,10 +54,16 @@ final class Signing {
 
   private Optional<L1Position> polled = Optional.empty();
 
-  /** How many polls at the current position read a new batch, but had no quorum for it. */
+  /**
+   * The number of polls that read a new batch without a quorum signing one, since the chain's
+   * {@link L1Position} last changed.
+   */
   private int waited;
 
-  /** How many polls at the current position had a quorum for a batch that no block included. */
+  /**
+   * The number of consecutive L1 polls in which a quorum had signed the next batch, but no decided
+   * block had included it.
+   */
   private int ignored;
 
   private int polls;
@@ -112,7 +121,7 @@ final class Signing {
     }
   }
 
-  /** Reports a failure until the next poll succeeds. */
+  /** Records a failure, which {@link #status} reports until the next poll of L1 succeeds. */
   void fail(Exception failure) {
     fail(FailureText.text(failure));
   }
@@ -123,9 +132,10 @@ final class Signing {
   }
 
   /**
-   * Returns the batch lengths, in messages, that this member may sign: that of its own batch, and
-   * one more length for each poll without a quorum after the second. Without this limit, a faulty
-   * member could name low blocks, so that a faulty leader could deliver short batches.
+   * Returns the message counts of the batches that this member may sign: that of the batch for its
+   * own latest L1 block, and one more count for each poll without a quorum after the second.
+   * Without this limit, a faulty member could get batches for old L1 blocks signed, so that a
+   * faulty leader could deliver fewer messages.
    */
   private List<Integer> allowedLengths(List<L1Batch> batches) {
     int own = batches.get(0).messages().size();
@@ -165,7 +175,7 @@ final class Signing {
     }
   }
 
-  /** Verifies the signatures that have arrived for this member's batches. */
+  /** Verifies and stores the signatures that others have sent for batches this member signed. */
   void collect(Committee committee) {
     if (!mailbox.takeNews()) {
       return;

@@ -8,7 +8,8 @@ import io.hotshot4j.api.types.Hash;
 import java.util.OptionalLong;
 
 /**
- * Ether that a state machine's bridge owes to an address on L1.
+ * An amount of ether withdrawn from a replicated state machine, which its bridge contract on L1
+ * owes to a recipient.
  *
  * @param index its position among the chain's withdrawals, from 0
  * @param to the 20 bytes of the recipient's address
@@ -20,7 +21,10 @@ public record Withdrawal(long index, Bytes to, long gwei, OptionalLong refundOf)
   private static final int BYTES = Fields.ADDRESS_BYTES + 3 * Long.BYTES;
   private static final long NO_REFUND = -1;
 
-  /** Checks the address and the numbers. */
+  /**
+   * Creates a withdrawal; throws {@link IllegalArgumentException} unless the address has 20 bytes,
+   * the amount is positive and no index is negative.
+   */
   public Withdrawal {
     to = Fields.address(to);
     if (gwei < 1) {
@@ -51,7 +55,7 @@ public record Withdrawal(long index, Bytes to, long gwei, OptionalLong refundOf)
     }
   }
 
-  /** Returns its entry in the tree of withdrawals. */
+  /** Returns this withdrawal's hash, which is its leaf in the Merkle tree of all withdrawals. */
   public Hash commitment() {
     return CanonicalWriter.tagged("hotshot4j/withdrawal", BYTES).raw(encoded()).sha256();
   }

@@ -2,13 +2,14 @@
  * Follows L1: a chain records finalized L1 blocks, and delivers the messages of an inbox contract
  * once and in order.
  *
- * <p>Members read L1 only to sign. An {@link io.hotshot4j.l1.L1Follower} collects a quorum's
- * signatures on a batch, the leader's application puts the resulting {@link
- * io.hotshot4j.l1.L1Entry} into a block, and every node checks it with {@link
- * io.hotshot4j.l1.L1Rules}, which never calls L1.
+ * <p>Committee members read L1 only to sign batches of these messages. An {@link
+ * io.hotshot4j.l1.L1Follower} collects a quorum's signatures on a batch, the leader's application
+ * puts the resulting {@link io.hotshot4j.l1.L1Entry} into a block, and every node checks it with
+ * {@link io.hotshot4j.l1.L1Rules}, which never calls L1.
  *
  * <p>An application with its own block format decides where a block has its entry, and what a
- * message does. It keeps the position in its state and its snapshots, and takes these steps:
+ * message does. It keeps the {@code L1Position} (how far it has read the inbox) in its state and
+ * its snapshots, and takes these steps:
  *
  * <ol>
  *   <li>Build an {@code L1Follower}. With hotshot-node, add {@code

@@ -13,17 +13,18 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Supplies the proofs that the bridge needs from a state machine: its L1 position and its account
- * of withdrawals. The futures fail like those of {@code ReplicatedState.read}, with a {@code
- * RequestException}. Thread-safe.
+ * Supplies the proofs that a bridge contract on L1 needs from a replicated state machine: how far
+ * the chain has read L1, and which withdrawals it has made. The futures fail like those of {@code
+ * ReplicatedState.read}, with a {@code RequestException}. Thread-safe.
  */
 public interface BridgeAccess {
   /**
-   * The L1 position and the bridge's account after a decided block, with their proofs.
+   * The state that a bridge contract needs after a decided block, with Merkle proofs: the L1
+   * position, and the bridge's account (its balance, and the count and root of its withdrawals).
    *
    * @param withdrawals the number of withdrawals in the account, or 0 if there is no account
-   * @param positionProof the encoded {@code StateProof} of the position (key 5)
-   * @param accountProof the encoded {@code StateProof} of the account (key 7)
+   * @param positionProof the encoded {@code StateProof} of the position (state key 5)
+   * @param accountProof the encoded {@code StateProof} of the account (state key 7)
    */
   record Account(
       Block block,
@@ -32,28 +33,35 @@ public interface BridgeAccess {
       Bytes positionProof,
       Bytes accountProof) {}
 
-  /** Returns whether a block has neither a request nor a message from L1. */
+  /** Returns whether a block's payload has neither a client request nor a message from L1. */
   boolean isIdle(Payload payload) throws DecodeException;
 
-  /** Returns whether a future has failed with {@code NOT_RETAINED}. */
+  /**
+   * Returns whether a failure is a {@code RequestException} with the reason {@code NOT_RETAINED},
+   * which means that the node no longer has the requested state.
+   */
   boolean isNotRetained(HotShotException failure);
 
   /** Returns the number of withdrawals and refunds in the latest applied state. */
   CompletableFuture<Long> withdrawals();
 
   /**
-   * Proves the latest applied state, which needs no history. If the node lacks that block, or has
-   * none yet, it requests a new block. During a migration, it waits until that has ended.
+   * Returns the L1 position and withdrawal count in the latest applied state, with proofs. This
+   * needs no history. If the node lacks that state's block, or has none yet, it requests a new
+   * block. During a state migration, it waits until the migration has ended.
    */
   CompletableFuture<Account> proveLatest();
 
-  /** Proves the state at a height, or fails with {@code NOT_RETAINED} if that is not possible. */
+  /**
+   * Returns the L1 position and withdrawal count at a height, with proofs. Fails with {@code
+   * NOT_RETAINED} if this node cannot prove that state.
+   */
   CompletableFuture<Account> proveAt(BlockHeight height);
 
   /**
-   * Returns up to {@code limit} claims of a recipient, starting at {@code fromIndex}, with paths to
-   * the root over {@code count} withdrawals. Also works during a migration. Fails with {@code
-   * UNAVAILABLE} if this node has not reached that count.
+   * Returns the proofs of up to {@code limit} withdrawals to a recipient, starting at {@code
+   * fromIndex}, against the Merkle root of the first {@code count} withdrawals. Also works during a
+   * state migration. Fails with {@code UNAVAILABLE} if this node has not reached that count.
    */
   CompletableFuture<List<Claim>> claims(Bytes to, long fromIndex, long count, int limit);
 }

@@ -1,8 +1,14 @@
 package io.hotshot4j.l1.internal;
 
-/** The part of a node that signs the ends of epochs, as its application sees it. Thread-safe. */
+/**
+ * Tells an application whether its node is still collecting committee signatures on the last block
+ * of an epoch, which L1 contracts need. Thread-safe.
+ */
 @FunctionalInterface
 public interface EndSigning {
-  /** Returns whether the latest epoch ended recently and that end still lacks its certificate. */
+  /**
+   * Returns whether an epoch ended recently and a quorum's signatures on its last block have not
+   * been collected yet.
+   */
   boolean isCollecting();
 }

@@ -7,11 +7,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Turns a follower's status into numbers. {@code hotshot-micrometer} has their descriptions. */
+/**
+ * Converts an {@link L1Status} to metric values. {@code hotshot-micrometer} describes each metric.
+ */
 public final class FollowerMetrics {
   private FollowerMetrics() {}
 
-  /** Returns the values by name. All are 0 without a follower. */
+  /** Returns the {@code hotshot.l1.*} metrics by name. All are 0 if {@code follower} is empty. */
   public static Map<String, Double> of(Optional<L1Status> follower, Instant now) {
     Optional<L1Position> position = follower.flatMap(L1Status::position);
     long second = now.getEpochSecond();

@@ -14,15 +14,15 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The L1 logic for one block that all kinds of chain share: the space that an entry needs, the
- * entry that a leader proposes, and its validation (rules I1 to I4). Each kind of chain encodes
- * entries and positions itself.
+ * The logic for including messages from L1 in one block, shared by all kinds of chain: the space
+ * that an {@link L1Entry} needs, the entry that a leader proposes, and its validation (rules I1 to
+ * I4 of {@link L1Rules}). Each kind of chain encodes entries and positions itself.
  *
- * @param parent the position after the block's parent; empty before the first batch
+ * @param parent how far the chain had read L1 after the parent block; empty before the first batch
  * @param committee the members of the block's epoch
  */
 public record L1Step(Optional<L1Position> parent, Committee committee, boolean endsEpoch) {
-  /** The size of the smallest payload that has an entry. */
+  /** The transaction count and byte size of the smallest payload that holds an {@link L1Entry}. */
   public record Size(int transactions, int bytes) {
     /** Returns the size of a payload with these transactions. */
     public static Size of(List<Transaction> all) {
@@ -36,7 +36,10 @@ public record L1Step(Optional<L1Position> parent, Committee committee, boolean e
     }
   }
 
-  /** Throws unless blocks have space for the largest entry, because a batch cannot be split. */
+  /**
+   * Throws unless the genesis allows blocks large enough for the largest {@link L1Entry}, because a
+   * signed batch of L1 messages cannot be split.
+   */
   public static void requireCapacity(
       Genesis genesis, Size largest, Function<String, RuntimeException> refusal) {
     if (genesis.maxTransactions() < largest.transactions
@@ -53,19 +56,26 @@ public record L1Step(Optional<L1Position> parent, Committee committee, boolean e
     }
   }
 
-  /** Returns the entry that a leader proposes if it {@linkplain Size#fits fits}. */
+  /**
+   * Returns the signed batch of L1 messages that a leader should put into this block if it
+   * {@linkplain Size#fits fits}; empty if there is none or the block ends its epoch.
+   */
   public Optional<L1Entry> choose(L1Source source) {
     return endsEpoch ? Optional.empty() : source.entry(parent, committee);
   }
 
-  /** Returns the position after a block. */
+  /**
+   * Returns how far the chain has read L1 after a block: the position that the block's entry leads
+   * to, or the parent's if the block has no entry.
+   */
   public static Optional<L1Position> after(Optional<L1Entry> entry, Optional<L1Position> parent) {
     return entry.map(it -> it.batch().position()).or(() -> parent);
   }
 
   /**
-   * Returns why a block must not have this number of entries, or empty if it may. The check needs
-   * neither the entries nor any state.
+   * Returns why a block must not have this many {@link L1Entry} items, or empty if it may: at most
+   * one is allowed, and none in an epoch's last block. The check needs neither the entries nor any
+   * state.
    */
   public static Optional<String> objectionToCount(int entries, boolean endsEpoch) {
     return entries > 1 || entries == 1 && endsEpoch

@@ -11,11 +11,12 @@ import java.util.function.Supplier;
  * Detects recipient addresses at which ether would be lost. The result may differ between nodes and
  * releases, so execution must never depend on it. Thread-safe.
  *
- * @param lightClient the bridge's light client, once this node has read that from L1
- * @param stakeTable the stake table that this node follows
+ * @param lightClient the address of the bridge's light client contract, once this node has read it
+ *     from L1
+ * @param stakeTable the address of the stake table contract that this node follows
  */
 public record Recipients(Supplier<Optional<Bytes>> lightClient, Optional<Bytes> stakeTable) {
-  /** The rule of a node that does not read L1. */
+  /** The checks for a node that does not read L1, and so knows no light client or stake table. */
   public static final Recipients WITHOUT_L1 = new Recipients(Optional::empty, Optional.empty());
 
   /** The prefix of the first 65,536 addresses, where Ethereum puts its precompiled contracts. */
@@ -24,7 +25,9 @@ public record Recipients(Supplier<Optional<Bytes>> lightClient, Optional<Bytes> 
   /** The zeros with which the ABI pads an address to 32 bytes. */
   private static final Bytes PADDING = Bytes.wrap(new byte[12]);
 
-  /** Returns why nothing should be withdrawn to an address through a bridge, if that is so. */
+  /**
+   * Returns why ether withdrawn to this L1 address would be lost, or empty if no reason is known.
+   */
   public Optional<String> objectionTo(Bytes to, Optional<Bytes> bridge) {
     return describe(to, bridge)
         .map(what -> "a withdrawal to 0x%s would be lost: it is %s".formatted(to.toHex(), what));
@@ -46,7 +49,10 @@ public record Recipients(Supplier<Optional<Bytes>> lightClient, Optional<Bytes> 
     return what.map("funds for this account would be lost: it is "::concat);
   }
 
-  /** Returns whether these are 32 bytes that hold an address at either end, and not a number. */
+  /**
+   * Returns whether {@code word} looks like a 20-byte address padded to 32 bytes with zeros on
+   * either side. A small number, which also starts with zeros, does not count.
+   */
   public static boolean isPadded(Bytes word) {
     return word.length() == 32
         && (word.slice(0, 12).equals(PADDING) && word.slice(12, Long.BYTES).toLong() != 0

@@ -1,4 +1,4 @@
-/** What the modules that follow L1 share. It is not API. */
+/** Internal classes shared by the modules that deliver messages from L1. Not public API. */
 @NullMarked
 package io.hotshot4j.l1.internal;
 
