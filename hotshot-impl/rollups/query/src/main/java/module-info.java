@@ -1,4 +1,7 @@
-/** The query database, and the application that orders namespaced transactions into it. */
+/**
+ * Stores decided blocks in a database for queries, and provides the sequencer application, which
+ * orders transactions by namespace and writes its blocks to that database.
+ */
 module io.hotshot4j.query {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.api;

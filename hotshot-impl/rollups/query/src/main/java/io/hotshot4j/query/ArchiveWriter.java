@@ -5,9 +5,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.NullUnmarked;
 
-/** An archive for one run of a node that may delay writes. Thread-safe. */
+/**
+ * A {@link BlockArchive} that may delay its writes, and is used from one start of a node until that
+ * node stops. Thread-safe.
+ */
 public interface ArchiveWriter extends BlockArchive, AutoCloseable {
-  /** Writes the blocks that are held back. Call it several times a second. */
+  /** Writes the blocks whose writes this writer has delayed. Call it several times a second. */
   @NullUnmarked
   default CompletionStage<Void> flush() {
     return CompletableFuture.completedStage(null);

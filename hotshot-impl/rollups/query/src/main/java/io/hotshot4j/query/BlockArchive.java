@@ -11,9 +11,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.NullUnmarked;
 
-/** Stores decided blocks and their block tree for queries. It is the sequencer's only state. */
+/**
+ * Stores decided blocks, and the Merkle tree over their hashes ({@link BlockTree}), for queries.
+ * The sequencer application has no other persistent state.
+ */
 public interface BlockArchive {
-  /** Height of the highest block kept; 0 if there is only genesis. */
+  /** Returns the height of the highest stored block, or 0 if only the genesis block is stored. */
   long height();
 
   /**
@@ -24,17 +27,23 @@ public interface BlockArchive {
     return Math.min(height(), lastDecided);
   }
 
-  /** Returns the lowest height that the node's log must keep. Any thread; does not block. */
+  /**
+   * Returns the lowest height that the node's consensus log must keep because this archive still
+   * needs it. Any thread may call it, and it does not block.
+   */
   default long neededFrom() {
     return height();
   }
 
-  /** Provides the node's epochs, so that their ends are stored with the blocks. Called first. */
+  /**
+   * Gives the archive the node's epoch history, so that it stores the last block of each epoch and
+   * its proof along with the chain. Called before the other methods.
+   */
   void follow(EpochHistory epochs);
 
   /**
-   * Tells the archive, at the start, that the engine has decided blocks up to {@code lastDecided}.
-   * The engine then delivers those that the archive lacks.
+   * Tells the archive, when the node starts, that the consensus engine has decided blocks up to
+   * {@code lastDecided}. The engine then delivers those that the archive lacks.
    */
   default void expect(long lastDecided) {}
 

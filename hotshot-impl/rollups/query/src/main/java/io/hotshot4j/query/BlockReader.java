@@ -27,8 +27,9 @@ public interface BlockReader {
   Optional<TransactionPlace> transaction(Hash hash);
 
   /**
-   * Returns up to {@code limit} consecutive ends of epochs, starting with that of epoch {@code
-   * from}. They name the committees that certified the stored blocks, and are never pruned.
+   * Returns the last blocks, with their finality proofs, of up to {@code limit} consecutive epochs,
+   * starting with epoch {@code from}. They name the committees that certified the stored blocks,
+   * and are never pruned.
    */
   default List<EpochEnd> ends(Epoch from, int limit) {
     return List.of();

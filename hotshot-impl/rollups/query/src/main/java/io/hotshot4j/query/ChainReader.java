@@ -13,13 +13,15 @@ import java.util.function.Function;
 import org.jspecify.annotations.NullUnmarked;
 
 /**
- * Reads the stored chain: its blocks, their proofs and indexes, and notifications of new blocks.
- * The rules of {@link BlockReader} apply. Thread-safe.
+ * Reads the stored chain: its blocks, their proofs and indexes, and notifications of new blocks. As
+ * in {@link BlockReader}, every method may block, and throws {@link QueryException} if the database
+ * cannot be read. Thread-safe.
  */
 public interface ChainReader extends BlockReader {
   /**
-   * Completes when there is a block at a height, on the thread that writes; fails with a {@link
-   * java.util.concurrent.TimeoutException} if there is none in time.
+   * Returns a future that completes, on the database's writer thread, once the block at {@code
+   * height} is stored. It fails with a {@link java.util.concurrent.TimeoutException} if the block
+   * is not stored within the timeout.
    */
   @NullUnmarked
   CompletableFuture<Void> arrival(long height, Duration timeout);
@@ -27,26 +29,36 @@ public interface ChainReader extends BlockReader {
   /**
    * Calls a listener for each block and each payload that is stored from now on.
    *
-   * @param listener runs on the thread that writes, and must be quick
+   * @param listener runs on the database's writer thread, and must be quick
    */
   void onChange(Runnable listener);
 
   /** Receives the transactions of decided blocks. */
   interface Listener {
-    /** Runs on the thread that writes, and must be quick. The list is in the block's order. */
+    /**
+     * Receives the transactions of the block at {@code height}, in the block's order. Runs on the
+     * database's writer thread, and must be quick.
+     */
     void onTransactions(long height, List<Transaction> transactions);
   }
 
   /**
-   * Reports each payload with transactions from now on, once it can be queried. A payload may be
-   * reported more than once, and one that arrives after its header is reported out of order.
+   * Calls a listener for each non-empty payload that is stored from now on, once it can be queried.
+   * A payload may be reported more than once, and one that arrives after its header is reported out
+   * of order.
    */
   void onTransactions(Listener listener);
 
-  /** Returns the look-up by a second hash of transactions. Every call must define the same hash. */
+  /**
+   * Returns an index that finds transactions by a caller-defined hash, which {@code definition}
+   * computes. Every call must pass the same hash function.
+   */
   SecondHashes bySecondHash(Function<Transaction, Hash> definition);
 
-  /** Returns the reader by namespace. */
+  /**
+   * Returns a reader of the namespaces in each block, and of a block's transactions in one
+   * namespace.
+   */
   NamespaceReader namespaces();
 
   /** Returns the reader of the latest blocks and transactions. */
@@ -55,16 +67,20 @@ public interface ChainReader extends BlockReader {
   /** Returns the leaf and header at a height, if the block is stored. */
   Optional<Block> headerAt(long height);
 
-  /** Returns the first height with a payload commitment, preferring one whose payload is stored. */
+  /**
+   * Returns the lowest height whose block has this payload commitment, preferring blocks whose
+   * payload is stored.
+   */
   Optional<Long> heightOfPayload(Hash commitment);
 
   /** Returns the lowest height in a range whose payload is missing; {@code until} is excluded. */
   Optional<Long> firstMissing(long from, long until);
 
   /**
-   * Returns why the database may lack blocks or index entries that the node retains, if it may. An
-   * empty look-up proves nothing then, so ask this before the look-up. It does not cover missing
-   * payloads, or the blocks that were decided a moment ago.
+   * Returns why the database may lack blocks or index entries that the node retains, or empty if it
+   * is complete. While it is incomplete, a look-up that finds nothing does not prove absence, so
+   * call this before the look-up. It does not cover missing payloads, or the blocks that were
+   * decided a moment ago.
    */
   Optional<String> incompleteness();
 
@@ -72,25 +88,32 @@ public interface ChainReader extends BlockReader {
   SyncState syncState();
 
   /**
-   * Returns the lowest height for which the block tree is complete. It is above the oldest block
-   * while the blocks below a snapshot are being restored, or if their tree is lost.
+   * Returns the lowest height from which the stored {@link BlockTree} is complete, so that blocks
+   * can be proven. It is above the oldest block while the blocks below a snapshot are being
+   * restored, or if their part of the tree is lost.
    */
   long provableFrom();
 
-  /** Returns the tree over the blocks below a stored block. */
+  /** Returns the Merkle tree over the blocks below the stored block at {@code height}. */
   BlockTree treeBelow(long height);
 
   /**
-   * Returns the root of the block tree below a block that ends an epoch, if this database has
-   * pruned that block.
+   * Returns the root of the {@link BlockTree} over the blocks below {@code height}, if the block at
+   * that height is the last of an epoch and this database has pruned it.
    */
   default Optional<Hash> rootBelowPrunedEnd(long height) {
     return Optional.empty();
   }
 
-  /** Returns the proof that one stored block is an ancestor of another. */
+  /**
+   * Returns the Merkle proof that the stored block at {@code height} is an ancestor of the stored
+   * block at height {@code below}.
+   */
   BlockProof proofOf(long height, long below);
 
-  /** Returns the sums over the chain up to and including a height. */
+  /**
+   * Returns the number of transactions and payload bytes in all blocks up to and including a
+   * height.
+   */
   Totals totals(long height);
 }

@@ -11,7 +11,7 @@ import java.util.Optional;
  */
 public interface LatestReader {
   /**
-   * A block in a list.
+   * One block in the result of {@link LatestReader#blocks}.
    *
    * @param block leaf and header
    * @param isVoid whether its leader committed to an invalid payload, which counts as empty
@@ -22,7 +22,7 @@ public interface LatestReader {
   List<Line> blocks(long from, int max);
 
   /**
-   * A transaction in a list, without its content.
+   * One transaction in the result of {@link LatestReader#transactions}, without its content.
    *
    * @param hash the transaction's hash
    * @param namespace its namespace
@@ -52,7 +52,10 @@ public interface LatestReader {
   /** Selects the transactions of one namespace. */
   record OfNamespace(long namespace) implements Which {}
 
-  /** Returns whether the blocks that an earlier release stored are indexed by namespace yet. */
+  /**
+   * Returns whether the index by namespace is complete. It is incomplete while the blocks that an
+   * earlier release stored are being added to it.
+   */
   boolean isIndexed();
 
   /** Counts the namespaces that have transactions, up to a limit. */
@@ -61,6 +64,9 @@ public interface LatestReader {
   /** Returns the height of the latest block that has transactions of a namespace. */
   Optional<Long> latestOf(long namespace);
 
-  /** Returns up to {@code max} transactions, from a position backwards. */
+  /**
+   * Returns up to {@code max} transactions that match the filter {@code which}, from position
+   * {@code from} backwards.
+   */
   Page transactions(TransactionPlace from, int max, Which which);
 }

@@ -15,7 +15,7 @@ public interface NamespaceReader {
    * A block and its namespaces.
    *
    * @param block leaf and header
-   * @param table its namespaces; empty if its payload is missing or void
+   * @param table its namespaces; empty if its payload is missing or invalid
    * @param bytesRead the number of bytes that were read for this block
    */
   record Indexed(Block block, Optional<NamespaceTable> table, int bytesRead) {

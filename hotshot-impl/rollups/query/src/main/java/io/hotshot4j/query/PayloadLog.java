@@ -5,8 +5,9 @@ import io.hotshot4j.api.types.Hash;
 import java.util.Optional;
 
 /**
- * The node's consensus log, as the place where large payloads are stored. It has each block before
- * the database gets it, and prunes it only after the database has. Any thread.
+ * Reads large payloads from the node's consensus log, so that the query database need not store
+ * them again. The log has each block before the database gets it, and prunes it only after the
+ * database has pruned it. Any thread may call it.
  */
 public interface PayloadLog {
   /**

@@ -3,7 +3,8 @@ package io.hotshot4j.query;
 import java.time.Duration;
 
 /**
- * Which blocks a node keeps beside genesis: all, a number of the latest, or those up to an age.
+ * The policy for which blocks a node keeps besides the genesis block: all, a number of the latest,
+ * or those up to an age.
  *
  * <p>Age is the time for which the chain has run since a block: the sum of the intervals between
  * block timestamps. No clock of this node is involved. An interval that is longer than both a

@@ -3,10 +3,11 @@ package io.hotshot4j.query;
 import io.hotshot4j.api.types.Hash;
 
 /**
- * Finds transactions by a hash that the caller defines. That hash may be expensive, so the index is
- * built only after the first look-up, in the background and from the oldest block. Its progress is
- * in the database: a restart, or another sequencer, continues the work. Thread-safe. Only this
- * library implements the interface, and may add methods to it.
+ * Finds transactions by a second hash, which the caller defines in addition to the transaction's
+ * own. That hash may be expensive, so the index is built only after the first look-up, in the
+ * background and from the oldest block. Its progress is in the database: a restart, or another
+ * sequencer, continues the work. Thread-safe. Only this library implements the interface, and may
+ * add methods to it.
  */
 public interface SecondHashes {
   /** The result of a look-up. */
@@ -18,9 +19,15 @@ public interface SecondHashes {
   /** No stored transaction has the hash. */
   record Unknown() implements Answer {}
 
-  /** No block below height {@code next} has the hash, and that block is not indexed yet. */
+  /**
+   * The look-up is inconclusive: no block below height {@code next} has a transaction with the
+   * hash, and the block at {@code next} is not indexed yet.
+   */
   record Indexing(long next) implements Answer {}
 
-  /** Looks a hash up. Blocks for up to half a second if the index is slightly behind. */
+  /**
+   * Looks up the transaction with this caller-defined hash. Blocks for up to half a second if the
+   * index is slightly behind the chain.
+   */
   Answer find(Hash hash);
 }

@@ -6,9 +6,9 @@ import java.util.List;
  * Which payloads of decided blocks are missing.
  *
  * @param missing their number
- * @param lowest the lowest of their heights, ascending
+ * @param lowest the lowest of their heights, ascending, and at most {@link #NAMED} of them
  */
 public record SyncState(long missing, List<Long> lowest) {
-  /** The greatest length of {@link #lowest}. */
+  /** The maximum number of heights of missing payloads that {@link #lowest} lists. */
   public static final int NAMED = 100;
 }

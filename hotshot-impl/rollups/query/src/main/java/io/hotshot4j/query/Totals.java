@@ -1,7 +1,7 @@
 package io.hotshot4j.query;
 
 /**
- * Sums over the chain up to a height.
+ * The number of transactions and payload bytes in the chain up to some height.
  *
  * @param transactions distinct transactions, each in the first block that has it
  * @param payloadBytes bytes of the encoded payloads
@@ -10,7 +10,7 @@ public record Totals(long transactions, long payloadBytes) {
   /** The sums of an empty chain. */
   public static final Totals NONE = new Totals(0, 0);
 
-  /** Returns the difference. */
+  /** Returns these totals minus {@code other}, field by field. */
   public Totals minus(Totals other) {
     return new Totals(transactions - other.transactions, payloadBytes - other.payloadBytes);
   }

@@ -13,8 +13,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The sequencer's application for nodes that prune old blocks. A new node starts from a snapshot:
- * the roots of the complete subtrees of the tree over all earlier blocks, a few hundred bytes.
+ * A {@link SequencerApplication} for nodes that prune old blocks. A new node starts from a snapshot
+ * of a few hundred bytes: the roots of the complete subtrees of the {@link BlockTree} over all
+ * earlier blocks.
  */
 public final class ForgettingSequencer extends SequencerApplication implements SnapshotApplication {
   private final BlockArchive archive;
@@ -27,7 +28,7 @@ public final class ForgettingSequencer extends SequencerApplication implements S
 
   /**
    * Returns whether the block's header commits to the current block tree. An empty block that the
-   * engine proposed for a late leader does not.
+   * engine proposed because the leader's build was late does not.
    */
   @Override
   public boolean canSnapshot(Block at) {
@@ -69,8 +70,8 @@ public final class ForgettingSequencer extends SequencerApplication implements S
   }
 
   /**
-   * Continues from the restored tree, and returns its root. The engine may restore an application
-   * that has started already, and does not call {@code onStart} again.
+   * Makes the block tree from a snapshot the application's state, and returns its root. The engine
+   * may restore an application that has started already, and does not call {@code onStart} again.
    */
   private Hash rootAfter(BlockTree restored) {
     resumeFrom(restored);

@@ -34,7 +34,8 @@ import java.util.function.Supplier;
  * {@code chain.sums} has a checksum for each 4 KiB of it, and is recomputed if lost. {@code
  * chain.damaged} marks damage. The files {@code transactions-*.run} are the index by hash, with 26
  * bytes per transaction, of which 2 are mapped outside the heap. The files {@code second-*.run} do
- * the same for Espresso's hashes. Each start verifies the identity and filters of every run.
+ * the same for a second, caller-defined hash, such as that of Espresso's API. Each start verifies
+ * the identity and Bloom filters of each of these files.
  *
  * <p>With a DA committee, a payload can arrive after its block. Until then the block's payload is
  * empty, and its transactions cannot be found. Without a {@link PayloadLog}, the database holds all
@@ -123,10 +124,10 @@ public final class QueryStore implements AutoCloseable {
   }
 
   /**
-   * Starts a writer for one run of a node. Consensus does not wait for a database on a server: the
-   * writer copies from the log the blocks that the database has missed. It rebuilds damaged files
-   * in the same way. A node with a {@link SequencerApplication} on the writer prunes no block that
-   * the database lacks.
+   * Starts a writer that stores a node's decided blocks until that node stops. Consensus does not
+   * wait for a database on a server: the writer copies the blocks that the database has missed from
+   * the consensus log. It rebuilds damaged files in the same way. A node with a {@link
+   * SequencerApplication} on the writer prunes no block that the database lacks.
    *
    * @param retrieves whether the node fetches the payloads that it lacks
    */
@@ -140,8 +141,8 @@ public final class QueryStore implements AutoCloseable {
   }
 
   /**
-   * Tells the database what the node retains, for {@link ChainReader#incompleteness} before the
-   * node has started.
+   * Tells the database how far the node's consensus log reaches, so that {@link
+   * ChainReader#incompleteness} can report missing blocks before the node has started.
    *
    * @param logHeight the highest height in the node's log; called on the threads of queries
    * @param backfills whether the node will run a {@link #backfill}
@@ -152,7 +153,7 @@ public final class QueryStore implements AutoCloseable {
 
   /**
    * Reads all files of the database in a directory, which another process may be using, and
-   * describes each that is damaged. Opening the database rebuilds it then.
+   * describes each that is damaged. A damaged database is rebuilt when it is next opened.
    *
    * @throws QueryException if the files cannot be read for another reason
    */
@@ -161,9 +162,9 @@ public final class QueryStore implements AutoCloseable {
   }
 
   /**
-   * Returns a task that adds the log's blocks below the snapshot at which the database began. It
-   * takes the log's highest height, and returns the height below which the database needs no block
-   * of the log. Run it periodically on one thread.
+   * Returns a task that adds older blocks from the consensus log to a database that began at a
+   * snapshot. The task takes the log's highest height, and returns the height below which the
+   * database needs no block of the log. Run it periodically on one thread.
    *
    * @param earlierTree the block tree at a height near the start of the log; it is verified
    */
@@ -173,8 +174,9 @@ public final class QueryStore implements AutoCloseable {
   }
 
   /**
-   * Like {@link #backfill(LongFunction, Supplier)}, for a network with a DA committee. Blocks whose
-   * payloads are missing are added too, and completed once {@code log} has them.
+   * Returns a task that adds the blocks below the database's starting snapshot, like {@link
+   * #backfill(LongFunction, Supplier)}, for a network with a DA committee. Blocks whose payloads
+   * are missing are added too, and completed once {@code log} has them.
    *
    * @param headers reads the blocks that {@code log} does not return
    */
@@ -198,7 +200,10 @@ public final class QueryStore implements AutoCloseable {
     return database.served();
   }
 
-  /** Returns the reader with proofs, namespaces and subscriptions. */
+  /**
+   * Returns a reader of this database that, unlike {@link #reader}, also offers block proofs,
+   * queries by namespace and notifications of new blocks.
+   */
   public ChainReader chain() {
     return database.served();
   }
@@ -208,7 +213,10 @@ public final class QueryStore implements AutoCloseable {
     return database.housekeeping();
   }
 
-  /** Returns the highest height as of the last write, without a query. */
+  /**
+   * Returns the height of the highest stored block as of the last write, without querying the
+   * database.
+   */
   public long height() {
     return database.height();
   }

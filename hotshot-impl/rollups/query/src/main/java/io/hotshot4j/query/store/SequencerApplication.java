@@ -29,10 +29,11 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An application that orders transactions by namespace and executes nothing. Its state is the block
- * tree over all earlier blocks. Each header holds that tree's root, so a proof of one block proves
- * every older one. Decided blocks go to the archive, which knows where to resume. A payload whose
- * namespaces are not in order counts as empty.
+ * An application that orders transactions by namespace and executes nothing. Its state is the
+ * Merkle tree over all earlier blocks ({@link BlockTree}). Each header holds that tree's root, so a
+ * proof of one block proves every older one. Decided blocks go to a {@link BlockArchive}, which
+ * also determines the height at which to resume after a restart. A payload whose namespaces are not
+ * in order counts as empty.
  */
 public class SequencerApplication implements DispersedApplication {
   private final BlockArchive archive;
@@ -51,8 +52,9 @@ public class SequencerApplication implements DispersedApplication {
   }
 
   /**
-   * Leaves the application's part of headers to an application that wraps this one; otherwise it
-   * must be empty. Call it before the node starts, on all nodes of a network or on none.
+   * Stops this application from checking the application data in block headers, so that an
+   * application that wraps it can use that field. Otherwise the field must be empty. Call it before
+   * the node starts, on all nodes of a network or on none.
    */
   public final SequencerApplication ignoreHeaderData() {
     ignoresHeaderData = true;
@@ -94,8 +96,8 @@ public class SequencerApplication implements DispersedApplication {
   }
 
   /**
-   * Gives each namespace its own share of the pool. Namespace 0 maps to -1, because the key 0 means
-   * no quota.
+   * Returns the transaction's namespace as its quota key, so that each namespace has its own share
+   * of the mempool. Namespace 0 maps to -1, because the key 0 means no quota.
    */
   @Override
   public long quotaKey(Transaction transaction) {
@@ -171,7 +173,10 @@ public class SequencerApplication implements DispersedApplication {
     }
   }
 
-  /** Runs the checks that need no payload. */
+  /**
+   * Validates a block's header without its payload, by checking its application data and its block
+   * tree root.
+   */
   private Verdict headerVerdict(Block block, StateRef parentState) {
     BlockHeader header = block.header();
     if (!ignoresHeaderData && !header.application().isEmpty()) {

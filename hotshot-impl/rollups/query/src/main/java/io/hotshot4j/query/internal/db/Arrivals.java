@@ -13,7 +13,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 
-/** The callers that wait for future blocks. Thread-safe. */
+/**
+ * Notifies waiting callers and listeners when blocks or payloads are stored in the query database.
+ * Thread-safe.
+ */
 final class Arrivals {
   private final Set<Waiting> all = ConcurrentHashMap.newKeySet();
 
@@ -44,7 +47,7 @@ final class Arrivals {
     return result;
   }
 
-  /** Ends all waits as if their time were over. */
+  /** Fails every pending wait for a block with a {@link TimeoutException}. */
   void close() {
     deadlines.close();
     all.forEach(waiting -> waiting.arrival().completeExceptionally(new TimeoutException()));
@@ -74,14 +77,17 @@ final class Arrivals {
     payloadListeners.add(listener);
   }
 
-  /** Reports that the payload of a block can be queried. */
+  /**
+   * Passes a block's transactions, if it has any, to the transaction listeners. Called once the
+   * payload can be queried.
+   */
   void announce(long height, Payload payload) {
     if (!payload.transactions().isEmpty()) {
       payloadListeners.forEach(each -> each.onTransactions(height, payload.transactions()));
     }
   }
 
-  /** Returns the number of callers that are waiting. */
+  /** Returns the number of callers that are waiting for a block to be stored. */
   int size() {
     return all.size();
   }

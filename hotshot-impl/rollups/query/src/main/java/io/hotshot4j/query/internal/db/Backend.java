@@ -6,7 +6,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The open parts of one kind of query database.
+ * The open resources of a query database, which is in memory, in a directory or on a PostgreSQL
+ * server.
  *
  * @param place the database's name in messages
  * @param file its files, if it is in a directory

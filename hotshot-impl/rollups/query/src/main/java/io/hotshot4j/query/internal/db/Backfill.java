@@ -22,8 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Completes a database that began at a snapshot with the older blocks that the retention covers and
- * the consensus log still has, newest first. Then it rebuilds the block tree over them.
+ * Adds older blocks to a query database that began at a snapshot, newest first, as far as the
+ * retention policy covers them and the consensus log still has them. Then it rebuilds the {@link
+ * BlockTree} over them.
  *
  * <p>The tree cannot be computed backwards from the snapshot, so that needs an earlier tree to
  * start from. Without one, the oldest blocks are served but cannot be proven from later ones.
@@ -35,12 +36,16 @@ public final class Backfill {
   private static final Logger LOG = LoggerFactory.getLogger(Backfill.class);
 
   /**
-   * The setting with the lowest height that the backfill has reached. It equals the oldest height
-   * until blocks are pruned, which ends the backfill: pruned blocks must never be added again.
+   * The key, in the settings table, of the lowest height that the backfill has reached. That height
+   * equals the oldest stored height until blocks are pruned, which ends the backfill: pruned blocks
+   * must never be added again.
    */
   private static final String FILLED_FROM = "filled_from";
 
-  /** The height from which the tree is complete, if the database began at a snapshot. */
+  /**
+   * The key, in the settings table, of the height from which the {@link BlockTree} is complete. It
+   * is set only if the database began at a snapshot.
+   */
   static final String TREE_FROM = "tree_from";
 
   private static final long NONE = -1;
@@ -52,22 +57,28 @@ public final class Backfill {
   private final LongFunction<Optional<Entry>> log;
   private final Supplier<Optional<BlockTree>> earlierTree;
 
-  /** The value of {@link #TREE_FROM} at which the tree needs no more work, or {@link #NONE}. */
+  /**
+   * The height from which the block tree was complete ({@link #TREE_FROM}) after the last run, or
+   * {@link #NONE}. The tree needs no more work while that setting keeps this value.
+   */
   private long settled = NONE;
 
-  /** The oldest height after the last attempt to add blocks. */
+  /** The oldest stored height after the last attempt to add older blocks to the database. */
   private long filled;
 
   /**
-   * Whether the last attempt to add blocks ended at the start of the log, which may get older
-   * blocks later.
+   * Whether the last attempt to add older blocks stopped because the consensus log had no earlier
+   * ones. The log may get them later.
    */
   private boolean wantsMore;
 
-  /** The height from which {@link #complete} continues. */
+  /** The height from which {@link #complete} continues its search for missing payloads. */
   private long completed;
 
-  /** The blocks that were added without a payload are below this height. */
+  /**
+   * A height above all blocks that this backfill added without their payloads; 0 if no such payload
+   * is still missing.
+   */
   private long incompleteUntil;
 
   private record State(Extent extent, boolean isOpen, long treeFrom) {
@@ -112,8 +123,8 @@ public final class Backfill {
   }
 
   /**
-   * Converts a block to an entry, with an empty payload if the block is void. It is void if its
-   * namespaces are out of order, which can be decided only with a DA committee.
+   * Converts a decided block to an entry, replacing its payload by an empty one if its namespaces
+   * are out of order. Such a block can be decided only in a network with a DA committee.
    */
   private static Entry effective(DecidedBlock block) {
     boolean isVoid =
@@ -129,13 +140,17 @@ public final class Backfill {
     Schema.putSetting(connection, TREE_FROM, Long.toString(height));
   }
 
-  /** Whether blocks below the oldest one may still be added. */
+  /**
+   * Returns whether blocks below the oldest stored one may still be added: the database began at a
+   * snapshot, and has pruned nothing since.
+   */
   static boolean isOpen(Connection connection) throws SQLException {
     return State.read(connection).isOpen();
   }
 
   /**
-   * Adds all older blocks that the log can supply, and warns once about those that it cannot.
+   * Adds all older blocks that the consensus log can supply to the query database, and warns once
+   * about those that it cannot.
    *
    * @param lastDecided the highest height in the log
    * @return the height below which the database needs no block of the log
@@ -207,8 +222,8 @@ public final class Backfill {
   }
 
   /**
-   * Copies some missing payloads from the log. The engine itself delivers only those that were
-   * missing at its start.
+   * Copies some missing payloads from the consensus log into the database. The consensus engine
+   * itself delivers only those that were missing when it started.
    */
   private void complete() {
     for (int i = 0; i < BLOCKS_AT_ONCE && incompleteUntil > 0; i++) {
@@ -272,8 +287,8 @@ public final class Backfill {
   // ---------------------------------------------------------------- the block tree
 
   /**
-   * Rebuilds the block tree over the restored blocks. Returns the height from which the tree is now
-   * complete, or {@link #NONE} if a block was pruned meanwhile.
+   * Rebuilds the {@link BlockTree} over the older blocks that the backfill has added. Returns the
+   * height from which the tree is now complete, or {@link #NONE} if a block was pruned meanwhile.
    */
   private long link(State state) {
     long oldest = state.oldest();
@@ -319,9 +334,9 @@ public final class Backfill {
   }
 
   /**
-   * Extends an untrusted earlier tree to the oldest block, and returns the result if it is genuine.
-   * To check that, it appends further blocks until the root matches a header or the {@code known}
-   * tree.
+   * Extends an untrusted earlier block tree up to the oldest stored block, and returns the result
+   * if it is genuine. To check that, it appends further blocks until the root matches a header or
+   * the {@code known} tree.
    */
   private Optional<BlockTree> verified(BlockTree earlier, long oldest, BlockTree known) {
     Optional<BlockTree> atOldest = Optional.empty();
@@ -344,7 +359,7 @@ public final class Backfill {
 
   /**
    * Returns the smallest prefix of {@code tree} that has at least {@code min} blocks and whose
-   * peaks are all peaks of {@code tree}.
+   * peaks (roots of complete subtrees) are all peaks of {@code tree}.
    */
   private static BlockTree prefix(BlockTree tree, long min) {
     long size = tree.size();

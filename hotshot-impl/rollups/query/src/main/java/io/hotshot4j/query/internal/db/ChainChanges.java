@@ -17,9 +17,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Extends the chain in a database, which must be this network's. Each change depends only on what
- * its transaction reads, because other sequencers write too and a failover can undo any commit. One
- * thread makes changes; the caller commits.
+ * Writes blocks and payloads to a query database, after checking that it holds this network's
+ * chain. Each change depends only on what its database transaction reads, because other sequencers
+ * write too and a failover can undo any commit. One thread makes changes; the caller commits.
  */
 final class ChainChanges {
   private final String place;
@@ -62,7 +62,10 @@ final class ChainChanges {
     otherNetwork = null;
   }
 
-  /** Starts the chain at a block, unless another sequencer has already written that far. */
+  /**
+   * Deletes the stored blocks and restarts the chain at the snapshot block {@code at}, unless
+   * another sequencer has already written that far. Returns the resulting range of blocks.
+   */
   Extent begin(Connection connection, Extent there, Block at, BlockTree below) throws SQLException {
     if (there.height() >= at.height().value()) {
       requireSame(connection, there, at.height().value(), at.commitment());
@@ -74,8 +77,9 @@ final class ChainChanges {
   }
 
   /**
-   * Writes the blocks that are not there yet. Of the others it compares only the last one, whose
-   * hash covers the rest.
+   * Writes those of the blocks that the database lacks, and returns the resulting range. Of the
+   * blocks that are stored already, only the last in the list is compared with the database,
+   * because its hash covers the rest.
    */
   Extent write(Connection connection, Extent found, List<Entry> blocks) throws SQLException {
     Extent there = found;
@@ -119,7 +123,7 @@ final class ChainChanges {
     return new Extent(there.oldest(), Math.max(at, there.height()));
   }
 
-  /** Stores the payload of a block, unless it is there or the block has been pruned. */
+  /** Stores the payload of a block, unless it is stored already or the block has been pruned. */
   Extent fill(Connection connection, Extent there, long at, Payload payload) throws SQLException {
     if (at > there.height()) {
       throw new QueryException(

@@ -17,7 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Inserts and reads the rows of blocks and of their tree; the caller commits. */
+/**
+ * Inserts and reads the query database's rows for blocks and for the nodes of the {@link
+ * BlockTree}. The caller commits the transaction.
+ */
 final class ChainWriter {
   private static final String INSERT_BLOCK =
       "INSERT INTO blocks (height, leaf, payload_commitment, payload_state, view_number,"
@@ -38,7 +41,7 @@ final class ChainWriter {
     Sql.update(connection, INSERT_MISSING, block.height().value());
   }
 
-  /** Inserts only the row of a block. */
+  /** Inserts a block's row into the {@code blocks} table, without its payload or index entries. */
   static void insert(
       Connection connection, Block block, Optional<Bytes> encodedProof, PayloadState state)
       throws SQLException {
@@ -69,7 +72,9 @@ final class ChainWriter {
     return block;
   }
 
-  /** Reads a row that begins with header and leaf, and verifies that they match. */
+  /**
+   * Decodes the block in a row's first column, and verifies it against the leaf hash in the second.
+   */
   static Block decode(ResultSet row) throws SQLException {
     try {
       Block block =
@@ -83,7 +88,10 @@ final class ChainWriter {
     }
   }
 
-  /** Returns the tree over the blocks below a height at which there is a block. */
+  /**
+   * Reads the Merkle tree over the blocks below {@code height}. The block at that height must be
+   * stored.
+   */
   static BlockTree treeBelow(Connection connection, long height) throws SQLException {
     List<Hash> peaks = new ArrayList<>();
     for (long done = 0; done < height; done += Long.highestOneBit(height - done)) {
@@ -107,7 +115,7 @@ final class ChainWriter {
         : Sql.first(connection, sql, row -> Sql.hash(row, 1), level, index);
   }
 
-  /** Whether a block waits for its payload. */
+  /** Returns whether the block at a height is stored without its payload. */
   static boolean isMissing(Connection connection, long height) throws SQLException {
     String sql = "SELECT height FROM missing_payloads WHERE height = ?";
     return Sql.first(connection, sql, row -> true, height).isPresent();
@@ -122,7 +130,7 @@ final class ChainWriter {
   }
 
   /**
-   * The block tree after appending the parent of one more block.
+   * The result of extending a {@link BlockTree} by the hash of the next block's parent.
    *
    * @param completed the subtrees that this completes
    */
@@ -143,6 +151,9 @@ final class ChainWriter {
     }
   }
 
-  /** The root of a complete subtree. */
+  /**
+   * The root hash of a complete subtree of the {@link BlockTree}, which covers {@code 2^level}
+   * blocks.
+   */
   record TreeNode(int level, long index, Hash root) {}
 }

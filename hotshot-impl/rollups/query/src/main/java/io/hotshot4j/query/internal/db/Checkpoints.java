@@ -14,10 +14,11 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Runs all checkpoints of an SQLite file, and keeps its {@link PageSums} up to date. Only
- * checkpoints change that file, and the write-ahead log names the pages that they change. The log
- * starts over at the next write, by when the checksums are synced; after a crash the start repeats
- * both steps.
+ * Runs all write-ahead log checkpoints of an SQLite file, and keeps the file's checksums ({@link
+ * PageSums}) up to date. Only checkpoints change that file, and the write-ahead log names the pages
+ * that they change. SQLite reuses the log from its beginning at the next write, by which time the
+ * checksums are synced. After a crash, the next start repeats the checkpoint and the update of the
+ * checksums.
  *
  * <p>It holds a connection, because SQLite runs a checkpoint when the last one closes. Thread-safe,
  * but no transaction may write during {@link #run}.
@@ -38,10 +39,16 @@ final class Checkpoints implements AutoCloseable {
   private final SortedSet<Long> unrecorded = new TreeSet<>();
   private PageSums.Mark mark;
 
-  /** Whether the checksums are those of the file: the last checkpoint was complete and recorded. */
+  /**
+   * Whether the stored checksums match the SQLite file, because the last checkpoint was complete
+   * and its checksums were recorded.
+   */
   private boolean isSettled;
 
-  /** Takes over the first connection to the database, unless this fails. */
+  /**
+   * Opens the checksum file and the write-ahead log, and takes ownership of {@code connection}, the
+   * first connection to the database. If this throws, the caller must close the connection.
+   */
   Checkpoints(Path directory, Connection connection) throws IOException, SQLException {
     this.directory = directory;
     this.connection = connection;
@@ -66,14 +73,20 @@ final class Checkpoints implements AutoCloseable {
         : Optional.ofNullable(Files.readAttributes(file, BasicFileAttributes.class).fileKey());
   }
 
-  /** Runs a checkpoint if the log is long, or the last one was incomplete. */
+  /**
+   * Runs a checkpoint if the write-ahead log has reached {@link #FRAMES} frames, or the last
+   * checkpoint was incomplete.
+   */
   synchronized void runIfDue() throws IOException, SQLException {
     if (!isSettled || log.has(FRAMES)) {
       run();
     }
   }
 
-  /** Copies the log into the file, as far as readers allow. Returns whether that was all of it. */
+  /**
+   * Copies the write-ahead log into the SQLite file, as far as active readers allow. Returns
+   * whether the whole log was copied and the checksums were updated.
+   */
   synchronized boolean run() throws IOException, SQLException {
     isSettled = false;
     Sql.Row<Long> copied =
@@ -104,7 +117,9 @@ final class Checkpoints implements AutoCloseable {
   }
 
   /**
-   * Verifies {@link PageSums#STEP} blocks, unless a checkpoint is incomplete. Returns the damage.
+   * Verifies the checksums of {@link PageSums#STEP} 4 KiB blocks of the SQLite file, from block
+   * {@code first}, and describes any damage. The checksums are skipped while a checkpoint is
+   * incomplete.
    */
   synchronized Optional<String> verify(long first) {
     try {

@@ -11,7 +11,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Shrinks an SQLite file, which otherwise keeps the pages of deleted rows. An incremental vacuum
  * does so in small steps that need almost no free space. Files of earlier releases do not support
- * it until a full {@code VACUUM} has rewritten them once. Used by the writer only.
+ * it until a full {@code VACUUM} has rewritten them once. Only the database's writer thread uses
+ * it.
  */
 final class Compaction {
   private static final Logger LOG = LoggerFactory.getLogger(Compaction.class);
@@ -19,13 +20,22 @@ final class Compaction {
   private static final int INCREMENTAL = 2;
   private static final int PAGES_AT_ONCE = 256;
 
-  /** Free pages that a running node keeps, because the next blocks will use them. */
+  /**
+   * The bytes of free pages that a running node leaves in the SQLite file, because the next blocks
+   * will use them.
+   */
   private static final long SLACK_BYTES = 4 << 20;
 
-  /** The most data that is rewritten while new blocks wait: a few seconds of work. */
+  /**
+   * The most live data for which a running node does a full {@code VACUUM}, unless it is out of
+   * space. New blocks wait meanwhile, and this much takes a few seconds.
+   */
   private static final long QUICK_BYTES = 256 << 20;
 
-  /** A rewrite is expensive, so one that has failed is not repeated until the next start. */
+  /**
+   * Whether a full {@code VACUUM} has been attempted. It is expensive, so one that has failed is
+   * not repeated until the next start.
+   */
   private boolean triedRewrite;
 
   /** Makes a database that has no tables yet support incremental vacuums. */
@@ -37,7 +47,10 @@ final class Compaction {
     }
   }
 
-  /** See {@link Housekeeping#shrink}. */
+  /**
+   * Returns some free pages of the SQLite file to the file system, and returns whether more may
+   * remain. It implements {@link Housekeeping#shrink}.
+   */
   boolean step(Connection connection, Checkpoints checkpoints, long usableBytes, boolean isUrgent)
       throws IOException, SQLException {
     try (Statement sql = connection.createStatement()) {

@@ -4,7 +4,7 @@ import io.hotshot4j.query.Retention;
 import io.hotshot4j.support.internal.chain.RetentionAgeSearch;
 import java.util.function.LongUnaryOperator;
 
-/** Finds the oldest block that a retention covers. */
+/** Finds the oldest block that a {@link Retention} policy keeps. */
 final class Cutoff {
   private Cutoff() {}
 

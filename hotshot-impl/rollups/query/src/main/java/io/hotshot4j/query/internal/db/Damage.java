@@ -14,8 +14,8 @@ import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
 /**
- * Remembers that the files of a directory are damaged, until they are replaced. A marker file keeps
- * that over a restart. Thread-safe.
+ * Records that the files of a query database are damaged, until they are replaced. A marker file in
+ * their directory preserves that finding across restarts. Thread-safe.
  */
 final class Damage {
   private static final Logger LOG = LoggerFactory.getLogger(Damage.class);
@@ -37,12 +37,15 @@ final class Damage {
     this.directory = directory;
   }
 
-  /** Returns what is damaged, if anything. */
+  /** Returns a description of the damage that was found in the database's files, if any. */
   Optional<String> found() {
     return Optional.ofNullable(found);
   }
 
-  /** Returns the description of a failure that proves damage; empty for any other. */
+  /**
+   * Returns a description of the damage if an SQL failure proves that the database file is damaged;
+   * empty for any other failure.
+   */
   static Optional<String> shownBy(Path directory, SQLException failure) {
     SQLException origin = failure.getCause() instanceof SQLiteException cause ? cause : failure;
     boolean isDamage =
@@ -73,7 +76,10 @@ final class Damage {
     }
   }
 
-  /** Forgets the finding, because the files have been replaced. */
+  /**
+   * Clears the recorded damage and deletes its marker file. Called once the database's files have
+   * been replaced.
+   */
   synchronized void clear() throws IOException {
     Files.deleteIfExists(directory.resolve(MARKER));
     found = null;

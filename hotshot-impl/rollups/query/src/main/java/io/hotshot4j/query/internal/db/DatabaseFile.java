@@ -21,9 +21,9 @@ import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteDataSource;
 
 /**
- * The SQLite database of a directory, which is locked until this is closed. Damaged files are moved
- * aside and replaced by empty ones. One connection writes at a time; the others read beside it. Any
- * thread may get a connection, and the writer calls the rest.
+ * The SQLite database in a directory, which stays locked until this object is closed. Damaged files
+ * are moved aside and replaced by empty ones. One connection writes at a time; the others read
+ * beside it. Any thread may get a connection, and only the writer thread calls the other methods.
  */
 final class DatabaseFile implements Pool {
   private static final Logger LOG = LoggerFactory.getLogger(DatabaseFile.class);
@@ -38,12 +38,15 @@ final class DatabaseFile implements Pool {
       List.of(PageSums.NAME, PageSums.LOG, PageSums.DATABASE + "-shm", PageSums.DATABASE);
 
   /**
-   * The number of 4 KiB blocks whose checksums are verified at the start, which takes about a
-   * second. The {@link Scrubber} verifies all.
+   * The maximum number of 4 KiB blocks of the SQLite file whose checksums are verified when it is
+   * opened, which takes about a second. The {@link Scrubber} verifies the whole file later.
    */
   private static final long VERIFIED_AT_START = (1L << 30) / PageSums.BLOCK_BYTES;
 
-  /** Up to this size, SQLite checks the structure of a file that has no checksums yet. */
+  /**
+   * The largest file, in 4 KiB blocks, on which SQLite's integrity check runs at the start. The
+   * check runs only if the file has no checksums yet.
+   */
   private static final long INSPECTED_AT_START = (64L << 20) / PageSums.BLOCK_BYTES;
 
   private static final Duration READERS_TIMEOUT = Duration.ofSeconds(10);
@@ -164,7 +167,10 @@ final class DatabaseFile implements Pool {
         : Optional.of("its schema version is " + version + ", expected " + Schema.FILE_VERSION);
   }
 
-  /** Replaces the files by those of an empty database. The caller then clears the damage. */
+  /**
+   * Replaces the database's files by those of an empty database. The caller then calls {@link
+   * Damage#clear}.
+   */
   void replace() throws IOException, SQLException {
     shut();
     wasReplaced = true;
@@ -183,8 +189,8 @@ final class DatabaseFile implements Pool {
 
   /**
    * Moves the damaged files to a subdirectory, since they may hold the only copy of a block that
-   * the log has lost. Only two databases are kept: the latest, and the first, because its
-   * successors were filled from that log.
+   * the consensus log has lost. Only two damaged databases are kept: the latest, and the first,
+   * because all later ones were filled from that same log.
    */
   private void moveAside() throws IOException {
     Path aside = directory.resolve("replaced-first");
@@ -210,12 +216,15 @@ final class DatabaseFile implements Pool {
     }
   }
 
-  /** Returns whether the files have been replaced since the directory was locked. */
+  /** Returns whether the database's files have been replaced by empty ones since it was opened. */
   boolean wasReplaced() {
     return wasReplaced;
   }
 
-  /** Returns the checkpoints of the files that are open now. */
+  /**
+   * Returns the object that runs write-ahead log checkpoints for the open SQLite file; empty while
+   * the file is closed.
+   */
   Optional<Checkpoints> checkpoints() {
     return Optional.ofNullable(checkpoints);
   }
@@ -256,7 +265,7 @@ final class DatabaseFile implements Pool {
     }
   }
 
-  /** Closes all connections, after the queries that use them. */
+  /** Closes all connections, after waiting up to 10 seconds for the queries that use them. */
   private void shut() {
     HikariDataSource open = pool;
     pool = null;

@@ -27,8 +27,8 @@ final class DatabaseServer {
   private static final long VALIDATION_MILLIS = 1_000;
 
   /**
-   * Limits a migration's wait for table locks. It holds the writers' lock, so it must not queue
-   * behind VACUUM or pg_dump.
+   * The statement that limits a schema migration's wait for table locks. A migration holds the lock
+   * that all writers need, so it must not queue behind VACUUM or pg_dump.
    */
   private static final String BRIEF_LOCKS = "SET LOCAL lock_timeout = '200ms'";
 
@@ -41,8 +41,8 @@ final class DatabaseServer {
   private DatabaseServer() {}
 
   /**
-   * Checks the server and the role, and creates or migrates the tables. If they are current, this
-   * neither waits for a writer nor delays one.
+   * Checks the PostgreSQL version and the role's privileges, and creates or migrates the tables. If
+   * they are current, this neither waits for a writer nor delays one.
    *
    * @throws QueryException if the database cannot be used
    */
@@ -74,7 +74,10 @@ final class DatabaseServer {
     }
   }
 
-  /** Checks the existing tables now, so that the first write or pruning does not fail later. */
+  /**
+   * Throws if the database role lacks a privilege on an existing table, so that the first write or
+   * pruning does not fail later.
+   */
   private static void requirePrivileges(DatabaseAddress address, Connection connection)
       throws SQLException {
     String text =
@@ -130,8 +133,9 @@ final class DatabaseServer {
   }
 
   /**
-   * Replaces all connections once one has lost the primary. The others would each wait for their
-   * own timeout, or keep reading from a server that no longer receives blocks.
+   * Replaces all pooled connections once one of them has lost the primary PostgreSQL server. The
+   * others would each wait for their own timeout, or keep reading from a server that no longer
+   * receives blocks.
    */
   private record Failover(AtomicReference<HikariPoolMXBean> connections)
       implements SQLExceptionOverride {

@@ -27,14 +27,22 @@ interface Dialect {
    */
   void stream(PreparedStatement select) throws SQLException;
 
-  /** Translates a database failure for the caller. */
+  /**
+   * Converts an SQL failure to a {@link QueryException}, whose message starts with {@code what}.
+   */
   QueryException failure(String what, SQLException cause);
 
-  /** Records that the stored data is damaged, and returns the failure of the current operation. */
+  /**
+   * Records that the stored data is damaged, and returns the exception that the current operation
+   * should throw.
+   */
   default QueryException damaged(String what) {
     return new QueryException(what);
   }
 
-  /** Names the setting that selects another database. */
+  /**
+   * Returns a phrase for error messages that tells the operator which setting selects another
+   * database.
+   */
   String elsewhere();
 }

@@ -15,9 +15,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Holds an empty block back, and writes it in one transaction with the next block. Under a light
- * load up to every other block is empty, and its write would delay the view that decides a
- * transaction. After a crash, the engine repeats the held block. Thread-safe.
+ * Delays the write of an empty block, and writes it in one database transaction with the next
+ * block. Under a light load up to every other block is empty, and its write would delay the view
+ * that decides a transaction. After a crash, the consensus engine delivers the delayed block again.
+ * Thread-safe.
  */
 public final class EmptyBlockDeferringWriter implements ArchiveWriter {
   private final QueryDatabase database;
@@ -41,7 +42,10 @@ public final class EmptyBlockDeferringWriter implements ArchiveWriter {
     return mayWait ? flushed : flush();
   }
 
-  /** Writes the held block. If that fails, all later writes fail with the same cause. */
+  /**
+   * Writes the empty block whose write was delayed, if there is one. If that fails, all later
+   * writes fail with the same cause.
+   */
   @Override
   public synchronized CompletionStage<Void> flush() {
     if (!held.isEmpty()) {
@@ -102,7 +106,10 @@ public final class EmptyBlockDeferringWriter implements ArchiveWriter {
     return database.missingPayloads(limit);
   }
 
-  /** Begins to write the held block, which closing the database waits for. */
+  /**
+   * Starts to write the delayed empty block, if there is one. Closing the database waits for that
+   * write.
+   */
   @Override
   public void close() {
     flush();

@@ -15,19 +15,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Stores the ends of past epochs, without gaps from the first. They are needed to verify any later
- * block, so they are never pruned. The caller commits.
+ * Stores the last block of each past epoch with its finality proof ({@link EpochEnd}), without gaps
+ * from the first epoch. These are needed to verify any later block, so they are never pruned. The
+ * caller commits the transaction.
  *
  * <p>They are rows of the settings table. A table of their own would have to be created and granted
  * to each role, which a sequencer may have no right to do.
  */
 final class EpochEnds {
-  /** The first epoch whose end is not stored. */
+  /** The key, in the settings table, of the first epoch whose {@link EpochEnd} is not stored. */
   private static final String LATEST = "epoch";
 
   private static final String END_OF = "end_of_epoch_";
 
-  /** The first epoch whose ending block has not been pruned. */
+  /** The key, in the settings table, of the first epoch whose last block has not been pruned. */
   private static final String UNPRUNED = "unpruned_epoch";
 
   private static final String ROOT_BELOW = "root_below_";
@@ -35,8 +36,9 @@ final class EpochEnds {
   private EpochEnds() {}
 
   /**
-   * Keeps the root of the block tree below each ending block that is about to be pruned. Members
-   * sign that root for contracts, and only a sequencer's header has it.
+   * Saves, for each last block of an epoch that is about to be pruned, the root of the Merkle tree
+   * over the blocks below it. Members sign that root for L1 contracts, and only the sequencer
+   * application puts it into block headers.
    */
   static void keepRoots(Connection connection, long oldest, long until) throws SQLException {
     Epoch epoch = Schema.number(connection, UNPRUNED).map(Epoch::new).orElse(Epoch.FIRST);
@@ -54,8 +56,8 @@ final class EpochEnds {
   }
 
   /**
-   * Deletes the roots that {@link #keepRoots} saved, when their block tree is discarded. That tree
-   * may have been forged, and the next one does not check them.
+   * Deletes the block tree roots that {@link #keepRoots} saved. Called when their tree is
+   * discarded, because it may have been forged, and the tree that replaces it does not check them.
    */
   static void forgetRoots(Connection connection) throws SQLException {
     Sql.update(connection, "DELETE FROM settings WHERE name LIKE ?", ROOT_BELOW + "%");
@@ -65,7 +67,10 @@ final class EpochEnds {
     return Schema.setting(connection, ROOT_BELOW + height).map(Hash::parse);
   }
 
-  /** Adds the ends that the database lacks. Reads nothing while the first epoch lasts. */
+  /**
+   * Stores each {@link EpochEnd} in {@code known} that the database lacks. It does not read the
+   * database while the first epoch lasts.
+   */
   static void complete(Connection connection, EpochHistory known) throws SQLException {
     if (known.end(Epoch.FIRST).isEmpty()) {
       return;
@@ -78,7 +83,10 @@ final class EpochEnds {
     }
   }
 
-  /** Returns up to {@code limit} consecutive ends, starting with that of epoch {@code from}. */
+  /**
+   * Returns the stored {@link EpochEnd} of up to {@code limit} consecutive epochs, starting with
+   * epoch {@code from}.
+   */
   static List<EpochEnd> read(Connection connection, Epoch from, int limit) throws SQLException {
     List<EpochEnd> ends = new ArrayList<>();
     for (Epoch epoch = from; ends.size() < limit; epoch = epoch.next()) {

@@ -28,7 +28,7 @@ record Extent(long oldest, long height) {
     }
   }
 
-  /** Whether a block is there. */
+  /** Returns whether the height {@code at} is within this range of stored blocks. */
   boolean contains(long at) {
     return oldest <= at && at <= height;
   }

@@ -31,7 +31,7 @@ public final class FileCheck {
   private FileCheck() {}
 
   /**
-   * Reads all files, and describes each that is damaged.
+   * Reads all files of the query database in a directory, and describes each that is damaged.
    *
    * @throws QueryException if they cannot be read for another reason
    */
@@ -74,8 +74,8 @@ public final class FileCheck {
   }
 
   /**
-   * Returns a description of the damage if there is a marker file, or if the checksums exist but
-   * the database is missing or empty.
+   * Returns a description of the damage if the file {@link Damage#MARKER} records any, or if the
+   * checksum file exists but the SQLite file is missing or empty.
    */
   static Optional<String> noted(Path directory) throws IOException {
     Path marker = directory.resolve(Damage.MARKER);
@@ -92,7 +92,10 @@ public final class FileCheck {
         : Optional.empty();
   }
 
-  /** Compares the database with its checksums, except where the write-ahead log overrides it. */
+  /**
+   * Compares the SQLite file with its checksums, and describes the first mismatch. Pages that the
+   * write-ahead log overrides are skipped.
+   */
   static Optional<String> pages(Path directory) throws IOException {
     if (Files.notExists(directory.resolve(PageSums.NAME))
         || Files.notExists(directory.resolve(PageSums.DATABASE))) {
@@ -126,7 +129,10 @@ public final class FileCheck {
     }
   }
 
-  /** Has SQLite verify its trees and indexes, which is all that is possible without checksums. */
+  /**
+   * Runs SQLite's integrity check, and describes the damage if it finds any. No better check is
+   * possible for a file without checksums.
+   */
   static Optional<String> structure(Path directory, Connection connection) throws SQLException {
     return Sql.first(connection, "PRAGMA integrity_check(1)", row -> row.getString(1))
         .filter(result -> !result.equals("ok"))
@@ -136,8 +142,8 @@ public final class FileCheck {
   }
 
   /**
-   * Verifies the run files of both indexes, and describes each damaged one. Calls {@code
-   * betweenSteps} after about each MiB.
+   * Verifies the sorted files (runs) of both transaction indexes, and describes each damaged one.
+   * Calls {@code betweenSteps} after about each MiB.
    */
   static List<String> runs(
       Path directory, SqlChainReader.Connections database, Runnable betweenSteps)
@@ -163,8 +169,8 @@ public final class FileCheck {
   }
 
   /**
-   * Returns whether the current manifest still lists a run. If not, the run was deleted after a
-   * merge or pruning, which is no damage.
+   * Returns whether the index's current manifest still lists the file that {@code before} listed at
+   * {@code position}. If not, that file was deleted after a merge or pruning, which is not damage.
    */
   private static boolean stillLists(Optional<Manifest> now, Manifest before, int position) {
     return now.isPresent()

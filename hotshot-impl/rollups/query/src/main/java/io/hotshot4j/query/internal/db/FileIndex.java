@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A {@link HashIndex} beside an SQLite database, which stores its manifest and its journal. */
+/**
+ * A transaction index that keeps its entries in the files of a {@link HashIndex}, beside an SQLite
+ * database. The database stores the index's {@link Manifest} and its journal of recent entries.
+ */
 final class FileIndex implements TransactionIndex, HashIndex.Owner {
   private static final Logger LOG = LoggerFactory.getLogger(FileIndex.class);
   private static final String WRITING = "cannot write the query database's index";
@@ -32,14 +35,20 @@ final class FileIndex implements TransactionIndex, HashIndex.Owner {
   private static final String MANIFEST = "_index";
   private static final String SEALS = "_seals";
 
-  /** The names of the indexes by hash and by second hash. */
+  /**
+   * The names of the two transaction indexes: by a transaction's own hash, and by a second hash
+   * that the caller defines.
+   */
   static final List<String> NAMES = List.of("transactions", "second");
 
-  /** See {@link HashIndex#HashIndex}. */
+  /**
+   * The tuning of a {@link HashIndex}: the number of entries in memory at which they are written to
+   * a file, and the executor that writes, merges and deletes its files.
+   */
   record Tuning(int tableEntries, Executor background) {
     /**
-     * Returns the default tuning. An in-memory table then takes 4 MiB, or 8 MiB if its last block
-     * was large.
+     * Returns the default tuning. Each in-memory table of recent index entries then takes 4 MiB, or
+     * 8 MiB if the last block added to it was large.
      */
     static Tuning defaults() {
       return new Tuning(120_000, task -> DaemonThreads.start("query-index", task));
@@ -112,8 +121,8 @@ final class FileIndex implements TransactionIndex, HashIndex.Owner {
   }
 
   /**
-   * Moves the rows that schema 4 had for transactions into this index. Each step is a transaction,
-   * so the next start continues after a crash.
+   * Moves the rows of the {@code transactions} table, which was the index in schema version 4, into
+   * this index. Each step is a database transaction, so the next start continues after a crash.
    */
   void migrate() {
     long total = 0;

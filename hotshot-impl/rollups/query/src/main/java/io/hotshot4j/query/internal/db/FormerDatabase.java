@@ -19,8 +19,9 @@ final class FormerDatabase {
   private final Path directory;
 
   /**
-   * The log's height, which the current database must reach before the old one is deleted. Nothing
-   * is deleted while it is unknown. Changed by the writer only.
+   * The height of the consensus log, which the current database must reach before the H2 database
+   * of an earlier release is deleted. Nothing is deleted while it is unknown. Only the writer
+   * thread changes it.
    */
   private long target = Long.MAX_VALUE;
 
@@ -31,7 +32,10 @@ final class FormerDatabase {
     this.there = Files.exists(directory.resolve(FILES.get(0)));
   }
 
-  /** Sets the height of the engine's log, which the current database must reach. */
+  /**
+   * Sets the height of the consensus log, which the current database must reach before the old one
+   * is deleted.
+   */
   void expect(long height) {
     target = height;
     if (there) {
@@ -44,7 +48,8 @@ final class FormerDatabase {
   }
 
   /**
-   * Deletes the old database if the current one has reached the log's height and lacks no payload.
+   * Deletes the old database if the current one has reached the consensus log's height and lacks no
+   * payload.
    */
   void replacedBy(long height, SqlChainReader reader) {
     if (there && height >= target && reader.firstMissing(0, target + 1).isEmpty()) {

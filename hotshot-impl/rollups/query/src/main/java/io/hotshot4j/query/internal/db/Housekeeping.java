@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the retention to a query database: prunes old blocks and returns their space to the file
- * system. Every step is short and runs on the database's writer, so new blocks do not wait for
- * long. Thread-safe.
+ * Applies a {@link Retention} policy to a query database: prunes old blocks and returns their space
+ * to the file system. Every step is short and runs on the database's writer thread, so new blocks
+ * do not wait for long. Thread-safe.
  */
 public final class Housekeeping implements Pruner {
   private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
@@ -34,10 +34,16 @@ public final class Housekeeping implements Pruner {
   private volatile Guard copier = (until, latest) -> true;
   private volatile boolean hasCopier;
 
-  /** The blocks below this height are pruned whatever the retention is, except the latest one. */
+  /**
+   * The height below which blocks are pruned regardless of the retention policy, because payloads
+   * were lost with a replaced consensus log. The latest block is always kept.
+   */
   private volatile long lostUntil;
 
-  /** The timestamps that the last search for the cutoff used, by height; guarded by this. */
+  /**
+   * A cache of block timestamps by height, holding those that the last search for the oldest block
+   * to keep has read. Guarded by {@code this}.
+   */
   private Map<Long, Long> timestamps = Map.of();
 
   Housekeeping(QueryDatabase database, Dialect dialect) {
@@ -62,14 +68,18 @@ public final class Housekeeping implements Pruner {
   }
 
   /**
-   * Returns whether a copier is set. The backfill then also restores blocks past the retention,
-   * which the copier has yet to see.
+   * Returns whether {@link #copyWith} has set a callback that copies data out of blocks before they
+   * are pruned. The {@link Backfill} then also restores blocks that are too old to retain, since
+   * that callback has yet to see them.
    */
   boolean hasCopier() {
     return hasCopier;
   }
 
-  /** Tells the copier the oldest stored height, once no older blocks can be restored. */
+  /**
+   * Reports the oldest stored height to the callback of {@link #copyWith}, if one is set. Called
+   * once the {@link Backfill} can restore no older blocks.
+   */
   void onRestored() {
     if (hasCopier) {
       onWriter(() -> copier.allows(database.oldest(), database.height()));
@@ -130,7 +140,10 @@ public final class Housekeeping implements Pruner {
             });
   }
 
-  /** Prunes all that is due, in steps between other writes. On the writer. */
+  /**
+   * Prunes all blocks that are due, in small steps between other writes. Call it on the writer
+   * thread.
+   */
   void pruneInSteps() {
     if (pruneStep()) {
       database.run(this::pruneInSteps);
@@ -144,7 +157,8 @@ public final class Housekeeping implements Pruner {
 
   /**
    * Prunes a few blocks, and returns whether more are due. Another sequencer may prune first, so
-   * the guard is asked early, when blocks have half of their retention left.
+   * the {@link #guardWith} callback is asked early, when blocks are halfway through their retention
+   * period.
    */
   private boolean pruneStep() {
     long oldest = database.oldest();
@@ -189,7 +203,9 @@ public final class Housekeeping implements Pruner {
         });
   }
 
-  /** Reads outside a transaction, on the caller's thread. */
+  /**
+   * Runs a query on the caller's thread, outside a database transaction, and returns its result.
+   */
   <T> T read(SerialTransactions.Changes<T> query) {
     try (Connection connection = database.pool.getConnection()) {
       return query.make(connection);
@@ -198,7 +214,7 @@ public final class Housekeeping implements Pruner {
     }
   }
 
-  /** Runs a step on the writer and waits for it. */
+  /** Runs a task on the database's writer thread, waits for it, and returns its result. */
   <T> T onWriter(Supplier<T> step) {
     AtomicReference<T> result = new AtomicReference<>();
     try {

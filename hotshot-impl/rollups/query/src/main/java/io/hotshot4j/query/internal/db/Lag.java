@@ -19,7 +19,10 @@ final class Lag {
     required = Math.max(required, height);
   }
 
-  /** Samples both heights, and returns whether the database is behind. */
+  /**
+   * Records the database's height ({@code stored}) and the chain's height ({@code decided}) at time
+   * {@code nanos}, and returns whether the database is too far behind to answer queries.
+   */
   boolean observe(long stored, long decided, long nanos) {
     require(Math.min(stored, decided));
     boolean isLate = nanos - goalSince > LIMIT.toNanos();

@@ -10,7 +10,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * Stores the payloads that arrive after their headers, in a network with a DA committee. A limited
  * number wait in memory. The others, and those that the database has lost, are found by a scan that
- * looks up each missing payload in the log. Any thread may offer; one thread calls the rest.
+ * looks up each missing payload in the consensus log. Any thread may call {@link #offer}; one
+ * thread stores the payloads.
  */
 final class LatePayloads {
   static final int MAX_WAITING = 1024;
@@ -19,8 +20,9 @@ final class LatePayloads {
   private static final long MIN_PAUSE = TimeUnit.SECONDS.toNanos(10);
 
   /**
-   * The pause after a scan, as a multiple of its duration. Scans thus take at most a tenth of the
-   * time, since a node may never get some payloads.
+   * The pause after a scan of the consensus log for missing payloads, as a multiple of its
+   * duration. Scans thus take at most a tenth of the time, since a node may never get some
+   * payloads.
    */
   private static final int PAUSE_FACTOR = 9;
 
@@ -41,7 +43,7 @@ final class LatePayloads {
     this.scanStart = nanos;
   }
 
-  /** Keeps a payload until it is stored, if there is capacity. */
+  /** Queues a payload in memory until {@link #step} stores it. Drops it if the queue is full. */
   synchronized void offer(long height, Payload payload) {
     if (waiting.size() < MAX_WAITING
         && bytes < MAX_BYTES
@@ -50,7 +52,10 @@ final class LatePayloads {
     }
   }
 
-  /** Stores or looks up one payload up to a height. Returns false if there was nothing to do. */
+  /**
+   * Stores one queued payload, or else looks up one missing payload in the consensus log, for a
+   * block up to height {@code top}. Returns false if there was nothing to do.
+   */
   boolean step(long top, long nanos) {
     Optional<Map.Entry<Long, Payload>> first = first().filter(each -> each.getKey() <= top);
     if (first.isPresent()) {

@@ -17,16 +17,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes blocks to a database in files, and never lets that stop the engine. Normally the engine
- * waits for each write. If one fails, or the database is damaged or far behind, a {@link LogCopier}
- * copies from the log instead, until it has caught up. Thread-safe.
+ * Writes blocks to an SQLite query database on disk, and never lets a failed write stop the
+ * consensus engine. Normally the engine waits for each write. If one fails, or the database is
+ * damaged or far behind, a {@link LogCopier} copies from the consensus log instead, until it has
+ * caught up. Thread-safe.
  */
 public final class LocalWriter implements ArchiveWriter {
   private static final Logger LOG = LoggerFactory.getLogger(LocalWriter.class);
 
   /**
-   * The most blocks that a starting node waits for the database to write. A longer gap is filled in
-   * the background.
+   * The most blocks that the query database may lack for a starting node to wait until they are
+   * written. A longer gap is filled in the background.
    */
   static final int MAX_REPLAYED = 100;
 
@@ -44,7 +45,10 @@ public final class LocalWriter implements ArchiveWriter {
     database.watch(backlog::failure);
   }
 
-  /** Starts a writer for one run of a node. See {@link LogCopier#start}. */
+  /**
+   * Starts a writer, which is used until its node stops. {@code retrieves} is whether the node
+   * fetches the payloads that it lacks.
+   */
   public static LocalWriter start(QueryDatabase database, DecidedLog log, boolean retrieves) {
     LogCopier backlog = new LogCopier(database, log, retrieves, System::nanoTime);
     LocalWriter writer = new LocalWriter(database, backlog);
@@ -93,8 +97,9 @@ public final class LocalWriter implements ArchiveWriter {
   }
 
   /**
-   * Writes a late payload directly, or passes it to the backlog if that is copying or the write
-   * fails. The backlog then keeps copying while the database lacks this payload or its block.
+   * Writes a payload that arrived after its block, or passes it to the {@link LogCopier} if that is
+   * copying or the write fails. The copier then stays active while the database lacks this payload
+   * or its block.
    */
   @Override
   public CompletionStage<Void> addPayload(long height, Payload payload) {

@@ -27,18 +27,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies decided blocks from the node's log to the database in the background, so that consensus
- * does not depend on the database. The engine only reports how far the chain has come, and never
- * waits or fails. A thread copies the blocks after the database's latest one, whatever height the
- * database has at that moment. Memory use does not depend on how far it is behind.
+ * Copies decided blocks from the node's consensus log to the query database in the background, so
+ * that consensus does not depend on the database. The engine only reports how far the chain has
+ * come, and never waits or fails. A thread copies the blocks after the database's latest one,
+ * whatever height the database has at that moment. Memory use does not depend on how far it is
+ * behind.
  *
- * <p>For a database in files it stands by while a {@link LocalWriter} writes, and takes over to
- * replace damaged files or to catch up. Thread-safe.
+ * <p>For an SQLite database on disk, it is idle while a {@link LocalWriter} writes, and takes over
+ * to replace damaged files or to catch up. Thread-safe.
  */
 public final class LogCopier implements ArchiveWriter {
   /**
-   * The most blocks in one database transaction. It must end long before the server counts as
-   * unavailable.
+   * The most blocks in one database transaction. That transaction must end long before the server
+   * counts as unavailable.
    */
   static final int BLOCKS_AT_ONCE = 32;
 
@@ -47,19 +48,22 @@ public final class LogCopier implements ArchiveWriter {
   private static final long SAVE_EVERY = TimeUnit.SECONDS.toNanos(10);
 
   /**
-   * How long to wait before skipping blocks that both the database and this log lack. Other
-   * sequencers get this time to notice a failover and fill the gap.
+   * How long to wait, in nanoseconds, before skipping blocks that both a shared database and this
+   * node's consensus log lack. Other sequencers get this time to notice a failover and fill the
+   * gap.
    */
   static final long GAP_TIMEOUT = TimeUnit.SECONDS.toNanos(60);
 
   /**
-   * Replaces {@link #GAP_TIMEOUT} if the database is empty, because skipping then loses no block.
+   * How long to wait, in nanoseconds, before skipping blocks that the consensus log lacks if the
+   * database is empty. It is shorter than {@link #GAP_TIMEOUT}, because skipping then loses no
+   * block.
    */
   private static final long EMPTY_TIMEOUT = TimeUnit.SECONDS.toNanos(3);
 
   /**
-   * The shortest time between replacements of damaged files. It limits the work and the warnings if
-   * a disk damages each new file.
+   * The shortest time in nanoseconds between replacements of damaged database files. It limits the
+   * work and the warnings if a disk damages each new file.
    */
   private static final long RENEW_EVERY = TimeUnit.SECONDS.toNanos(5);
 
@@ -75,10 +79,16 @@ public final class LogCopier implements ArchiveWriter {
   private final Semaphore news = new Semaphore(0);
   private volatile boolean isClosed;
 
-  /** Whether another writer stores the blocks, so that this only follows the tree. */
+  /**
+   * Whether a {@link LocalWriter} stores the blocks, so that this copier copies nothing and only
+   * keeps its block tree up to date.
+   */
   private volatile boolean standsBy;
 
-  /** The engine reports the blocks above this height. */
+  /**
+   * The height at which this copier last started or resumed. The consensus engine reports the
+   * decided blocks above it.
+   */
   private volatile long start;
 
   // Guarded by this.
@@ -110,7 +120,8 @@ public final class LogCopier implements ArchiveWriter {
   }
 
   /**
-   * Starts to copy whatever the engine reports.
+   * Creates a copier and starts its thread, which copies the blocks that the consensus engine
+   * reports as decided.
    *
    * @param retrieves whether the node fetches the payloads that it lacks
    */
@@ -123,7 +134,10 @@ public final class LogCopier implements ArchiveWriter {
     return this;
   }
 
-  /** Stops copying and leaves the writing to another writer, which continues after this tree. */
+  /**
+   * Stops copying and leaves the writing to a {@link LocalWriter}. The chain continues from the
+   * block tree {@code below}, whose size is the current height.
+   */
   synchronized void standBy(BlockTree below) {
     tree = below;
     start = below.size();
@@ -134,13 +148,13 @@ public final class LogCopier implements ArchiveWriter {
     return standsBy;
   }
 
-  /** Copies from the log until the database has caught up. */
+  /** Resumes copying from the consensus log in the background, until the database has caught up. */
   synchronized void takeOver() {
     standsBy = false;
     noted();
   }
 
-  /** Returns why the last step failed, if it did. */
+  /** Returns why the last attempt to copy to the database failed, if it did. */
   Optional<String> failure() {
     return retries.trouble();
   }
@@ -177,8 +191,8 @@ public final class LogCopier implements ArchiveWriter {
   }
 
   /**
-   * Returns the height of the restored snapshot, or else that of the highest known block tree that
-   * a header in the log confirms.
+   * Returns the height from which the application resumes: that of a restored snapshot, or else
+   * that of the highest stored {@link BlockTree} whose root a header in the consensus log confirms.
    */
   @Override
   public long resumeFrom(long lastDecided) {
@@ -204,8 +218,8 @@ public final class LogCopier implements ArchiveWriter {
   }
 
   /**
-   * Returns whether the log's header at the tree's height commits to this tree. The empty block
-   * that the engine proposes for a late leader does not.
+   * Returns whether the block at the tree's height in the consensus log has this tree's root in its
+   * header. An empty block that the engine proposed because the leader's build was late does not.
    */
   private boolean isTrue(BlockTree below) {
     try {
@@ -237,7 +251,8 @@ public final class LogCopier implements ArchiveWriter {
 
   /**
    * Returns the heights of missing payloads, or none while the database is unavailable. That is
-   * safe because no payload is missing below a saved tree.
+   * safe because the node then resumes from the block tree that {@link DecidedLog#saved} returns,
+   * and no payload is missing below that tree's height.
    */
   @Override
   public List<Long> missingPayloads(int limit) {
@@ -297,7 +312,10 @@ public final class LogCopier implements ArchiveWriter {
     return Optional.ofNullable(latest).map(entry -> new Point(entry.block(), tree));
   }
 
-  /** Reads the latest block from the log, for a node that has decided nothing since its start. */
+  /**
+   * Reads the latest block from the consensus log, for a node that has decided nothing since its
+   * start.
+   */
   private synchronized Optional<Point> tipInLog() {
     return log.at(tree.size()).map(entry -> new Point(entry.block(), tree));
   }
@@ -325,7 +343,10 @@ public final class LogCopier implements ArchiveWriter {
     }
   }
 
-  /** Does the next piece of work. Returns false if there was none, or it failed. */
+  /**
+   * Does one unit of background work, such as copying a few blocks to the database or replacing its
+   * damaged files. Returns false if there was nothing to do, or it failed.
+   */
   boolean step() {
     observe();
     long stored = database.height();
@@ -390,8 +411,8 @@ public final class LogCopier implements ArchiveWriter {
   }
 
   /**
-   * Writes the next blocks. Those that other sequencers have written first are compared instead,
-   * and still reported to this node's listeners.
+   * Copies the next blocks from the consensus log to the database. Those that other sequencers have
+   * written first are compared instead, and still reported to this node's listeners.
    */
   private boolean copy(long stored, long last) {
     long first = Math.min(Math.min(stored, Math.max(checked, start)) + 1, last);
@@ -441,8 +462,8 @@ public final class LogCopier implements ArchiveWriter {
 
   /**
    * Restarts the database at a later block, which discards its older blocks. This is needed if the
-   * log lacks the next block, because the log began at a snapshot or the database has lost blocks.
-   * Returns false while it waits for another sequencer to fill the gap.
+   * consensus log lacks the next block, because the log began at a snapshot or the database has
+   * lost blocks. Returns false while it waits for another sequencer to fill the gap.
    */
   private boolean skipGap(long stored) {
     long now = nanoClock.getAsLong();
@@ -472,8 +493,9 @@ public final class LogCopier implements ArchiveWriter {
   }
 
   /**
-   * Saves a tree, so that a node can start without the database and without reading its whole log.
-   * The engine fetches only the payloads above that tree then, so none below it may be missing.
+   * Periodically saves a block tree with {@link DecidedLog#save}, so that a node can start without
+   * the database and without reading its whole consensus log. The engine then fetches only the
+   * payloads above that tree's height, so the tree is not saved while one below is missing.
    */
   private void save(long top) {
     long now = nanoClock.getAsLong();

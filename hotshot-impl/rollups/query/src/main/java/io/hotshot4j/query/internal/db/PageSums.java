@@ -11,8 +11,9 @@ import java.util.SortedSet;
 import java.util.zip.CRC32C;
 
 /**
- * The checksums that SQLite's pages lack, in a file beside the database. After a header it has a
- * CRC-32C for each 4 KiB of the database, or 0 where that is not known yet. Not thread-safe.
+ * Keeps checksums of an SQLite file, whose pages have none, in a second file beside it. After a
+ * header, that file has a CRC-32C for each 4 KiB block of the database, or 0 where that is not
+ * known yet. Not thread-safe.
  *
  * <p>Closing any descriptor of the database releases SQLite's POSIX locks on it. So a process that
  * uses the database must close this after its last connection.
@@ -49,7 +50,10 @@ final class PageSums implements AutoCloseable {
     }
   }
 
-  /** Returns the number of blocks that the database has, or had when it was last recorded. */
+  /**
+   * Returns the number of 4 KiB blocks in the SQLite file, or the number that it had when its
+   * checksums were last recorded if that is greater.
+   */
   long blocks() throws IOException {
     return Math.max(present(), (sums.length() - HEADER_BYTES) / Integer.BYTES);
   }
@@ -63,7 +67,10 @@ final class PageSums implements AutoCloseable {
     return new Mark(header.getLong(), header.getLong());
   }
 
-  /** Records the present content of blocks and the length of the database, durably. */
+  /**
+   * Recomputes the checksums of these 4 KiB blocks of the SQLite file, and durably stores them with
+   * the file's length and {@code mark}.
+   */
   void record(SortedSet<Long> blocks, Mark mark) throws IOException {
     long present = present();
     List<Long> changed = List.copyOf(blocks.headSet(present));
@@ -83,8 +90,9 @@ final class PageSums implements AutoCloseable {
   }
 
   /**
-   * Returns the blocks that do not match their checksums, among {@link #STEP} blocks from {@code
-   * first}. If all match and the file is writable, it records the checksums that were unknown.
+   * Returns the 4 KiB blocks of the SQLite file that do not match their checksums, among {@link
+   * #STEP} blocks from {@code first}. If all match and the checksum file is writable, it records
+   * the checksums that were unknown.
    */
   List<Long> mismatches(long first) throws IOException {
     int count = (int) Math.max(0, Math.min(STEP, blocks() - first));
@@ -108,7 +116,7 @@ final class PageSums implements AutoCloseable {
     return mismatches;
   }
 
-  /** Describes a mismatch. */
+  /** Returns a message saying that a 4 KiB block of the SQLite file does not match its checksum. */
   static String describe(Path directory, long block) {
     return "%s does not match %s at byte %s"
         .formatted(directory.resolve(DATABASE), NAME, block * BLOCK_BYTES);

@@ -22,8 +22,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores payloads and indexes their transactions. Any thread reads. The writer makes the changes,
- * and ends each transaction with {@link #commit} or {@link #rollBack}.
+ * Stores payloads and indexes their transactions. Any thread reads. The writer thread makes the
+ * changes, and ends each database transaction with {@link #commit} or {@link #rollBack}.
  *
  * <p>If there is a {@link PayloadLog}, a large payload that comes with its block is not copied: the
  * block is {@link PayloadState#HELD} and has no row in {@code payloads}. A payload that comes later
@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class PayloadStore {
   /**
-   * The largest payload that is copied into the database although the log has it. Such a copy takes
-   * one page, and is quicker to read than the log.
+   * The size of the largest payload that is copied into the database although the consensus log has
+   * it too. Such a copy takes one page, and is quicker to read than the log.
    */
   static final int MAX_COPIED_BYTES = 4096;
 
@@ -57,13 +57,15 @@ final class PayloadStore {
     this.log = log;
   }
 
-  /** Keeps everything in the database's tables. */
+  /**
+   * Creates a store that keeps all payloads and both transaction indexes in the database's tables.
+   */
   static PayloadStore inTables() {
     return new PayloadStore(
         new SqlTransactionIndex(""), new SqlTransactionIndex("2"), Optional.empty());
   }
 
-  /** Keeps the indexes in files beside an SQLite database. */
+  /** Creates a store that keeps its transaction indexes in files beside an SQLite database. */
   static PayloadStore inFiles(
       Path directory,
       SerialTransactions database,
@@ -92,7 +94,10 @@ final class PayloadStore {
     store(connection, block.height().value(), payload, isCopied);
   }
 
-  /** Stores the payload of a block that is there, unless it has one. */
+  /**
+   * Stores the payload of a block that was stored without one. Does nothing if the block already
+   * has its payload.
+   */
   void fill(Connection connection, Block block, Payload payload) throws SQLException {
     long height = block.height().value();
     if (Sql.update(connection, "DELETE FROM missing_payloads WHERE height = ?", height) > 0) {
@@ -133,7 +138,10 @@ final class PayloadStore {
     return hashes;
   }
 
-  /** Removes the oldest blocks from the indexes, before their rows are deleted. */
+  /**
+   * Removes the transactions of the oldest blocks, {@code from} to {@code until} exclusive, from
+   * the transaction indexes. Call it before their rows are deleted.
+   */
   void forget(Connection connection, long from, long until) throws SQLException {
     byHash.forget(connection, from, until, Transaction::hash);
     Function<Transaction, Hash> second = secondHash;
@@ -142,7 +150,7 @@ final class PayloadStore {
     }
   }
 
-  /** Empties the indexes. */
+  /** Removes all entries from both transaction indexes. */
   void clear(Connection connection) throws SQLException {
     byHash.clear(connection);
     bySecondHash.clear(connection);
@@ -157,7 +165,10 @@ final class PayloadStore {
     bySecondHash.rollBack();
   }
 
-  /** Flushes and merges the indexes' files if that is due. Call it between transactions. */
+  /**
+   * Flushes and merges the files of the transaction indexes if that is due. Call it between
+   * database transactions.
+   */
   void maintain() {
     byHash.maintain();
     bySecondHash.maintain();
@@ -212,7 +223,10 @@ final class PayloadStore {
                     : row.content());
   }
 
-  /** Returns whether some payloads are only in the log. */
+  /**
+   * Returns whether large payloads are read from the consensus log instead of being copied into the
+   * database.
+   */
   boolean readsLog() {
     return log.isPresent();
   }
@@ -230,7 +244,10 @@ final class PayloadStore {
             });
   }
 
-  /** Returns the highest block below a height whose payload only the log has. */
+  /**
+   * Returns the highest height below {@code until} whose payload is in the consensus log only, with
+   * no copy in the database.
+   */
   static Optional<Long> lastInLog(SqlChainReader chain, long until) {
     return chain.first(LAST_IN_LOG, row -> row.getLong(1), until, PayloadState.HELD.ordinal());
   }

@@ -11,7 +11,10 @@ interface Pool extends AutoCloseable {
   /** Discards a connection whose state is unknown. */
   void evict(Connection connection);
 
-  /** Called by the writer after each transaction. */
+  /**
+   * Lets the pool do upkeep, such as an SQLite checkpoint. The writer thread calls it after each
+   * committed transaction.
+   */
   default void committed() {}
 
   @Override

@@ -7,11 +7,14 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 
-/** PostgreSQL, which several sequencers may write to at once. */
+/** The SQL dialect of PostgreSQL, where several sequencers may write to one database at once. */
 final class PostgresDialect implements Dialect {
   static final int STATEMENT_SECONDS = 30;
 
-  /** The longest time for which a frozen sequencer keeps the others from writing. */
+  /**
+   * How long a session may be idle within a transaction before the server ends it. This limits how
+   * long a frozen sequencer keeps the others from writing.
+   */
   private static final int IDLE_SECONDS = 20;
 
   /**
@@ -35,7 +38,7 @@ final class PostgresDialect implements Dialect {
   }
 
   /**
-   * Statements that replace the server's timeouts.
+   * Returns SQL statements that override the server's timeouts with this library's.
    *
    * @param scope SESSION, or LOCAL for one transaction
    */

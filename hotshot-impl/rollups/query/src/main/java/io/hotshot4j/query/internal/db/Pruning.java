@@ -16,7 +16,7 @@ import java.util.Optional;
  * the proofs and totals of the remaining blocks need. The caller commits.
  */
 final class Pruning {
-  /** The tables whose rows are keyed by block height. */
+  /** The SQL tables whose rows are keyed by block height. */
   private static final List<String> BY_HEIGHT =
       List.of("payloads", "namespaces", "missing_payloads", "blocks");
 
@@ -68,7 +68,8 @@ final class Pruning {
   }
 
   /**
-   * Returns the tree's peaks as nodes to store. It omits a peak of level 0, which a header holds.
+   * Returns the roots of the tree's complete subtrees (its peaks) as nodes to store. It omits a
+   * peak that covers a single block, whose hash the next block holds.
    */
   static List<TreeNode> peaks(BlockTree tree) {
     List<TreeNode> nodes = new ArrayList<>();
@@ -83,7 +84,7 @@ final class Pruning {
     return nodes;
   }
 
-  /** Inserts the nodes that are not there yet. */
+  /** Inserts those of the block tree's nodes that are not stored yet. */
   static int[] insertNodes(Connection connection, List<TreeNode> nodes) throws SQLException {
     try (PreparedStatement insert =
         connection.prepareStatement(

@@ -67,7 +67,10 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
   private volatile boolean hasOpened;
   private volatile Supplier<Optional<String>> filler = Optional::empty;
 
-  /** Guarded by this. */
+  /**
+   * The index of transactions by a caller-defined hash; null until first requested. Guarded by
+   * {@code this}.
+   */
   private @Nullable SqlSecondHashes secondHashes;
 
   private QueryDatabase(Backend backend) {
@@ -162,8 +165,8 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
   }
 
   /**
-   * Checks the server, if any, and loads the stored range and the indexing progress. It runs at the
-   * start and after each failure, since another server may answer by then.
+   * Checks the server, if any, and loads the range of stored blocks and the indexing progress. It
+   * runs at the start and after each failure, since another server may answer by then.
    */
   private void prepare(Optional<Runnable> server) {
     server.ifPresent(Runnable::run);
@@ -174,7 +177,10 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     namespaces.wake();
   }
 
-  /** Returns what is damaged in the files, until they are replaced. */
+  /**
+   * Returns a description of the damage found in the database's files; empty if there is none, or
+   * once they are replaced.
+   */
   Optional<String> damage() {
     return file.flatMap(open -> open.damage.found());
   }
@@ -204,7 +210,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
         });
   }
 
-  /** Finds out which blocks the database has now. */
+  /** Reads the range of blocks that the database has now, and updates the cached heights. */
   Extent refresh() {
     return update("cannot read the query database", (connection, there) -> there);
   }
@@ -259,18 +265,25 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
   }
 
   /**
-   * Sets a source of further failures for {@link #trouble}: those of the task that copies the log.
+   * Sets the supplier through which {@link #trouble} also reports the failures of the {@link
+   * LogCopier}.
    */
   void watch(Supplier<Optional<String>> failure) {
     filler = failure;
   }
 
-  /** Returns whether the database was found to hold another chain. */
+  /**
+   * Returns whether the database was found to hold another network's chain, or a block that
+   * conflicts with a decided one.
+   */
   boolean holdsOtherChain() {
     return chain.mismatch().isPresent();
   }
 
-  /** Returns whether the database has files that can be rebuilt. */
+  /**
+   * Returns whether the database is in SQLite files on disk, which can be rebuilt, rather than in
+   * memory or on a server.
+   */
   public boolean isInDirectory() {
     return file.isPresent();
   }
@@ -295,7 +308,10 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     return arrivals.size();
   }
 
-  /** Returns the internal reader, which also answers during a rebuild. */
+  /**
+   * Returns the reader for internal use, which also answers while the database is being rebuilt
+   * from the consensus log.
+   */
   public SqlChainReader reader() {
     return reader;
   }
@@ -333,8 +349,8 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
 
   /**
    * Returns the highest height that both the node and the database have. Returns 0, to replay from
-   * the start, if the database lacks the tree at that height, as after another sequencer has pruned
-   * it.
+   * the start, if the database lacks the {@link BlockTree} at that height, as after another
+   * sequencer has pruned it.
    */
   @Override
   public long resumeFrom(long lastDecided) {
@@ -472,14 +488,20 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     return now;
   }
 
-  /** Makes changes that may move the oldest height. On the writer. */
+  /**
+   * Runs changes in one database transaction, and then reloads the oldest stored height, which they
+   * may have moved. Call it on the writer thread.
+   */
   <T> T change(String what, SerialTransactions.Changes<T> changes) {
     T result = atOnce(what, changes);
     oldest = atOnce(what, Extent::read).oldest();
     return result;
   }
 
-  /** Makes a change after all earlier ones, and repeats it while the server is unavailable. */
+  /**
+   * Queues a change for the writer thread, which runs it after all earlier ones, and repeats it
+   * while the server is unavailable.
+   */
   CompletableFuture<Void> run(Runnable change) {
     return writer.insist(
         () -> {

@@ -17,13 +17,19 @@ public final class ReadGate implements SqlChainReader.Gate {
 
   private final QueryDatabase database;
 
-  /** The height at which a rebuild ends. */
+  /**
+   * The height that the database must reach, while it is being rebuilt, before it answers clients
+   * again.
+   */
   private volatile long goal;
 
   private volatile LongSupplier logged = () -> 0;
   private volatile boolean backfills;
 
-  /** Counts the events after which blocks below the oldest one may have to be restored. */
+  /**
+   * Counts the events, such as a restart of the chain at a snapshot, after which the {@link
+   * Backfill} may have to restore blocks below the oldest stored one.
+   */
   private final AtomicLong openings = new AtomicLong(1);
 
   private volatile long restored;
@@ -32,13 +38,20 @@ public final class ReadGate implements SqlChainReader.Gate {
     this.database = database;
   }
 
-  /** Provides the height of the node's log, until the engine reports it. */
+  /**
+   * Sets the source of the consensus log's height, used until the engine starts and reports that
+   * height. A database below it counts as incomplete. {@code withBackfill} is whether a {@link
+   * Backfill} will run.
+   */
   public void expect(LongSupplier height, boolean withBackfill) {
     logged = height;
     backfills |= withBackfill;
   }
 
-  /** Takes the height of the log from an engine that starts. */
+  /**
+   * Records the height of the consensus log, as the engine reports it when it starts. A rebuild in
+   * progress then ends at that height.
+   */
   void expect(long lastDecided) {
     logged = () -> lastDecided;
     if (isRebuilding()) {
@@ -52,7 +65,8 @@ public final class ReadGate implements SqlChainReader.Gate {
   }
 
   /**
-   * Makes client reads fail until the database has reached the height that the engine will report.
+   * Makes client reads fail until the database has reached the height of the consensus log, which
+   * the engine reports when it starts.
    */
   void rebuild() {
     rebuildTo(UNKNOWN);
@@ -62,19 +76,26 @@ public final class ReadGate implements SqlChainReader.Gate {
     return database.height() < goal;
   }
 
-  /** Records that a backfill runs, which has yet to look at the database. */
+  /**
+   * Records that a {@link Backfill} exists, so that blocks below the oldest stored one count as
+   * being restored until it has checked the database.
+   */
   void backfills() {
     backfills = true;
   }
 
-  /** Records that there may be blocks to restore. */
+  /**
+   * Records that the {@link Backfill} must check again for blocks to restore below the oldest
+   * stored one.
+   */
   void reopen() {
     openings.incrementAndGet();
   }
 
   /**
-   * Returns the number of {@link #reopen} events so far. A backfill reads it before it looks at the
-   * database, and passes it to {@link #restored} afterwards.
+   * Returns a counter that {@link #reopen} increments whenever there may be older blocks to
+   * restore. A {@link Backfill} reads it before it checks the database, and passes it to {@link
+   * #restored} afterwards.
    */
   long openings() {
     return openings.get();
@@ -84,14 +105,19 @@ public final class ReadGate implements SqlChainReader.Gate {
     restored = seen;
   }
 
-  /** Whether a backfill has yet to add blocks below the oldest one, or their tree. */
+  /**
+   * Returns whether a {@link Backfill} has yet to add blocks below the oldest stored one, or their
+   * part of the block tree.
+   */
   boolean isRestoring() {
     return backfills
         && restored != openings.get()
         && database.housekeeping().read(Backfill::isOpen);
   }
 
-  /** Returns why the database gives no answers. */
+  /**
+   * Returns why the database refuses clients' reads, if it does: it is damaged or being rebuilt.
+   */
   Optional<String> outage() {
     Optional<String> damage = database.damage();
     long until = goal;

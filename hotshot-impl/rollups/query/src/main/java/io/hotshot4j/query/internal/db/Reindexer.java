@@ -34,14 +34,18 @@ final class Reindexer implements AutoCloseable {
   private static final String NAMESPACES_FROM = "namespaces_from";
   private static final String REPEATS_FROM = "repeats_from";
 
-  /** The blocks, each with the number of transactions that it was the first to have. */
+  /**
+   * The query for the blocks in a range of heights, each with the number of its transactions that
+   * no earlier block has.
+   */
   private static final String FIRSTS =
       "SELECT blocks.header, blocks.leaf, totals.transactions FROM blocks JOIN totals"
           + " ON totals.level = 0 AND totals.position = blocks.height"
           + " WHERE blocks.height >= ? AND blocks.height < ?";
 
   /**
-   * The pause after a step, as a multiple of its duration, so the thread works a fifth of the time.
+   * The pause after indexing one range of blocks, as a multiple of its duration, so the thread
+   * works a fifth of the time.
    */
   private static final int PAUSE_FACTOR = 4;
 
@@ -54,8 +58,8 @@ final class Reindexer implements AutoCloseable {
   private final CountDownLatch closing = new CountDownLatch(1);
 
   /**
-   * Whether the thread has been started. It stays set after a failure, which prevents a restart
-   * until {@link #load}.
+   * Whether the background indexing thread has been started. It stays set after a failure, which
+   * prevents a restart until {@link #load}.
    */
   private final AtomicBoolean isRunning = new AtomicBoolean();
 
@@ -80,21 +84,25 @@ final class Reindexer implements AutoCloseable {
   }
 
   /**
-   * Creates the reindexer for the later positions of transactions that were decided more than once.
+   * Creates the reindexer that adds the later positions of transactions that were decided more than
+   * once to the index by hash.
    */
   static Reindexer ofRepeats(QueryDatabase database) {
     return new Reindexer(database, REPEATS_FROM, 1_024, Reindexer::repeats);
   }
 
-  /** Records that a new database has no blocks of an earlier release. */
+  /**
+   * Marks all reindexing as complete. Called for a new database, which has no blocks of an earlier
+   * release.
+   */
   static void nothingToDo(Connection connection) throws SQLException {
     Schema.putSetting(connection, NAMESPACES_FROM, "1");
     Schema.putSetting(connection, REPEATS_FROM, "1");
   }
 
   /**
-   * Loads the stored progress. Without any, indexing starts at the latest block. Called on the
-   * writer.
+   * Loads the height down to which blocks have been indexed. If none is stored, indexing starts at
+   * the latest block. Called on the writer thread.
    */
   void load() {
     from =
@@ -210,8 +218,8 @@ final class Reindexer implements AutoCloseable {
   }
 
   /**
-   * Stores the namespace tables that a reader had to compute. A failure is only logged, since the
-   * next reader computes them again.
+   * Stores the {@link NamespaceTable} of each block for which a reader found none and computed it
+   * from the payload. A failure is only logged, since the next reader computes them again.
    */
   static void keepTables(QueryDatabase database, Map<Long, NamespaceTable> tables) {
     try {

@@ -12,12 +12,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Retries steps that fail transiently on the database, and remembers the last failure. Thread-safe.
+ * Retries database operations that fail transiently, and remembers the last failure. Thread-safe.
  */
 final class RetryPolicy implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RetryPolicy.class);
 
-  /** How long one step may take before the server counts as unavailable. */
+  /** How long one database operation may take before the server counts as unavailable. */
   static final Duration SILENCE = Duration.ofSeconds(5);
 
   private final long pauseMillis;
@@ -33,9 +33,9 @@ final class RetryPolicy implements AutoCloseable {
   }
 
   /**
-   * Repeats a step until it succeeds.
+   * Repeats a database operation until it succeeds, and returns its result.
    *
-   * @throws QueryException if the failure is permanent, or this is closed
+   * @throws QueryException if the failure is permanent, or this policy is closed
    */
   <T> T insist(Supplier<T> step) {
     while (true) {
@@ -49,7 +49,10 @@ final class RetryPolicy implements AutoCloseable {
     }
   }
 
-  /** Tries a step once, and remembers a transient failure until a step succeeds. */
+  /**
+   * Tries a database operation once. A transient failure is thrown, and also reported by {@link
+   * #trouble} until an operation succeeds.
+   */
   <T> T once(Supplier<T> step) {
     busySince = nanoClock.getAsLong();
     try {
@@ -70,8 +73,8 @@ final class RetryPolicy implements AutoCloseable {
   }
 
   /**
-   * Runs a part of a step that does not count towards {@link #SILENCE}. The step's timer restarts
-   * afterwards.
+   * Runs part of a database operation without counting its duration towards the timeout {@link
+   * #SILENCE}. The operation's timer restarts afterwards.
    */
   <T> T unwatched(Supplier<T> part) {
     Long since = busySince;
@@ -83,7 +86,10 @@ final class RetryPolicy implements AutoCloseable {
     }
   }
 
-  /** Remembers a failure until a step succeeds. Logs it unless it repeats the last one. */
+  /**
+   * Records a failure, which {@link #trouble} reports until a database operation succeeds. Logs it
+   * unless it repeats the last one.
+   */
   void note(String message) {
     if (!message.equals(trouble) && closing.getCount() > 0) {
       trouble = message;
@@ -92,7 +98,7 @@ final class RetryPolicy implements AutoCloseable {
     }
   }
 
-  /** Returns whether the current step has taken longer than {@link #SILENCE}. */
+  /** Returns whether the running database operation has taken longer than {@link #SILENCE}. */
   boolean isOverdue() {
     Long since = busySince;
     return since != null && nanoClock.getAsLong() - since > SILENCE.toNanos();
@@ -107,7 +113,7 @@ final class RetryPolicy implements AutoCloseable {
     }
   }
 
-  /** Returns the last failure; empty if a step has succeeded since. */
+  /** Returns the message of the last failure; empty if a database operation has succeeded since. */
   Optional<String> trouble() {
     return Optional.ofNullable(trouble);
   }

@@ -6,14 +6,17 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 
 /**
- * Keeps the sums of transactions and bytes over blocks, whose payloads may arrive in any order. An
- * entry of level l holds the sum of {@code 256^l} heights, so a change touches one entry of each
- * level and a sum reads at most 255 of each.
+ * Keeps the cumulative transaction and payload byte counts of blocks, whose payloads may arrive in
+ * any order. A row of level l in the {@code totals} table holds the sum of {@code 256^l} heights,
+ * so a change touches one row of each level and a sum reads at most 255 of each.
  */
 final class RunningTotals {
   private static final int BITS = 8;
 
-  /** The number of levels. A sum reads all entries of the highest level, however many it has. */
+  /**
+   * The number of levels of partial sums, in each of which a row covers 256 times as many heights
+   * as in the level below. A sum reads all rows of the highest level, however many it has.
+   */
   private static final int LEVELS = 5;
 
   private static final String ADD =
@@ -28,7 +31,9 @@ final class RunningTotals {
 
   private RunningTotals() {}
 
-  /** Adds to the totals of a height. The amounts may be negative. */
+  /**
+   * Adds to the transaction and byte counts of the block at a height. The amounts may be negative.
+   */
   static void add(Connection connection, long height, Totals more) throws SQLException {
     if (more.equals(Totals.NONE)) {
       return;
@@ -42,7 +47,10 @@ final class RunningTotals {
     }
   }
 
-  /** Deletes the entries that no sum up to {@code from} or a later height needs. */
+  /**
+   * Deletes the partial sums that are not needed to compute the total up to {@code from} or any
+   * later height.
+   */
   static void forget(Connection connection, long from) throws SQLException {
     for (int level = 0; level < LEVELS - 1; level++) {
       Sql.update(connection, DELETE, level, from >> BITS * (level + 1) << BITS);

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Defines the query database's tables, in SQLite's syntax, and migrates them. Totals are kept as
- * {@link RunningTotals}, so that a count over a range is a few look-ups.
+ * Defines the query database's tables, in SQLite's syntax, and migrates them. Transaction and byte
+ * counts are kept as {@link RunningTotals}, so that a count over a range is a few look-ups.
  */
 final class Schema {
   private static final String SETTINGS =
@@ -76,9 +76,10 @@ final class Schema {
   static final String VERSION = "" + STEPS.get(STEPS.size() - 1).version();
 
   /**
-   * The migration to version 5, for SQLite files only. It adds the journals of the {@link
-   * FileIndex}, which replaces the table of transactions. A server stays at version 4, because an
-   * earlier release would refuse version 5 there, whereas it rebuilds such a file.
+   * The migration to version 5, for SQLite files only. It adds the tables in which each {@link
+   * FileIndex} journals its recent entries; that index replaces the {@code transactions} table. A
+   * server stays at version 4, because an earlier release would refuse version 5 there, whereas it
+   * rebuilds such a file.
    */
   private static final Step IN_FILES =
       new Step(
@@ -93,7 +94,7 @@ final class Schema {
 
   static final String FILE_VERSION = "" + IN_FILES.version();
 
-  /** Finds the table that a statement of a step defines, alters or indexes. */
+  /** Matches the name of the table that a migration's SQL statement defines, alters or indexes. */
   private static final Pattern TABLE = Pattern.compile(" (?:TABLE(?: IF NOT EXISTS)?|ON) (\\w+)");
 
   private Schema() {}
@@ -144,7 +145,10 @@ final class Schema {
     return Integer.toString(last);
   }
 
-  /** Whether {@link #create} has nothing to do. */
+  /**
+   * Returns whether all tables exist and have the current schema version, so that {@link #create}
+   * has nothing to do.
+   */
   static boolean isCurrent(Connection connection, Dialect dialect) throws SQLException {
     return existing(connection, dialect).containsAll(tables())
         && setting(connection, "schema").equals(Optional.of(VERSION));

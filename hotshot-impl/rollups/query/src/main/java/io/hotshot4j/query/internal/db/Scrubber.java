@@ -12,8 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads all files of a database again and again on a thread of its own, to find damage before a
- * query or a merge meets it. It works a fifth of the time in its first pass, and then a hundredth.
+ * Verifies the checksums of all files of a query database repeatedly, on its own thread, to find
+ * damage before a query or a merge of index files meets it. It works a fifth of the time in its
+ * first pass, and then a hundredth.
  */
 final class Scrubber implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Scrubber.class);
@@ -52,7 +53,10 @@ final class Scrubber implements AutoCloseable {
     workingSince = System.nanoTime();
   }
 
-  /** Reads everything once, and notes what is damaged. Calls a task after about each MiB. */
+  /**
+   * Verifies the SQLite file and the index files once, and records the first damage that it finds.
+   * Calls {@code betweenSteps} after about each MiB.
+   */
   void pass(Runnable betweenSteps) {
     Optional<Checkpoints> pages = file.checkpoints();
     Optional<String> found = Optional.empty();

@@ -7,8 +7,8 @@ import java.sql.Statement;
 /**
  * Runs database transactions one at a time, even if several processes write.
  *
- * @param pool of connections
- * @param dialect of the database
+ * @param pool supplies the connections
+ * @param dialect locks and commits in the way that the database requires
  */
 record SerialTransactions(Pool pool, Dialect dialect) {
   /** The body of one transaction. No other writer changes the data while it runs. */
@@ -16,7 +16,7 @@ record SerialTransactions(Pool pool, Dialect dialect) {
     T make(Connection connection) throws SQLException;
   }
 
-  /** Ends a transaction. */
+  /** A callback that commits a database transaction. */
   interface Commit {
     void run(Connection connection) throws SQLException;
   }
@@ -24,7 +24,7 @@ record SerialTransactions(Pool pool, Dialect dialect) {
   /**
    * Runs the changes in one transaction, and returns their result.
    *
-   * @param the start of the error message if they fail
+   * @param what the start of the error message if they fail
    */
   <T> T make(String what, Changes<T> changes) {
     return make(what, changes, dialect::commit);
@@ -42,8 +42,8 @@ record SerialTransactions(Pool pool, Dialect dialect) {
   }
 
   /**
-   * Runs the changes in one transaction, so that they and all earlier ones survive power loss on
-   * return. For SQLite only.
+   * Runs the changes in one transaction, and syncs it, so that they and all earlier changes survive
+   * power loss once this returns. For SQLite only.
    */
   <T> T makeSynced(String what, Changes<T> changes) {
     try (Connection connection = pool.getConnection();

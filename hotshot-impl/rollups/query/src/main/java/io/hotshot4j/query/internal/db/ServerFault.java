@@ -48,7 +48,8 @@ final class ServerFault {
   }
 
   /**
-   * A failure while the tables are created or migrated.
+   * Translates a failure while the tables are created or migrated into an exception with a remedy,
+   * if one is known.
    *
    * @param current the schema that the server chose; absent if the role can use none
    */

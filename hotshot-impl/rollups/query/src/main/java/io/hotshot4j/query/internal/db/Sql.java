@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** Runs statements whose parameters are numbers, strings, hashes or bytes. */
 final class Sql {
-  /** Maps the current row. */
+  /** Converts the current row of a result set to a value. */
   interface Row<T> {
     T read(ResultSet row) throws SQLException;
   }
@@ -43,7 +43,7 @@ final class Sql {
     return Hash.of(value);
   }
 
-  /** Sets the parameters in order. An empty {@link Optional} stands for missing bytes. */
+  /** Sets the parameters in order. An empty {@link Optional} is bound as SQL NULL. */
   static PreparedStatement bind(PreparedStatement statement, Object... parameters)
       throws SQLException {
     for (int i = 0; i < parameters.length; i++) {

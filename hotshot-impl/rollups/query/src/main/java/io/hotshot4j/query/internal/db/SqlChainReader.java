@@ -35,7 +35,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the chain from the tables. */
+/** Implements {@link ChainReader} with SQL queries on the query database. */
 public final class SqlChainReader implements ChainReader {
   private static final String HEIGHT_BY_PAYLOAD =
       "SELECT MIN(height) FROM blocks WHERE payload_commitment = ? AND payload_state = ?";
@@ -131,7 +131,10 @@ public final class SqlChainReader implements ChainReader {
         .or(() -> absent(height));
   }
 
-  /** Throws if a block is absent although it is neither pruned nor still to come. */
+  /**
+   * Handles a look-up that found no block at a height: returns empty if the block is pruned or
+   * still to come, and otherwise throws, because the database has lost it.
+   */
   private <T> Optional<T> absent(long height) {
     Sql.Row<T> lost =
         row -> {
@@ -199,7 +202,10 @@ public final class SqlChainReader implements ChainReader {
     return with(connection -> Schema.number(connection, Backfill.TREE_FROM)).orElse(0L);
   }
 
-  /** Whether {@link #treeBelow} can answer. */
+  /**
+   * Returns whether the database has the data from which {@link #treeBelow} builds the block tree
+   * below this height.
+   */
   boolean hasTreeBelow(long height) {
     return height >= provableFrom() && headerAt(height).isPresent();
   }

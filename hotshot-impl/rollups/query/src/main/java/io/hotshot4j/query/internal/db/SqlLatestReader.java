@@ -11,9 +11,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** Reads the chain backwards from the tables. */
+/**
+ * Implements {@link LatestReader}, which lists the latest blocks and transactions first, with SQL
+ * queries on the query database.
+ */
 public final class SqlLatestReader implements LatestReader {
-  /** A page of transactions ends once this many payload bytes have been read for it. */
+  /**
+   * The number of payload bytes after whose reading a page of listed transactions ends, even if it
+   * is not full.
+   */
   private static final int ENOUGH_READ = 32 << 20;
 
   private static final String BLOCKS =
@@ -26,7 +32,8 @@ public final class SqlLatestReader implements LatestReader {
           + " ORDER BY height DESC LIMIT ?";
 
   /**
-   * Counts the distinct namespaces by seeking from each to the next, without scanning their blocks.
+   * The query that counts the distinct namespaces by seeking from each to the next, without
+   * scanning their blocks.
    */
   private static final String COUNT_NAMESPACES =
       "WITH RECURSIVE each (number, namespace) AS ("

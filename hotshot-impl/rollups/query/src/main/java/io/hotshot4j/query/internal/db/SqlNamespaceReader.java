@@ -19,9 +19,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Reads namespace tables, and stores those that an earlier release did not write. */
+/**
+ * Reads each block's {@link NamespaceTable} from the query database. For a block that an earlier
+ * release stored without one, it computes the table from the payload and stores it.
+ */
 public final class SqlNamespaceReader implements NamespaceReader {
-  /** One read returns blocks until they take about this much memory. */
+  /**
+   * The approximate limit on the memory, in bytes, of the blocks that one call of {@link #read}
+   * returns.
+   */
   private static final int PART_BYTES = 4 << 20;
 
   private static final String SELECT =

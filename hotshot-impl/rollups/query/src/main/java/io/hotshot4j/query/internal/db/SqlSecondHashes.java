@@ -32,16 +32,23 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Builds and reads the index of second hashes, on a thread of its own. */
+/**
+ * Builds and reads the index of transactions by a second, caller-defined hash. The index is built
+ * on a thread of its own.
+ */
 public final class SqlSecondHashes implements SecondHashes {
   private static final Logger LOG = LoggerFactory.getLogger(SqlSecondHashes.class);
 
-  /** The lowest height that is not indexed; absent until the first look-up. */
+  /**
+   * The key, in the settings table, of the lowest height that is not indexed yet. The setting is
+   * absent until the first look-up.
+   */
   private static final String NEXT = "second_hashes_next";
 
   /**
-   * The setting with the ranges of heights below {@link #NEXT} whose payloads could not be read, as
-   * pairs of bounds.
+   * The key, in the settings table, of the ranges of heights that indexing skipped because their
+   * payloads could not be read. The ranges are stored as pairs of bounds, all below the height in
+   * {@link #NEXT}.
    */
   private static final String GAPS = "second_hashes_gaps";
 
@@ -60,10 +67,16 @@ public final class SqlSecondHashes implements SecondHashes {
       Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("query-second-hashes"));
   private volatile boolean isWanted;
 
-  /** The step that look-ups wait for; guarded by this. */
+  /**
+   * The latest indexing task that a look-up requested, which concurrent look-ups all wait for.
+   * Guarded by {@code this}.
+   */
   private Future<?> requested = CompletableFuture.completedFuture(false);
 
-  /** Used by the thread only. */
+  /**
+   * Whether indexing keeps failing and has logged that, so that the warning is not repeated. Only
+   * the indexing thread uses this field and the next.
+   */
   private boolean isFailing;
 
   private long retryFrom;
@@ -107,7 +120,10 @@ public final class SqlSecondHashes implements SecondHashes {
     }
   }
 
-  /** Requests an indexing step and waits for it. Returns false if it failed, or the time is up. */
+  /**
+   * Asks the indexing thread to index the next blocks, and waits for it. Returns false if that
+   * failed, or the deadline has passed.
+   */
   private boolean awaitStep(long deadline) {
     try {
       long left = deadline - System.nanoTime();
@@ -131,8 +147,8 @@ public final class SqlSecondHashes implements SecondHashes {
   }
 
   /**
-   * Runs one indexing step and schedules the next, pausing so that it works at most half of the
-   * time.
+   * Indexes the next blocks and schedules the next call, pausing so that the thread works at most
+   * half of the time.
    */
   private void follow() {
     long start = System.nanoTime();
@@ -175,7 +191,10 @@ public final class SqlSecondHashes implements SecondHashes {
     }
   }
 
-  /** The hashes of a block; absent if its payload is missing or cannot be read. */
+  /**
+   * The result of reading one block for indexing: the caller-defined hashes of its transactions,
+   * absent if its payload is missing or unreadable, and the error message if it is unreadable.
+   */
   private record Read(long height, Optional<List<Hash>> hashes, Optional<String> failure) {}
 
   /** Indexes the next blocks, and returns whether there are more. */
@@ -191,7 +210,10 @@ public final class SqlSecondHashes implements SecondHashes {
     return from + blocks.size() <= top;
   }
 
-  /** Tries the blocks of a gap again, each gap in its turn. Returns whether any was readable. */
+  /**
+   * Tries again to index blocks that were skipped because their payloads were unreadable, taking
+   * the skipped ranges in rotation. Returns whether any block was readable.
+   */
   boolean retry() {
     RangeSet<Long> gaps = database.housekeeping().read(Progress::read).gaps();
     RangeSet<Long> later = gaps.subRangeSet(Range.atLeast(retryFrom));
@@ -240,8 +262,8 @@ public final class SqlSecondHashes implements SecondHashes {
   }
 
   /**
-   * Indexes the blocks that were read, and returns the next height to index. It stops where the
-   * database has changed since they were read.
+   * Adds the hashes of {@code blocks} to the index, and returns the next height to index. It stops
+   * where the database has changed since those blocks were read.
    */
   private long write(Connection connection, long from, List<Read> blocks) throws SQLException {
     Progress progress = Progress.read(connection);
@@ -298,7 +320,9 @@ public final class SqlSecondHashes implements SecondHashes {
     return Schema.number(connection, NEXT);
   }
 
-  /** Makes the index restart at this height, because a payload has been added there. */
+  /**
+   * Makes indexing resume at this height if it has passed it. Called when a payload is added there.
+   */
   static void rewind(Connection connection, long height) throws SQLException {
     if (next(connection).orElse(0L) > height) {
       Schema.putSetting(connection, NEXT, Long.toString(height));

@@ -15,8 +15,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * An index with one row for each transaction, for a database that has no local files. A transaction
- * in several blocks has a second row for the highest one, which answers once the lowest is pruned.
+ * An index from transaction hash to position with one SQL row for each transaction, for a database
+ * that has no local files. A transaction in several blocks has a second row for the highest one,
+ * which look-ups return once the lowest is pruned.
  */
 final class SqlTransactionIndex implements TransactionIndex {
   private static final String INSERT =
@@ -30,8 +31,8 @@ final class SqlTransactionIndex implements TransactionIndex {
           + " WHERE transactions.height < excluded.height";
 
   /**
-   * Finds a hash's lowest position among the retained blocks. It filters by height, because an
-   * earlier release that prunes a shared database leaves rows behind.
+   * The query for a transaction hash's lowest position among the retained blocks. It filters by
+   * height, because an earlier release that prunes a shared database leaves rows behind.
    */
   private static final String FIND =
       "SELECT height, position FROM transactions WHERE hash IN (?, ?) AND height >= ?"
@@ -43,8 +44,8 @@ final class SqlTransactionIndex implements TransactionIndex {
   private final byte[] repeatPrefix;
 
   /**
-   * Creates an index whose keys start with {@code prefix}. All indexes share one table, so that the
-   * schema stays as released.
+   * Creates an index whose keys start with {@code prefix}. All indexes share the {@code
+   * transactions} table, so that the released schema need not change.
    */
   SqlTransactionIndex(String prefix) {
     this.prefix = prefix.getBytes(StandardCharsets.US_ASCII);
@@ -93,8 +94,8 @@ final class SqlTransactionIndex implements TransactionIndex {
   }
 
   /**
-   * Records a hash that is indexed already. Returns whether its position moved to this block, which
-   * happens if a higher block was indexed first.
+   * Records another position of a transaction hash that is indexed already. Returns whether its
+   * lowest position moved to this block, which happens if a higher block was indexed first.
    */
   private boolean move(
       Connection connection, Hash hash, long height, int position, List<Long> displaced)
@@ -139,7 +140,10 @@ final class SqlTransactionIndex implements TransactionIndex {
     }
   }
 
-  /** Clears all indexes of the table. */
+  /**
+   * Deletes all rows of the {@code transactions} table, including those of the other indexes that
+   * share it.
+   */
   @Override
   public void clear(Connection connection) throws SQLException {
     Sql.update(connection, "DELETE FROM transactions");

@@ -31,7 +31,8 @@ final class SqliteDialect implements Dialect {
   }
 
   /**
-   * Does nothing, because {@link DatabaseFile} makes each transaction take the lock as it begins.
+   * Does nothing, because {@link DatabaseFile} makes each transaction take SQLite's write lock as
+   * it begins.
    */
   @Override
   public void lock(Connection connection) {}

@@ -51,8 +51,8 @@ final class StatementCache implements InvocationHandler {
     private final PreparedStatement statement;
 
     /**
-     * Whether a call has failed. The statement is then not reused, since the driver releases it
-     * after some errors.
+     * Whether a call on this prepared statement has failed. The statement is then not reused, since
+     * the driver releases it after some errors.
      */
     private boolean hasFailed;
 

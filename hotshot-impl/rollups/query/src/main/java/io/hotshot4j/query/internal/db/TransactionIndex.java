@@ -12,28 +12,36 @@ import java.util.function.Function;
 
 /**
  * Maps hashes of transactions to the lowest block that has them or, once that is pruned, to another
- * one that is retained. Any thread may call {@link #find}. The writer calls the rest, and a change
- * takes effect with its connection's transaction.
+ * one that is retained. Any thread may call {@link #find}. The writer thread calls the other
+ * methods, and a change takes effect with its connection's transaction.
  */
 interface TransactionIndex {
   Optional<TransactionPlace> find(SqlChainReader chain, Hash hash);
 
   /**
-   * Adds the hashes of a block, and returns how many of them now have their lowest position in it.
+   * Adds the transaction hashes of a block, and returns how many of them now have their lowest
+   * position in it.
    *
-   * @param displaced receives the former height of each hash that moves down
+   * @param displaced receives the former height of each hash that was indexed in a higher block
+   *     until now
    */
   int add(Connection connection, long height, List<Hash> hashes, List<Long> displaced)
       throws SQLException;
 
-  /** Removes the oldest blocks, whose payloads are still stored, up to a height, exclusive. */
+  /**
+   * Removes the transactions of the oldest blocks, {@code from} to {@code until} exclusive, from
+   * the index. Their payloads must still be stored.
+   */
   void forget(Connection connection, long from, long until, Function<Transaction, Hash> hash)
       throws SQLException;
 
-  /** Removes all blocks. */
+  /** Removes all entries from the index. */
   void clear(Connection connection) throws SQLException;
 
-  /** Ends the transaction, by running {@code commit}. */
+  /**
+   * Commits the index's pending changes together with the database transaction, which {@code
+   * commit} commits.
+   */
   default void commit(Connection connection, HashIndex.Commit<SQLException> commit)
       throws SQLException {
     commit.run();

@@ -14,7 +14,10 @@ record WriteAheadLog(RandomAccessFile file) {
   private static final int HEADER_BYTES = 32;
   private static final int FRAME_HEADER_BYTES = 24;
 
-  /** Returns the number that changes each time the log starts over; 0 if the file is empty. */
+  /**
+   * Returns the salt in the file's header, which changes each time SQLite restarts the write-ahead
+   * log; 0 if the file is empty.
+   */
   long salt() throws IOException {
     return read(0).getLong(16);
   }
@@ -25,7 +28,10 @@ record WriteAheadLog(RandomAccessFile file) {
     return isCurrent(header, frame(header, frames - 1));
   }
 
-  /** Returns the blocks of the database file that a range of frames change. */
+  /**
+   * Returns the numbers of the {@code blockBytes}-sized blocks of the database file that the frames
+   * {@code from} to {@code until}, exclusive, change.
+   */
   SortedSet<Long> blocks(long from, long until, int blockBytes) throws IOException {
     SortedSet<Long> blocks = new TreeSet<>();
     ByteBuffer header = read(0);
@@ -55,7 +61,10 @@ record WriteAheadLog(RandomAccessFile file) {
     return read(HEADER_BYTES + number * (FRAME_HEADER_BYTES + Math.max(0L, header.getInt(8))));
   }
 
-  /** Beyond the end of the file it reads zeros. */
+  /**
+   * Reads as many bytes as a frame header has at offset {@code at}. Returns zeros if the file ends
+   * before the last of them.
+   */
   private ByteBuffer read(long at) throws IOException {
     byte[] bytes = new byte[FRAME_HEADER_BYTES];
     file.seek(at);

@@ -23,8 +23,8 @@ final class WriterThread implements AutoCloseable {
   private static final long PAUSE_MILLIS = 1_000;
 
   /**
-   * How long the first attempt may take. It is longer than the others, since it also loads the
-   * driver.
+   * How long {@link #open} waits for the first attempt to reach a database server. It is longer
+   * than the timeout of later attempts, since the first also loads the JDBC driver.
    */
   private static final Duration OPENING = Duration.ofSeconds(10);
 
@@ -35,12 +35,15 @@ final class WriterThread implements AutoCloseable {
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "query-writer"));
 
-  /** Used by the thread only. */
+  /**
+   * Whether {@link #preparation}, which opens the database, has succeeded with no transient failure
+   * since. Only the writer thread uses it.
+   */
   private boolean isPrepared;
 
   /**
-   * Creates the thread. {@code preparation} runs before the first step, and again after each
-   * transient failure.
+   * Creates the thread. {@code preparation} runs before the first database operation, and again
+   * after each transient failure.
    */
   WriterThread(String place, boolean isRemote, Runnable preparation) {
     this.place = place;
@@ -52,12 +55,18 @@ final class WriterThread implements AutoCloseable {
     return isRemote;
   }
 
-  /** Tries the preparation once. Throws if it fails permanently. */
+  /**
+   * Makes the first attempt to open the database, by running the {@code preparation} that was given
+   * to the constructor. Throws if that fails permanently.
+   */
   void open() {
     attempt(() -> place, OPENING);
   }
 
-  /** Runs a step every second, so that a failure and a recovery show on an idle chain too. */
+  /**
+   * Runs a database operation every second, so that a server's failure and recovery are noticed
+   * even while no blocks are written.
+   */
   void probe(Supplier<?> step) {
     thread.scheduleWithFixedDelay(
         () -> {
@@ -72,7 +81,10 @@ final class WriterThread implements AutoCloseable {
         TimeUnit.MILLISECONDS);
   }
 
-  /** Makes a change after all earlier ones, and repeats it while it fails transiently. */
+  /**
+   * Queues a change for this thread, which runs it after all earlier ones, and repeats it while it
+   * fails transiently.
+   */
   CompletableFuture<Void> insist(Runnable change) {
     Supplier<String> step =
         () -> {
@@ -82,7 +94,10 @@ final class WriterThread implements AutoCloseable {
     return CompletableFuture.runAsync(() -> retries.insist(() -> prepared(step)), thread);
   }
 
-  /** Tries a step once. Returns empty if a server is unavailable, and throws any other failure. */
+  /**
+   * Runs a database operation once on this thread, and waits for its result. Returns empty if the
+   * server is unavailable, and throws any other failure.
+   */
   <T> Optional<T> attempt(Supplier<T> step) {
     return trouble().isPresent() ? Optional.empty() : attempt(step, RetryPolicy.SILENCE);
   }
@@ -120,8 +135,8 @@ final class WriterThread implements AutoCloseable {
   }
 
   /**
-   * Runs a part of a step that does not count towards the server's timeout, because its duration
-   * says nothing about the server.
+   * Runs part of a database operation without counting its duration towards the timeout after which
+   * the server counts as unavailable. Use it for work whose duration says nothing about the server.
    */
   <T> T unwatched(Supplier<T> part) {
     return retries.unwatched(part);

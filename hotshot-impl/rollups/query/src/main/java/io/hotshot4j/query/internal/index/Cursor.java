@@ -5,10 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads entries in ascending order of their fingerprints, each fingerprint once. Not thread-safe.
+ * Iterates over the entries of a {@link HashIndex} in ascending order of their {@linkplain
+ * Fingerprint fingerprints} (shortened hashes), each fingerprint once. Not thread-safe.
  */
 abstract class Cursor {
-  /** The length of an encoded entry: both halves of the fingerprint, then the place. */
+  /**
+   * The length of an encoded index entry: both halves of the {@link Fingerprint}, then the
+   * transaction's {@link PackedPosition}.
+   */
   static final int ENTRY_BYTES = 3 * Long.BYTES;
 
   long high;
@@ -22,7 +26,10 @@ abstract class Cursor {
     return high < otherHigh || high == otherHigh && low < otherLow;
   }
 
-  /** Merges cursors, oldest first. Of entries with the same fingerprint, the newest one remains. */
+  /**
+   * Returns a cursor that merges {@code sources}, which are listed oldest first. Of entries with
+   * the same {@link Fingerprint}, only the newest is returned.
+   */
   static Cursor merge(List<Cursor> sources) throws IOException {
     List<Cursor> open = new ArrayList<>();
     for (Cursor source : sources) {

@@ -3,7 +3,10 @@ package io.hotshot4j.query.internal.index;
 import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 
-/** A part of the index is missing or is not what was written. */
+/**
+ * Thrown when a part of a {@link HashIndex} is missing, unreadable or differs from what was
+ * written.
+ */
 public final class DamagedIndexException extends IOException {
   private static final long serialVersionUID = 1L;
 

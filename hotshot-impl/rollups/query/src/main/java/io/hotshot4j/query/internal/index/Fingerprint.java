@@ -11,7 +11,10 @@ import java.security.MessageDigest;
  * key they can neither make two collide nor crowd one part of the index. Not thread-safe.
  */
 final class Fingerprint {
-  /** Key and hash together fit into one block of SHA-256. */
+  /**
+   * The length of the secret key. It is short enough that the key and a hash together fit into one
+   * block of SHA-256.
+   */
   static final int KEY_BYTES = 16;
 
   private final byte[] input = new byte[KEY_BYTES + Hash.LENGTH];
@@ -28,7 +31,10 @@ final class Fingerprint {
     key.copyTo(input, 0);
   }
 
-  /** Makes this the fingerprint of a hash. */
+  /**
+   * Sets {@link #high} and {@link #low} to the keyed, shortened form of {@code hash}, and returns
+   * this object.
+   */
   Fingerprint set(Hash hash) {
     hash.write(input, KEY_BYTES);
     digest.update(input);

@@ -16,11 +16,13 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps each hash to the lowest place at which it was added. Any thread may call {@link #find}, and
- * one thread calls the rest.
+ * A log-structured index that maps each transaction hash to the lowest position (height and index)
+ * at which it was added. Recent entries are in memory, and older ones in sorted files called
+ * {@linkplain Run runs}. Any thread may call {@link #find}, and one thread calls the other methods.
  *
- * <p>A hash that was added at several heights has a second entry, for its highest place. It answers
- * once the lowest one is pruned. Its fingerprint is the hash's with the lower half inverted.
+ * <p>A hash that was added at several heights has a second entry, for its highest position, which
+ * is returned once the lowest one is pruned. That entry's key is the hash's {@link Fingerprint}
+ * with the lower half inverted.
  *
  * <p>The index has no log of its own. Its owner stores the {@link Manifest} and a journal of recent
  * entries in the same database transactions as the blocks. A run is synced before a manifest names
@@ -31,19 +33,26 @@ public final class HashIndex implements AutoCloseable {
   /** The callbacks through which {@link #maintain} stores its results and reports failures. */
   public interface Owner {
     /**
-     * Stores a manifest and deletes the journal up to a record, atomically, or throws.
+     * Atomically stores a manifest and deletes the journal's records up to number {@code
+     * journalEnd}, or throws.
      *
      * @param isSynced whether this must survive power loss on return
      */
     void save(Manifest manifest, long journalEnd, boolean isSynced);
 
-    /** Reports that a run could not be written. The index works on, and tries again later. */
+    /**
+     * Reports that an index file could not be written. The index keeps working, and tries again
+     * later.
+     */
     void postponed(IOException cause);
   }
 
-  /** Makes the owner's transaction take effect. */
+  /**
+   * A callback that commits the database transaction in which the changes of a {@link Batch} are
+   * stored.
+   */
   public interface Commit<E extends Exception> {
-    /** Commits, or throws. */
+    /** Commits the database transaction, or throws. */
     void run() throws E;
   }
 
@@ -51,7 +60,10 @@ public final class HashIndex implements AutoCloseable {
   private final Bytes key;
   private final int tableEntries;
 
-  /** Guards the fields below. The writing thread takes it only to change them, not to read them. */
+  /**
+   * Guards the in-memory tables, the list of index files, the pruning height and the closed flag.
+   * The writing thread takes it only to change them, not to read them.
+   */
   private final ReadWriteLock lock = new ReentrantReadWriteLock();
 
   private MemTable active = new MemTable();
@@ -69,8 +81,8 @@ public final class HashIndex implements AutoCloseable {
   private RunFiles.@Nullable Job merge;
 
   /**
-   * Whether writing a run has failed. No run is then written until new entries find the active
-   * table full.
+   * Whether writing an index file has failed. No file is then written until new entries have filled
+   * the active in-memory table.
    */
   private boolean isPostponed;
 
@@ -78,10 +90,11 @@ public final class HashIndex implements AutoCloseable {
   private boolean hasGrown = true;
 
   /**
-   * Opens an index. The owner must then {@linkplain #replay replay} the journal.
+   * Opens the index that a manifest describes. The caller must then {@linkplain #replay replay} its
+   * stored journal of recent entries.
    *
    * @param name the prefix of its files in the directory
-   * @param tableEntries the number of entries in memory at which they become a run
+   * @param tableEntries the number of entries in memory at which they are written to a file
    * @param background must be able to run three tasks at once
    */
   public HashIndex(
@@ -95,7 +108,10 @@ public final class HashIndex implements AutoCloseable {
     this.runs = files.open(manifest);
   }
 
-  /** Adds a record of the journal; in ascending order, before any other call. */
+  /**
+   * Loads one record of the stored journal of recent entries into memory. Call it for each record
+   * in ascending order, before any other method.
+   */
   public void replay(long number, byte[] record) throws DamagedIndexException {
     int length = record.length - Integer.BYTES;
     if (length < 0 || ByteBuffer.wrap(record).getInt(length) != checksum(record, length)) {
@@ -111,7 +127,10 @@ public final class HashIndex implements AutoCloseable {
     return (int) crc.getValue();
   }
 
-  /** Returns a place of a hash, unless it is unknown or all its places are pruned. */
+  /**
+   * Returns a position of the transaction with this hash, or empty if the hash is unknown or all
+   * its positions are pruned.
+   */
   public Optional<TransactionPlace> find(Hash hash) throws IOException {
     Fingerprint print = new Fingerprint(key).set(hash);
     lock.readLock().lock();
@@ -149,8 +168,9 @@ public final class HashIndex implements AutoCloseable {
   }
 
   /**
-   * Sets {@code passed} for each fingerprint that the filter passes. The loop is short and reads
-   * one table, so that the processor overlaps several cache misses.
+   * Sets {@code passed[i]} for each {@link Fingerprint} ({@code highs[i]}, {@code lows[i]}) that
+   * the filter accepts. The loop is short and reads one data structure, so that the processor
+   * overlaps several cache misses.
    */
   private static void mark(Filter filter, long[] highs, long[] lows, boolean[] passed) {
     for (int i = 0; i < passed.length; i++) {
@@ -159,13 +179,14 @@ public final class HashIndex implements AutoCloseable {
   }
 
   /**
-   * Starts a batch of changes. They have no effect unless they are committed before any other call.
+   * Starts a batch of changes. They have no effect unless they are committed before the writing
+   * thread makes any other call to the index.
    */
   public Batch batch() {
     return new Batch();
   }
 
-  /** The changes of one transaction of the owner. */
+  /** The changes to the index that are committed together with one database transaction. */
   public final class Batch {
     private final Fingerprint print = new Fingerprint(key);
     private MemTable added = new MemTable();
@@ -175,9 +196,11 @@ public final class HashIndex implements AutoCloseable {
     private Batch() {}
 
     /**
-     * Adds the hashes of a block, and returns how many of them now have their lowest place in it.
+     * Adds the transaction hashes of a block, and returns how many of them now have their lowest
+     * position in it.
      *
-     * @param displaced receives the former height of each hash that moves down
+     * @param displaced receives the former height of each hash that was indexed in a higher block
+     *     until now
      */
     public int add(long height, List<Hash> hashes, List<Long> displaced) throws IOException {
       long[] highs = new long[hashes.size()];
@@ -200,7 +223,10 @@ public final class HashIndex implements AutoCloseable {
       return here;
     }
 
-    /** Adds a place, given the lowest one so far. Returns whether the new one is the lowest. */
+    /**
+     * Adds a {@link PackedPosition} for the fingerprint ({@code high}, {@code low}), whose lowest
+     * position so far is {@code first}. Returns whether the new position is the lowest.
+     */
     private boolean add(long high, long low, long place, long first, List<Long> displaced)
         throws IOException {
       long height = PackedPosition.height(place);
@@ -237,19 +263,28 @@ public final class HashIndex implements AutoCloseable {
       newFloor = Math.max(newFloor, until);
     }
 
-    /** Removes all entries. The owner must empty the journal. */
+    /**
+     * Removes all entries from the index. The caller must also empty the stored journal of recent
+     * entries.
+     */
     public void clear() {
       added = new MemTable();
       newFloor = 0;
       clears = true;
     }
 
-    /** Returns the number for {@link #record}. */
+    /**
+     * Returns the sequence number under which the result of {@link #record} is stored in the
+     * journal.
+     */
     public long recordNumber() {
       return journalEnd + 1;
     }
 
-    /** Returns what the owner must append to the journal, if anything. */
+    /**
+     * Returns this batch's new entries, encoded as one record that the caller must append to the
+     * index's journal; empty if there are none.
+     */
     public Optional<byte[]> record() {
       if (added.size() == 0) {
         return Optional.empty();
@@ -259,7 +294,10 @@ public final class HashIndex implements AutoCloseable {
       return Optional.of(record.putInt(length, checksum(record.array(), length)).array());
     }
 
-    /** Returns the manifest that the owner must store, if it has changed. */
+    /**
+     * Returns the new {@link Manifest} that the caller must store, or empty if this batch does not
+     * change it.
+     */
     public Optional<Manifest> manifest() {
       return clears || newFloor != floor
           ? Optional.of(nextManifest(newFloor, clears ? List.of() : runs))
@@ -267,8 +305,8 @@ public final class HashIndex implements AutoCloseable {
     }
 
     /**
-     * Commits the owner's transaction and applies this batch. Look-ups wait meanwhile, so that no
-     * reader sees a block without its entries, or the reverse.
+     * Commits the database transaction through {@code commit}, and applies this batch to the index.
+     * Look-ups wait meanwhile, so that no reader sees a block without its entries, or the reverse.
      */
     public <E extends Exception> void commit(Commit<E> commit) throws E {
       if (clears) {
@@ -306,15 +344,18 @@ public final class HashIndex implements AutoCloseable {
         listed.stream().map(Run::seal).toList());
   }
 
-  /** Returns a new manifest of the present state, with the checksums (seals) of the open files. */
+  /**
+   * Returns a new {@link Manifest} of the index's present state, including the checksum of each
+   * open file.
+   */
   public Manifest sealed() {
     return nextManifest(floor, runs);
   }
 
   /**
-   * Takes over the results of background work and starts more; to be called between transactions.
-   * Waits or fails only if the disk does not keep up with new entries, so that memory use is
-   * limited and a full disk can still be pruned.
+   * Installs the index files that background flushes and merges have finished, and starts more such
+   * work. Call it between database transactions. It waits or fails only if the disk does not keep
+   * up with new entries, so that memory use is limited and a full disk can still be pruned.
    */
   public void maintain(Owner owner) throws IOException {
     boolean isFull = hasGrown && active.size() >= tableEntries;
@@ -381,8 +422,8 @@ public final class HashIndex implements AutoCloseable {
   }
 
   /**
-   * Adds a new run in place of the {@code replaced} runs or, if there are none, of the frozen
-   * table.
+   * Adds a newly written file to the index, and saves the manifest. The file takes the place of the
+   * {@code replaced} files or, if there are none, of the in-memory table that was flushed to it.
    */
   private void install(Owner owner, List<Run> replaced, Run run) {
     List<Run> next = new ArrayList<>(runs);
@@ -403,8 +444,9 @@ public final class HashIndex implements AutoCloseable {
   }
 
   /**
-   * Deletes obsolete runs, and the oldest runs whose entries are all pruned. A newer run must stay
-   * even then, because a pruned entry hides older entries for its hash.
+   * Deletes the index files that have been replaced, and the oldest files whose entries are all
+   * pruned. A newer file must stay even if all its entries are pruned, because a pruned entry hides
+   * older entries for its hash.
    */
   private void dropPruned(Owner owner) {
     int pruned = 0;
@@ -444,7 +486,10 @@ public final class HashIndex implements AutoCloseable {
     merge = null;
   }
 
-  /** Stops the background work. The next start repeats it. */
+  /**
+   * Closes the index's files, and abandons any running flush or merge. The next start repeats that
+   * work.
+   */
   @Override
   public void close() {
     abandonJobs();

@@ -7,17 +7,18 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The state of an index apart from its entries. The owner of the index stores it.
+ * The state of a {@link HashIndex} apart from its entries. The database that uses the index stores
+ * it.
  *
- * @param key for fingerprints
- * @param serial above the number of every run so far
+ * @param key the secret key with which hashes are shortened to a {@link Fingerprint}
+ * @param serial a number above that of every index file so far
  * @param floor entries below this height are pruned
  * @param runs the numbers of the files, oldest first
- * @param seals a checksum of each file's content, which tells it from other runs; empty if the
- *     manifest is of an earlier release
+ * @param seals a checksum of each file's content, which tells it from other index files; empty if
+ *     the manifest is of an earlier release
  */
 public record Manifest(Bytes key, long serial, long floor, List<Long> runs, List<Long> seals) {
-  /** Creates a manifest without seals. */
+  /** Creates a manifest without checksums of its files, as earlier releases stored it. */
   public Manifest(Bytes key, long serial, long floor, List<Long> runs) {
     this(key, serial, floor, runs, List.of());
   }
@@ -43,8 +44,8 @@ public record Manifest(Bytes key, long serial, long floor, List<Long> runs, List
   }
 
   /**
-   * Returns a copy with the seals that {@link #encodeSeals} wrote. It ignores them if an earlier
-   * release has changed the manifest since.
+   * Returns a copy with the file checksums that {@link #encodeSeals} wrote to {@code text}. It
+   * ignores them if an earlier release has changed the manifest since.
    */
   public Manifest withSeals(String text) {
     return text.matches(serial + "( [0-9]{1,10}){" + runs.size() + "}+")
@@ -58,19 +59,22 @@ public record Manifest(Bytes key, long serial, long floor, List<Long> runs, List
   }
 
   /**
-   * Encodes the seals. They are stored apart from the result of {@link #encode}, whose format
-   * earlier releases read.
+   * Encodes the checksums of the index's files as text. They are stored apart from the result of
+   * {@link #encode}, whose format earlier releases read.
    */
   public String encodeSeals() {
     return serial + seals.stream().map(seal -> " " + seal).collect(Collectors.joining());
   }
 
-  /** Returns whether a file with this seal can be the run at a position. */
+  /**
+   * Returns whether a file with the checksum {@code seal} can be the one that this manifest lists
+   * at {@code position}. Any file can if the manifest has no checksums.
+   */
   boolean accepts(int position, long seal) {
     return seals.isEmpty() || seals.get(position) == seal;
   }
 
-  /** Returns one line of text, without the seals. */
+  /** Encodes this manifest as one line of text, without the checksums of its files. */
   public String encode() {
     String files = runs.stream().map(run -> " " + run).collect(Collectors.joining());
     return key.toHex() + " " + serial + " " + floor + files;

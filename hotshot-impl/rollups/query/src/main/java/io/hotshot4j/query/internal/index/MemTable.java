@@ -3,20 +3,23 @@ package io.hotshot4j.query.internal.index;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/** A hash table of entries in two primitive arrays. Not thread-safe. */
+/**
+ * An in-memory hash table of the recent entries of a {@link HashIndex}, in two primitive arrays. It
+ * maps a {@link Fingerprint} to a {@link PackedPosition}. Not thread-safe.
+ */
 final class MemTable {
   private static final int WORDS = 3;
 
   /**
-   * The entries in the order of insertion, three words each: the fingerprint's halves and the
-   * place.
+   * The entries in the order of insertion, three longs each: the two halves of the {@link
+   * Fingerprint}, and the {@link PackedPosition}.
    */
   private long[] entries = new long[WORDS * 8];
 
   /**
    * The open-addressing table. A used slot holds an entry's number plus one, at or after the slot
-   * that the fingerprint's leading bits select. Its spare upper bits hold bits of the fingerprint,
-   * so a search rarely reads another entry.
+   * that the leading bits of the entry's {@link Fingerprint} select. Its spare upper bits hold bits
+   * of the fingerprint, so a search rarely reads another entry.
    */
   private int[] slots = new int[16];
 
@@ -26,7 +29,10 @@ final class MemTable {
     return size;
   }
 
-  /** Returns the place of a fingerprint, or {@link PackedPosition#NONE}. */
+  /**
+   * Returns the packed transaction position that is stored for the {@link Fingerprint} with these
+   * two halves, or {@link PackedPosition#NONE}.
+   */
   long get(long high, long low) {
     int number = numberIn(slots[slot(high, low)]);
     return number == 0 ? PackedPosition.NONE : entries[WORDS * number - 1];
@@ -54,21 +60,29 @@ final class MemTable {
     }
   }
 
-  /** Adds the whole entries of an {@linkplain #encode encoding}. */
+  /**
+   * Adds the entries that {@link #encode} wrote to a buffer. Trailing bytes that are too few for an
+   * entry are ignored.
+   */
   void putAll(ByteBuffer encoded) {
     while (encoded.remaining() >= Cursor.ENTRY_BYTES) {
       put(encoded.getLong(), encoded.getLong(), encoded.getLong());
     }
   }
 
-  /** Returns the entries, followed by some spare bytes. */
+  /**
+   * Returns a buffer with all entries in the order of insertion, followed by {@code spare} unused
+   * bytes.
+   */
   ByteBuffer encode(int spare) {
     ByteBuffer encoded = ByteBuffer.allocate(size * Cursor.ENTRY_BYTES + spare);
     encoded.asLongBuffer().put(entries, 0, WORDS * size);
     return encoded;
   }
 
-  /** Makes room for more entries at once. */
+  /**
+   * Grows the table, if necessary, so that {@code more} further entries fit without another resize.
+   */
   void reserve(int more) {
     if (size + more > slots.length / 2) {
       slots = new int[Integer.highestOneBit(size + more - 1) * 4];
@@ -101,8 +115,8 @@ final class MemTable {
   }
 
   /**
-   * Returns the entries sorted by fingerprint. The slots are almost in order, so an insertion sort
-   * takes linear time.
+   * Returns the entries sorted by {@link Fingerprint}. The hash table's slots are almost in that
+   * order, so an insertion sort takes linear time.
    */
   Cursor sorted() {
     long[] sorted = new long[WORDS * size];

@@ -2,11 +2,17 @@ package io.hotshot4j.query.internal.index;
 
 import io.hotshot4j.query.TransactionPlace;
 
-/** Packs a position into a number that orders by height, then by index. */
+/**
+ * Packs a transaction's position into a {@code long} that orders by block height, then by index in
+ * the block.
+ */
 final class PackedPosition {
   static final long NONE = -1;
 
-  /** The bits for a transaction's index. A payload of 4 MiB has at most 2^20 transactions. */
+  /**
+   * The number of low bits that hold a transaction's index in its block. A payload of 4 MiB has at
+   * most 2^20 transactions.
+   */
   private static final int INDEX_BITS = 22;
 
   private PackedPosition() {}

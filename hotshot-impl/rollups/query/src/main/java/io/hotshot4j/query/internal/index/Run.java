@@ -13,7 +13,8 @@ import java.nio.file.Path;
 import java.util.zip.CRC32C;
 
 /**
- * An immutable file of sorted entries, divided into buckets by their leading bits. Thread-safe.
+ * An immutable file of {@link HashIndex} entries, sorted by {@link Fingerprint} and divided into
+ * buckets by its leading bits. Thread-safe.
  *
  * <p>The file is little-endian. It has a header line, one line for each bucket, a closing line, and
  * then the entries. A line is 64 bytes, like a cache line. A bucket's line has the number of its
@@ -29,17 +30,20 @@ final class Run {
   static final int FILTER_WORDS = 7;
 
   /**
-   * The average number of entries in a bucket. Its filter then passes about 0.3% of absent
-   * fingerprints.
+   * The average number of entries in a bucket of the index file. At this size, a bucket's Bloom
+   * filter passes about 0.3% of the keys that it does not hold.
    */
   static final int BUCKET_ENTRIES = 32;
 
-  /** The most entries in a bucket. Random fingerprints never fill one this far. */
+  /**
+   * The most entries in one bucket of the index file. Keys are random, so they never fill a bucket
+   * this far.
+   */
   static final int MAX_BUCKET_ENTRIES = 512;
 
   /**
-   * The most entries in a run. It keeps the lines within one memory mapping, and a merge within a
-   * minute.
+   * The most entries in one index file. It keeps the file's bucket directory within one memory
+   * mapping, and a merge within a minute.
    */
   static final long MAX_ENTRIES = 1 << 28;
 
@@ -85,7 +89,10 @@ final class Run {
     }
   }
 
-  /** Returns the header, after verifying it, the length of the file and the lines. */
+  /**
+   * Reads the header of an index file, and returns it after verifying the header itself, the file's
+   * length and the checksum of the bucket directory.
+   */
   static ByteBuffer readHeader(Path path, FileChannel channel, Bytes key) throws IOException {
     ByteBuffer header = buffer(LINE_BYTES);
     try {
@@ -107,8 +114,9 @@ final class Run {
   }
 
   /**
-   * Computes the checksum of the lines. It reads from the channel, because an unreadable sector in
-   * the mapping would crash the process.
+   * Computes the checksum of the file's bucket directory, which has a 64-byte line for each bucket.
+   * It reads from the channel, because an unreadable sector in a memory mapping would crash the
+   * process.
    */
   private static long readLinesChecksum(FileChannel channel, int buckets, Bytes key)
       throws IOException {
@@ -124,7 +132,10 @@ final class Run {
     return crc.getValue();
   }
 
-  /** Starts the checksum of the lines. */
+  /**
+   * Returns a CRC that is seeded with the index's key, to which the caller adds the file's bucket
+   * directory.
+   */
   static CRC32C linesChecksum(Bytes key) {
     CRC32C crc = new CRC32C();
     crc.update(key.toByteArray());
@@ -151,12 +162,15 @@ final class Run {
     return (int) Math.multiplyHigh(high, 2L * buckets);
   }
 
-  /** The bit that a fingerprint sets in a word of its bucket's filter. */
+  /**
+   * Returns the mask of the bit that a {@link Fingerprint} with the lower half {@code low} sets in
+   * one word of its bucket's Bloom filter.
+   */
   static long filterBit(long low, int word) {
     return 1L << (low >>> (6 * word));
   }
 
-  /** Returns the checksum of a bucket's entries and its filter. */
+  /** Returns the checksum of a bucket's entries and its Bloom filter. */
   static int checksum(byte[] entries, int from, int length, ByteBuffer filter) {
     CRC32C crc = new CRC32C();
     crc.update(entries, from, length);
@@ -173,24 +187,30 @@ final class Run {
   }
 
   /**
-   * Returns the checksum of the lines, which identifies the run's content: the lines hold the
-   * checksums of the entries.
+   * Returns a checksum that identifies this file's content. It is that of the bucket directory,
+   * which holds the checksums of the entries.
    */
   long seal() {
     return seal;
   }
 
-  /** The highest height of any entry. */
+  /** Returns the highest block height of any entry in this file. */
   long highest() {
     return highest;
   }
 
-  /** Returns the place of a fingerprint, or {@link PackedPosition#NONE}. */
+  /**
+   * Returns the packed transaction position that this file stores for the {@link Fingerprint} with
+   * these two halves, or {@link PackedPosition#NONE}.
+   */
   long get(long high, long low) throws IOException {
     return mayHave(high, low) ? search(bucket(high, buckets), high, low) : PackedPosition.NONE;
   }
 
-  /** Returns false if the Bloom filter rules the fingerprint out. It reads no entries. */
+  /**
+   * Returns false if a Bloom filter shows that this file has no entry for the {@link Fingerprint}
+   * with these two halves. It reads no entries.
+   */
   boolean mayHave(long high, long low) {
     int bucket = bucket(high, buckets);
     // Without branches, so that the processor fetches the lines of several look-ups at once.
@@ -276,8 +296,8 @@ final class Run {
   }
 
   /**
-   * Deletes the file; nothing may read it any more. It is truncated, because its mapping would keep
-   * its space in use until some garbage collection.
+   * Deletes the file; nothing may read it any more. It is truncated, because its memory mapping
+   * would keep its space in use until some garbage collection.
    */
   void delete() throws IOException {
     try (file) {

@@ -9,7 +9,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
- * Verifies the whole file of a run. It maps nothing, so the index may delete the file meanwhile.
+ * Verifies all checksums of one index file ({@link Run}). It does not map the file into memory, so
+ * the index may delete the file meanwhile.
  */
 public final class RunCheck {
   private static final int BUCKETS_PER_STEP = 1_024;
@@ -17,10 +18,12 @@ public final class RunCheck {
   private RunCheck() {}
 
   /**
-   * Reads the run at a position of a manifest.
+   * Reads the whole index file that a manifest lists at {@code position}, and verifies its
+   * checksums.
    *
    * @param betweenSteps is called after about each MiB
-   * @throws DamagedIndexException if the file is missing, damaged or another run
+   * @throws DamagedIndexException if the file is missing, damaged or not the one that the manifest
+   *     lists
    */
   public static void verify(
       Path directory, String name, Manifest manifest, int position, Runnable betweenSteps)
@@ -63,7 +66,10 @@ public final class RunCheck {
     }
   }
 
-  /** Returns the number of bytes that the entries before a bucket take. */
+  /**
+   * Returns the offset in bytes of a bucket's first entry among the file's entries, as read from
+   * the bucket directory {@code lines}.
+   */
   private static long offset(ByteBuffer lines, int bucket) {
     return (lines.getLong(bucket * Run.LINE_BYTES) >>> Integer.SIZE) * Cursor.ENTRY_BYTES;
   }

@@ -13,11 +13,17 @@ import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Opens, writes and deletes the files of one index. One thread calls it. */
+/**
+ * Opens, writes, merges and deletes the sorted files ({@link Run}) of one {@link HashIndex}. One
+ * thread calls it.
+ */
 final class RunFiles {
   private static final Logger LOG = LoggerFactory.getLogger(RunFiles.class);
 
-  /** A run is merged with all newer ones once they have this many times its entries. */
+  /**
+   * The size ratio that triggers a merge: an index file is merged with all newer ones once they
+   * together have this many times its entries.
+   */
   private static final int RATIO = 3;
 
   private final Path directory;
@@ -33,7 +39,10 @@ final class RunFiles {
     this.background = background;
   }
 
-  /** Opens these runs, and deletes the others, which a crash has left behind. */
+  /**
+   * Opens the index files that a manifest lists, and deletes the index's other files, which a crash
+   * has left behind.
+   */
   List<Run> open(Manifest manifest) throws IOException {
     List<Long> ids = manifest.runs();
     List<Path> listed = ids.stream().map(this::path).toList();
@@ -68,7 +77,10 @@ final class RunFiles {
     return directory.resolve(name + "-" + id + ".run");
   }
 
-  /** Returns the newest runs if they are due to be merged and there is ample space, or none. */
+  /**
+   * Returns the newest index files if they are due to be merged and the disk has ample space, and
+   * otherwise an empty list.
+   */
   List<Run> toMerge(List<Run> runs) {
     int first = runs.size();
     long newer = 0;
@@ -91,7 +103,10 @@ final class RunFiles {
     return new Job(id, List.of(), table::sorted, table.size(), 0);
   }
 
-  /** Merges runs, without the entries below a height. */
+  /**
+   * Starts a background job that merges index files into one, omitting the entries below height
+   * {@code floor}.
+   */
   Job merge(long id, List<Run> runs, long floor) {
     return new Job(
         id,
@@ -105,9 +120,15 @@ final class RunFiles {
     Cursor open() throws IOException;
   }
 
-  /** Writes one run in the background. */
+  /**
+   * A background task that writes one index file, from an in-memory table or by merging other
+   * files.
+   */
   final class Job {
-    /** The runs that it replaces. */
+    /**
+     * The index files that this job merges and its result replaces; empty if it writes an in-memory
+     * table.
+     */
     final List<Run> inputs;
 
     private final CompletableFuture<Run> result = new CompletableFuture<>();
@@ -130,7 +151,7 @@ final class RunFiles {
       return result.isDone();
     }
 
-    /** Waits for the run. */
+    /** Waits until this job has written its index file, and returns the open file. */
     Run join() throws IOException {
       try {
         return result.join();
@@ -139,14 +160,14 @@ final class RunFiles {
       }
     }
 
-    /** Ends the job and deletes its result. */
+    /** Cancels this job, waits for it to stop, and deletes the file that it wrote, if any. */
     void abandon() {
       isAbandoned = true;
       delete(result.thenApply(List::of).exceptionally(failure -> List.of()).join());
     }
   }
 
-  /** Deletes runs in the background, since that takes long for a large file. */
+  /** Deletes index files in the background, since that takes long for a large file. */
   void delete(List<Run> runs) {
     for (Run run : runs) {
       deletions = deletions.thenRunAsync(() -> delete(run), background);
@@ -161,7 +182,7 @@ final class RunFiles {
     }
   }
 
-  /** Closes runs, and waits for the deletions. */
+  /** Closes these index files, and waits for all background deletions to finish. */
   void close(List<Run> runs) {
     for (Run run : runs) {
       try {

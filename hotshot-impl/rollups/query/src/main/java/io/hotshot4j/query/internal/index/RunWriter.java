@@ -17,7 +17,10 @@ import java.util.zip.CRC32C;
 final class RunWriter {
   private static final int BUFFER_BYTES = 256 << 10;
 
-  /** Syncing in steps keeps a large merge from delaying the syncs of the consensus log. */
+  /**
+   * The number of bytes after which the file is synced while it is being written. Syncing in steps
+   * keeps a large merge from delaying the syncs of the consensus log.
+   */
   private static final long SYNC_EVERY = 8 << 20;
 
   private final FileChannel channel;
@@ -42,11 +45,12 @@ final class RunWriter {
   }
 
   /**
-   * Writes a file that survives power loss, or leaves none.
+   * Writes the entries of {@code source} to a new index file, and syncs it so that it survives
+   * power loss. Deletes the file if that fails.
    *
    * @param limit an upper limit for the number of entries
    * @param floor entries below this height are left out
-   * @param isAbandoned makes the call fail soon
+   * @param isAbandoned is polled while writing; the call fails once it returns true
    */
   static void write(
       Path path, Bytes key, Cursor source, long limit, long floor, BooleanSupplier isAbandoned)
