@@ -42,7 +42,10 @@ public final class Adaptor implements AutoCloseable {
   private static final Duration TICK = Duration.ofMillis(250);
   private static final Duration AFTER_DEFECT = Duration.ofSeconds(5);
 
-  /** How long a start waits to learn whether the nodes belong to another network. */
+  /**
+   * How long the start waits, if the rollup node has no stored {@link Position}, to learn whether
+   * the HotShot nodes belong to another network.
+   */
   private static final Duration FIRST_START_WAIT = Duration.ofSeconds(10);
 
   private static final Duration RESTART_WAIT = Duration.ofSeconds(2);
@@ -172,14 +175,15 @@ public final class Adaptor implements AutoCloseable {
    * on disk when this method returns; concurrent calls share a sync.
    *
    * <p>Transactions may be decided in another order, and after a failover more than once. Equal
-   * bytes count as one transaction while HotShot remembers them. So give each one a nonce.
+   * bytes count as one transaction while HotShot's duplicate detection remembers them. So give each
+   * one a nonce.
    *
    * <p>The network's block size is unknown until a node has responded. A transaction that is
    * accepted before then and exceeds it is dropped, with an error in the log.
    *
    * @return the hash with which the rollup node will get it
-   * @throws IOException if the outbox is full, or cannot be written; in the second case the
-   *     transaction may still be decided
+   * @throws IOException if the queue of pending transactions is full, or cannot be written; in the
+   *     second case the transaction may still be decided
    * @throws IllegalArgumentException if it exceeds 512 KiB, or the network's block size
    * @throws IllegalStateException if the adaptor is closed
    */
@@ -243,15 +247,18 @@ public final class Adaptor implements AutoCloseable {
     }
 
     /**
-     * Keeps pending transactions and the count of daily gas in this directory. By default they are
-     * only in memory.
+     * Stores the pending transactions, and the gas used towards the {@link #gasPerDay} limit, in
+     * this directory. By default they are only in memory.
      */
     public Builder storage(Path directory) {
       storage = Optional.of(directory);
       return this;
     }
 
-    /** Sets the rollup's first HotShot block. The default is the contract's, or else 1. */
+    /**
+     * Sets the height of the rollup's first HotShot block. The default is the height recorded in
+     * the rollup's L1 contract, or 1 without a contract.
+     */
     public Builder firstHeight(long height) {
       Position.requireHeight(height);
       firstHeight = Optional.of(height);
@@ -259,8 +266,8 @@ public final class Adaptor implements AutoCloseable {
     }
 
     /**
-     * Configures the client, for example with a token or a checkpoint. If the rollup node's
-     * position has a later checkpoint, that one is used.
+     * Configures the HotShot client, for example with an access token or a trusted {@link
+     * Checkpoint}. If the rollup node's {@link Position} has a later checkpoint, that one is used.
      */
     public Builder client(UnaryOperator<HotShotClient> settings) {
       client = Objects.requireNonNull(settings);
@@ -268,8 +275,9 @@ public final class Adaptor implements AutoCloseable {
     }
 
     /**
-     * Adds a changing list of nodes, as for {@link HotShotClient#withFurtherNodes}. The writer also
-     * asks them for signatures.
+     * Adds a changing list of HotShot nodes to fall back on, as for {@link
+     * HotShotClient#withFurtherNodes}. When posting to L1, the adaptor also asks them for members'
+     * signatures.
      */
     public Builder furtherNodes(Supplier<List<URI>> nodes) {
       further = Objects.requireNonNull(nodes);
@@ -277,7 +285,8 @@ public final class Adaptor implements AutoCloseable {
     }
 
     /**
-     * Follows the rollup's {@linkplain RollupContract contract} through these JSON-RPC URLs of L1.
+     * Makes the adaptor read the rollup's {@linkplain RollupContract contract} at this address,
+     * through these JSON-RPC URLs of L1.
      */
     public Builder contract(String address, List<URI> providers) {
       require(!providers.isEmpty(), "a contract needs the URL of at least one L1 provider");
@@ -287,8 +296,10 @@ public final class Adaptor implements AutoCloseable {
     }
 
     /**
-     * Posts batches to the contract. In phase 1, the payer must be its operator. In phase 2, the
-     * nodes must include members with more than two thirds of the stake.
+     * Makes the adaptor post batches to the rollup contract, paid for by this L1 account. If the
+     * contract takes the transactions themselves (phase 1), the account must be its operator. If it
+     * takes signed commitments (phase 2), the adaptor's HotShot nodes must include members with
+     * more than two thirds of the stake.
      *
      * @param secret a private key in hex, or a mnemonic, whose first account is used
      */
@@ -297,13 +308,19 @@ public final class Adaptor implements AutoCloseable {
       return this;
     }
 
-    /** Makes the writer also confirm the deliveries of the network's inbox. */
+    /**
+     * Makes the {@link #payer} also prove to the inbox contract at this address which of its
+     * messages from L1 the HotShot chain has delivered.
+     */
     public Builder inbox(String address) {
       inbox = Optional.of(EthereumAddress.parse(address));
       return this;
     }
 
-    /** Sets the time between batches, and between reads of the contract (default 1 minute). */
+    /**
+     * Sets the time between batches posted to L1, and between reads of the rollup contract (default
+     * 1 minute).
+     */
     public Builder interval(Duration time) {
       require(time.toMillis() > 0, "the interval must be at least 1 ms, not " + time);
       interval = time;
@@ -311,8 +328,9 @@ public final class Adaptor implements AutoCloseable {
     }
 
     /**
-     * Sets the age at which an idle rollup's light client gets a new state; zero for never. The
-     * default is five intervals.
+     * Sets how old the newest HotShot state in the L1 light client contract may get before the
+     * adaptor posts a new one although the rollup has no transactions; zero for never. The default
+     * is five times the {@link #interval}.
      */
     public Builder maxStateAge(Duration age) {
       require(!age.isNegative(), "the age must be zero or more, not " + age);
@@ -320,14 +338,17 @@ public final class Adaptor implements AutoCloseable {
       return this;
     }
 
-    /** Limits the gas that the writer uses in 24 hours (default 500,000,000). */
+    /** Limits the gas that the adaptor's L1 transactions use in 24 hours (default 500,000,000). */
     public Builder gasPerDay(long gas) {
       require(gas > 0, "the gas per day must be at least 1, not " + gas);
       gasPerDay = gas;
       return this;
     }
 
-    /** Limits the gas price, in wei (default 500 gwei). Above it, batches wait. */
+    /**
+     * Limits the gas price of the adaptor's L1 transactions, in wei (default 500 gwei). While the
+     * price is higher, no batch is posted.
+     */
     public Builder maxGasPrice(long wei) {
       require(wei > 0, "the gas price must be at least 1 wei, not " + wei);
       maxGasPrice = wei;
@@ -336,14 +357,14 @@ public final class Adaptor implements AutoCloseable {
 
     /**
      * Starts an adaptor, also while the HotShot nodes are down. It waits for them for at most 10
-     * seconds, or 2 if the rollup node has a position. Later failures are retried, and shown by
-     * {@link Adaptor#status}.
+     * seconds, or 2 if the rollup node has a stored {@link Position}. Later failures are retried,
+     * and shown by {@link Adaptor#status}.
      *
      * @throws IOException if all nodes report another genesis in that time, if the directory or the
      *     position cannot be used, or if the rollup node is new and the contract is unreadable or
      *     another rollup's
      * @throws IllegalArgumentException if the position or the directory belongs to another rollup,
-     *     or a setting lacks one that it needs
+     *     or {@link #payer} is set without {@link #contract}, or {@link #inbox} without a payer
      */
     public Adaptor start() throws IOException {
       require(payer.isEmpty() || contract.isPresent(), "a payer needs a contract to write to");

@@ -3,21 +3,22 @@ package io.hotshot4j.adaptor;
 import java.util.Optional;
 
 /**
- * The progress of an {@link Adaptor}. The reasons are for people, and may change between releases.
+ * The progress and problems of an {@link Adaptor}. The problem texts are for people, and may change
+ * between releases.
  *
  * <p>A running adaptor handles failures as follows:
  *
  * <ul>
  *   <li>If the rollup node throws an exception, the adaptor reads its position again and retries,
  *       with pauses of up to 2 s. It never skips a block, and {@code problem} has the reason. An
- *       {@code Error} stops the feed.
+ *       {@code Error} stops the delivery of blocks.
  *   <li>The adaptor is not ready until a HotShot node has responded, if none responds for 15 s, or
  *       if the rollup node is 10 s behind. {@code problem} also reports nodes that turn out to
  *       belong to another network.
  *   <li>If the contract is unreachable or another rollup's, execution continues, and {@code
  *       l1Problem} has the reason.
- *   <li>If the nodes refuse submissions, the transactions stay in the outbox, and {@code
- *       submitProblem} has the reason.
+ *   <li>If the nodes refuse submissions, the transactions stay pending, and {@code submitProblem}
+ *       has the reason.
  *   <li>If a node accepts transactions that are not decided, {@code submitProblem} reports that
  *       after 5 s. After 10 s the adaptor switches to the next node, logs that, and resubmits them
  *       there.

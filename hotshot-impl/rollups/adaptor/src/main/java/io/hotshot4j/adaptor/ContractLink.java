@@ -69,7 +69,10 @@ final class ContractLink {
             });
   }
 
-  /** Reads a contract. At least one provider must answer, and all that do must agree. */
+  /**
+   * Reads which rollup and network the contract at an address belongs to. At least one L1 provider
+   * must answer, and all that do must agree.
+   */
   static Identity identify(L1Client l1, EthereumAddress address) throws IOException {
     Set<Identity> answers = new HashSet<>();
     List<String> problems = new ArrayList<>();
@@ -94,7 +97,10 @@ final class ContractLink {
     return identity;
   }
 
-  /** Returns the rollup's first height. The first successful call checks the contract. */
+  /**
+   * Returns the height of the rollup's first HotShot block, as its L1 contract records it. Until a
+   * call has succeeded, each one checks that the contract belongs to this rollup.
+   */
   long firstHeight() throws IOException {
     if (firstHeight.isEmpty()) {
       Identity found = identify(l1, settings.contract());
@@ -122,7 +128,10 @@ final class ContractLink {
             rollup.firstHeight().orElseThrow());
   }
 
-  /** Starts the poller and, with a payer, the writer. */
+  /**
+   * Starts polling the rollup contract's finalized progress on L1 and, if there is an account to
+   * pay for them, posting batches to it.
+   */
   void start(
       CloseableStack parts,
       HotShotClient hotshot,

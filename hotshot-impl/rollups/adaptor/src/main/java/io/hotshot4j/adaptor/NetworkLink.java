@@ -24,7 +24,10 @@ final class NetworkLink implements AutoCloseable {
 
   private final Supplier<HotShotClient> connect;
 
-  /** Completes after the first attempt, with its failure if that shows a wrong setting. */
+  /**
+   * Completes after the first attempt to connect to HotShot: with the failure if that indicates a
+   * configuration error, and otherwise empty.
+   */
   private final CompletableFuture<Optional<RuntimeException>> firstAttempt =
       new CompletableFuture<>();
 
@@ -77,7 +80,10 @@ final class NetworkLink implements AutoCloseable {
     return client.isPresent();
   }
 
-  /** Waits for the first attempt, and throws if that shows a wrong setting within the limit. */
+  /**
+   * Waits up to {@code limit} for the first attempt to connect to HotShot, and throws if it fails
+   * with a configuration error, such as a wrong genesis hash.
+   */
   void requireRightSettings(Duration limit) throws IOException {
     Optional<RuntimeException> failure;
     try {
@@ -96,7 +102,7 @@ final class NetworkLink implements AutoCloseable {
     }
   }
 
-  /** Returns the client, once a node has supplied the genesis. */
+  /** Returns the HotShot client, or empty until a node has supplied the network's genesis. */
   Optional<HotShotClient> client() {
     return client;
   }

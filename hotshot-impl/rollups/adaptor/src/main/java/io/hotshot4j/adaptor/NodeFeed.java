@@ -17,13 +17,16 @@ import java.util.function.LongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives a {@link RollupNode} each block once. The node's own position is the only cursor. */
+/**
+ * Delivers each HotShot block's rollup transactions to a {@link RollupNode} exactly once. The
+ * {@link Position} that the rollup node stores is the only persistent record of progress.
+ */
 final class NodeFeed implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeFeed.class);
 
   /**
-   * How often the position is stored while there are no transactions. It must still advance, or the
-   * network's pruning would overtake it.
+   * How often the rollup node is given a new {@link Position} to store while there are no
+   * transactions. The position must still advance, or the network would prune the blocks at it.
    */
   private static final Duration IDLE_STORE = Duration.ofSeconds(1);
 
@@ -53,7 +56,7 @@ final class NodeFeed implements AutoCloseable {
   private boolean moved;
 
   /**
-   * Creates a feed.
+   * Creates a feed that delivers a namespace's blocks to a rollup node.
    *
    * @param firstHeight gives the height at which a node without a position starts
    * @param positions gives this rollup's position at a height
@@ -87,17 +90,20 @@ final class NodeFeed implements AutoCloseable {
     }
   }
 
-  /** Returns the loop, which the caller starts. */
+  /** Returns the loop that streams blocks to the rollup node. The caller starts it. */
   Follower follower() {
     return follower;
   }
 
-  /** Returns whether the node has reached the network's height since it last lost blocks. */
+  /**
+   * Returns whether the rollup node has reached HotShot's latest height since delivery last
+   * started. Delivery starts again if the rollup node loses blocks that it had executed.
+   */
   boolean hasCaughtUp() {
     return caughtUp;
   }
 
-  /** Returns why the node's state may be out of date, or an empty string. */
+  /** Returns why the rollup node's state may be out of date, or an empty string. */
   String problem() {
     return isEarly() && follower.responding()
         ? "HotShot has not reached the rollup node's height " + follower.reached()

@@ -19,8 +19,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Encodes and decodes the phase 1 data that holds all entries of a namespace, as {@code
- * doc/spec/rollup.md} specifies it.
+ * Encodes and decodes the data that a rollup posts to L1 when it posts its transactions themselves
+ * (phase 1). Each block's record holds all transactions of the namespace as uninterpreted bytes, as
+ * {@code doc/spec/rollup.md} specifies.
  */
 final class OpaqueData {
   private static final int FORMAT = 2;
@@ -28,12 +29,15 @@ final class OpaqueData {
   private final long namespace;
   private final Records records = new Records(FORMAT);
 
-  /** Creates a reader of a rollup's parts, from its first one. Not thread-safe. */
+  /**
+   * Creates a decoder of the data that a rollup has posted to L1, which must be given every posted
+   * part in order, from the first. Not thread-safe.
+   */
   OpaqueData(long namespace) {
     this.namespace = namespace;
   }
 
-  /** Returns the batches that post a namespace. */
+  /** Returns a builder of the contract calls that post all transactions of a namespace to L1. */
   static DataBatches batches(Namespace namespace) {
     return new DataBatches(
         RollupTransactionScan.of(namespace),
@@ -53,14 +57,20 @@ final class OpaqueData {
         .values();
   }
 
-  /** Returns the record of one block's transactions, of which there is at least one. */
+  /**
+   * Encodes one block's transactions, of which there is at least one, as a record for L1, split
+   * into parts that each fit into a contract call.
+   */
   static DataBatches.Cut cut(List<OrderedTransaction> block) {
     CanonicalWriter body = new CanonicalWriter(1024).i64(block.get(0).timestampMillis());
     block.forEach(transaction -> body.bytes(transaction.payload()));
     return new DataBatches.Cut(block.get(0).height(), Records.cut(FORMAT, body.toBytes()), true);
   }
 
-  /** Takes the next part, and returns its block's transactions if the part completes them. */
+  /**
+   * Consumes the next part of a block's record as posted to L1. Returns the block's transactions if
+   * this part completes the record, and otherwise an empty list.
+   */
   List<OrderedTransaction> add(long height, Bytes part) throws DecodeException {
     Optional<Bytes> body = records.add(height, part);
     if (body.isEmpty()) {

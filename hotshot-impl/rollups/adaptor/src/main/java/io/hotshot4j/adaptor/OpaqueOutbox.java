@@ -26,7 +26,10 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps transactions of any format until they are decided. Thread-safe. */
+/**
+ * Keeps a rollup's transactions, whatever their format, and submits them to HotShot until they are
+ * decided. Thread-safe.
+ */
 final class OpaqueOutbox implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(OpaqueOutbox.class);
   private static final int MAX_TRANSACTIONS = 20_000;
@@ -37,8 +40,8 @@ final class OpaqueOutbox implements AutoCloseable {
   private final EnvelopeSubmitter<Entry> submitter;
 
   /**
-   * The genesis hash and namespace. They start each record, so that one rollup's transactions never
-   * reach another.
+   * The genesis hash and namespace, with which each transaction's record in the outbox file starts,
+   * so that one rollup's transactions are never submitted to another.
    */
   private final Bytes prefix;
 
@@ -48,8 +51,9 @@ final class OpaqueOutbox implements AutoCloseable {
   private final Set<Entry> ready = new LinkedHashSet<>();
 
   /**
-   * The pending transactions of an earlier run. They are resubmitted only once the feed has caught
-   * up, since they may be in blocks that it has not read yet.
+   * The pending transactions that were loaded from disk at the start. They are resubmitted only
+   * once the {@link NodeFeed} has caught up with HotShot, since they may be in blocks that it has
+   * not read yet.
    */
   private final List<Entry> recovered;
 
@@ -79,7 +83,10 @@ final class OpaqueOutbox implements AutoCloseable {
     recovered.forEach(this::put);
   }
 
-  /** Implements {@link Adaptor#submit}. */
+  /**
+   * Queues a transaction for submission to HotShot, syncs it to disk if there is a storage
+   * directory, and returns its hash. It implements {@link Adaptor#submit}.
+   */
   Hash add(Bytes payload) throws IOException {
     int maxLength = hotshot.maxEnvelopeBytes();
     if (payload.length() > maxLength) {
@@ -110,8 +117,9 @@ final class OpaqueOutbox implements AutoCloseable {
   }
 
   /**
-   * Durably removes the transactions of these blocks. Call it before the rollup node stores a later
-   * position: after a crash, nothing else would show that they were decided.
+   * Durably removes the transactions of these decided blocks from the outbox. Call it before the
+   * rollup node stores a later position: after a crash, nothing else would show that they were
+   * decided.
    */
   void decided(NamespaceBlocks blocks) {
     synchronized (this) {
@@ -121,7 +129,10 @@ final class OpaqueOutbox implements AutoCloseable {
     log.sync();
   }
 
-  /** Compacts the file, and submits again what has failed or takes too long. */
+  /**
+   * Does the outbox's periodic work: compacts its file if that is due, and resubmits the
+   * transactions whose submission failed or that are still undecided after a timeout.
+   */
   void tick(boolean hasCaughtUp) {
     synchronized (this) {
       if (hasCaughtUp) {

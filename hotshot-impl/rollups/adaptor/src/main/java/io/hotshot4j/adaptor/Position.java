@@ -5,7 +5,8 @@ import io.hotshot4j.light.Checkpoint;
 import java.util.Optional;
 
 /**
- * How far a rollup node has executed. Store {@link #toString}, and read it with {@link #parse}.
+ * How far a rollup node has executed the HotShot chain. Store {@link #toString}, and read it with
+ * {@link #parse}.
  *
  * @param genesis the genesis hash of the HotShot network
  * @param namespace the rollup's namespace, an unsigned number
@@ -47,7 +48,10 @@ public record Position(Hash genesis, long namespace, long height, Optional<Check
     }
   }
 
-  /** Returns at most 200 ASCII characters without spaces. Later releases can parse them. */
+  /**
+   * Returns the text form for {@link #parse}: at most 200 ASCII characters without spaces. Later
+   * releases can parse it too.
+   */
   @Override
   public String toString() {
     String place = genesis + "/" + Long.toUnsignedString(namespace) + "/" + height;

@@ -29,8 +29,8 @@ public final class RollupContract {
   private RollupContract() {}
 
   /**
-   * Deploys a contract of phase 2, to which anyone can post commitments that the members have
-   * signed, and returns its address.
+   * Deploys a rollup contract to which anyone can post block commitments that HotShot's members
+   * have signed (phase 2), and returns its address.
    *
    * @param firstHeight the first HotShot block of the rollup
    * @param lightClient the network's light client; see {@link L1Contracts#deployLightClient}
@@ -48,8 +48,8 @@ public final class RollupContract {
   }
 
   /**
-   * Deploys a contract of phase 1, which trusts the payer of {@code l1} to post the transactions
-   * themselves, and returns its address.
+   * Deploys a rollup contract that trusts one operator, the paying account of {@code l1}, to post
+   * the transactions themselves (phase 1), and returns its address.
    *
    * @param firstHeight the first HotShot block of the rollup
    */
@@ -88,8 +88,10 @@ public final class RollupContract {
   }
 
   /**
-   * Executes what a phase 1 contract holds after a node's position, without HotShot. No adaptor may
-   * feed the node meanwhile. The data is checked against the contract's accumulator first.
+   * Rebuilds a rollup node's state from L1, without HotShot, by executing the transactions after
+   * the node's {@link Position} that were posted to a contract from {@link #deployOperated}. No
+   * adaptor may feed the node meanwhile. The data is first checked against the contract's running
+   * hash of all that was posted.
    *
    * @param provider a JSON-RPC URL of L1
    * @throws IllegalArgumentException if the node's position belongs to another rollup

@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A rollup's executor. It stores its position atomically with its state, so that a crash at any
- * point neither loses nor repeats a transaction. An {@link Adaptor} makes one call at a time.
+ * A rollup's executor. It stores its {@link Position} in the HotShot chain atomically with its
+ * state, so that a crash at any point neither loses nor repeats a transaction. An {@link Adaptor}
+ * makes one call at a time.
  */
 public interface RollupNode {
   /**

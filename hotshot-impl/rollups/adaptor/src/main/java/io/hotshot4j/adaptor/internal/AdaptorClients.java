@@ -11,9 +11,12 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Opens an adaptor's clients of HotShot and of the light client. The caller closes them. */
+/**
+ * Opens an adaptor's clients for HotShot nodes and for the light client contract on L1. The caller
+ * closes them.
+ */
 public final class AdaptorClients {
-  /** The pause between attempts to connect. */
+  /** The pause between attempts to connect to HotShot. */
   public static final Duration RETRY = Duration.ofSeconds(1);
 
   private AdaptorClients() {}
@@ -27,7 +30,10 @@ public final class AdaptorClients {
         && !(failure.getCause() instanceof IllegalArgumentException);
   }
 
-  /** Fetches the genesis from any node, and returns a client that prefers the fixed nodes. */
+  /**
+   * Fetches the genesis from any of the given HotShot nodes, and returns a client that prefers the
+   * nodes in {@code fixed} to the changing list {@code further}.
+   */
   public static HotShotClient connect(Hash genesis, List<URI> fixed, Supplier<List<URI>> further) {
     // Only this temporary client lists the further nodes as fixed ones, because fixed nodes are
     // sent the token.
@@ -36,12 +42,18 @@ public final class AdaptorClients {
     }
   }
 
-  /** Supplies the fixed nodes, followed by the current further ones. */
+  /**
+   * Returns a supplier of the URLs in {@code fixed}, followed by those that {@code further}
+   * currently returns, without duplicates.
+   */
   public static Supplier<List<URI>> allNodes(List<URI> fixed, Supplier<List<URI>> further) {
     return () -> Stream.concat(fixed.stream(), further.get().stream()).distinct().toList();
   }
 
-  /** Returns the source of a writer's calls, which asks these nodes for signatures. */
+  /**
+   * Returns a builder of the L1 calls that update the light client contract. It collects the
+   * members' signatures from {@code nodes}.
+   */
   public static LightClientCalls lightClientCalls(
       HotShotClient hotshot, Supplier<List<URI>> nodes, L1Client l1) {
     return new LightClientCalls(

@@ -7,16 +7,21 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * How far a rollup contract has been written.
+ * How much of the HotShot chain has been posted to a rollup's contract on L1.
  *
  * @param height the contract has everything of the HotShot blocks below this height
- * @param parts how many parts it has of the block at this height; always 0 in phase 2
+ * @param parts how many parts it has of the data of the block at this height; always 0 if it takes
+ *     only commitments (phase 2)
  */
 record Cursor(long height, long parts) {
-  /** The cursor before the contract is deployed. */
+  /** The value that stands for a rollup contract that is not deployed yet. */
   static final Cursor NONE = new Cursor(0, 0);
 
-  /** Reads the cursor in the L1 block with this tag; {@code operated} means phase 1. */
+  /**
+   * Reads how much of the HotShot chain a rollup contract has in the L1 block with the tag {@code
+   * block}. {@code operated} is whether an operator posts the transactions themselves to it (phase
+   * 1).
+   */
   static Cursor read(Contract rollup, boolean operated, String block) throws IOException {
     Optional<Bytes> words =
         operated

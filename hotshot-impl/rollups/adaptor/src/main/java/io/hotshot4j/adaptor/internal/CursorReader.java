@@ -11,15 +11,21 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 
-/** Reads how far a rollup contract is written in L1's finalized block. */
+/**
+ * Reads up to which HotShot height a rollup has been posted to its contract, as of L1's finalized
+ * block.
+ */
 public final class CursorReader implements FinalityPoller.Reader {
   /**
-   * Counts the parts of a block. The phase 1 contract does not record whether a block's last part
-   * has arrived.
+   * Counts the parts into which a HotShot block's data is split for posting to L1. The rollup
+   * contract does not record whether a block's last part has arrived.
    */
   @FunctionalInterface
   public interface Parts {
-    /** Returns the number of parts in which phase 1 writes the HotShot block at this height. */
+    /**
+     * Returns the number of parts into which the data of the HotShot block at this height is split
+     * for posting to L1.
+     */
     int of(long height) throws IOException, InterruptedException;
   }
 
@@ -28,7 +34,8 @@ public final class CursorReader implements FinalityPoller.Reader {
   private final FinalizedValue<Cursor> finalized = new FinalizedValue<>();
 
   /**
-   * Whether the contract is of phase 1. It is empty until read, and is read again after a failure.
+   * Whether the contract has an operator who posts the transactions themselves (phase 1). It is
+   * empty until read from L1, and is read again after a failure.
    */
   private Optional<Boolean> phase1 = Optional.empty();
 

@@ -14,8 +14,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Builds the batches of phase 1, which post the rollup's inputs themselves to L1. Only a
- * transaction causes a call; other records wait for the next transaction. Not thread-safe.
+ * Builds the contract calls that post a rollup's inputs themselves to L1 (phase 1), as one record
+ * for each HotShot block that has any. Only a record with a transaction causes a call; other
+ * records wait for the next transaction. Not thread-safe.
  */
 public final class DataBatches implements Batches {
   private final RollupTransactionScan.Source source;
@@ -23,22 +24,27 @@ public final class DataBatches implements Batches {
   private Optional<Idle> idle = Optional.empty();
 
   /**
-   * A range without transactions, which need not be read again while the contract's cursor stays.
+   * A range of HotShot blocks that was found to have no transaction to post. It need not be read
+   * again while the rollup contract still expects this {@code height} and {@code part} next.
    *
-   * @param blocks the records in the range
+   * @param blocks the encoded blocks in the range, which wait to be posted
    */
   private record Idle(long height, int part, long until, List<Cut> blocks) {}
 
-  /** The parts of one block's record. */
+  /** One HotShot block's data for L1, split into parts that each fit into a contract call. */
   public record Cut(long height, List<Bytes> parts, boolean hasTransaction) {}
 
   /**
-   * A function that turns the entries of whole blocks into records. It is valid for the blocks
-   * below {@code until}.
+   * The encoding of a rollup's data for L1: a function that turns the namespace entries of whole
+   * HotShot blocks into one {@link Cut} for each block. It is valid for the blocks below {@code
+   * until}.
    */
   public record Format(Function<List<OrderedTransaction>, List<Cut>> cut, long until) {}
 
-  /** Creates a source of batches, which has none while the format is unknown. */
+  /**
+   * Creates a builder of the calls that post the blocks of {@code source} to L1. It builds none
+   * while {@code format} returns empty.
+   */
   public DataBatches(RollupTransactionScan.Source source, Supplier<Optional<Format>> format) {
     this.source = source;
     this.format = format;
@@ -50,7 +56,10 @@ public final class DataBatches implements Batches {
     return next(Contract.number(cursor, 0), (int) Contract.number(cursor, 1));
   }
 
-  /** Returns the call that continues from the contract's cursor. */
+  /**
+   * Returns the next call to the rollup contract, which posts data from part number {@code part} of
+   * the HotShot block at {@code height} on; empty if there is nothing to post.
+   */
   public Optional<Batch> next(long height, int part) throws IOException, InterruptedException {
     Optional<Format> known = format.get();
     if (known.isEmpty()) {
@@ -77,7 +86,9 @@ public final class DataBatches implements Batches {
     return Optional.of(new Batch(draft.call.call(), draft.isFull));
   }
 
-  /** A call that is being filled. */
+  /**
+   * A call to the rollup contract that is being filled with the data of consecutive HotShot blocks.
+   */
   private final class Draft {
     private final Idle start;
     private final ForceBatchesCall call;
@@ -92,7 +103,10 @@ public final class DataBatches implements Batches {
       add(start.blocks());
     }
 
-    /** Adds the parts from the cursor on, until one has no room. */
+    /**
+     * Adds the parts of these blocks' data that the contract lacks to the call, until one does not
+     * fit.
+     */
     void add(List<Cut> blocks) {
       for (Cut block : blocks) {
         List<Bytes> parts = block.parts();
@@ -110,7 +124,10 @@ public final class DataBatches implements Batches {
     }
   }
 
-  /** Returns the number of parts of the block at a height, or the largest int if it is unknown. */
+  /**
+   * Returns the number of parts into which the data of the HotShot block at a height is split for
+   * L1, or {@link Integer#MAX_VALUE} if its encoding is not known yet.
+   */
   public int parts(long height) throws IOException, InterruptedException {
     Optional<Format> known = format.get().filter(it -> height < it.until());
     if (known.isEmpty()) {

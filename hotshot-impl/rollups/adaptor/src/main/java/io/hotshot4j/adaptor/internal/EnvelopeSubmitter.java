@@ -11,8 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Submits an outbox's envelopes, and submits them again if a node has lost them. It makes the calls
- * that block, so that the outbox is never locked while it waits for HotShot. Thread-safe.
+ * Submits a rollup's pending envelopes (HotShot transactions in its namespace), and submits them
+ * again if a node has lost them. It makes the calls that block, so that the outbox, which queues
+ * the envelopes, is never locked while it waits for HotShot. Thread-safe.
  *
  * @param sender runs the submissions
  */
@@ -20,16 +21,27 @@ public record EnvelopeSubmitter<E extends InFlightEnvelopes.PendingEnvelope>(
     SubmitApi hotshot, Steps<E> outbox, Executor sender) {
   private static final Logger LOG = LoggerFactory.getLogger(EnvelopeSubmitter.class);
 
-  /** The steps that an outbox applies atomically to its {@link InFlightEnvelopes}. */
+  /**
+   * The operations that the submitter needs from the queue of pending transactions (the outbox).
+   * Each runs under the lock that guards the outbox's {@link InFlightEnvelopes}.
+   */
   public interface Steps<E extends InFlightEnvelopes.PendingEnvelope> {
-    /** Packs the transactions that are ready. */
+    /**
+     * Takes the queued transactions that are ready to be submitted, and returns them as one batch.
+     */
     SubmitBatch<E> nextBatch();
 
-    /** Applies a step that does not block. */
+    /**
+     * Runs {@code step} on the outbox's {@link InFlightEnvelopes}, under the outbox's lock. The
+     * step must not block.
+     */
     void update(Consumer<InFlightEnvelopes<E>> step);
   }
 
-  /** Submits batches in the background, until one is empty. */
+  /**
+   * Starts a background task that submits batches of queued transactions to HotShot until none is
+   * ready.
+   */
   void start() {
     try {
       sender.execute(this::submitAll);
@@ -39,8 +51,8 @@ public record EnvelopeSubmitter<E extends InFlightEnvelopes.PendingEnvelope>(
   }
 
   /**
-   * Submits batches until none is left. Envelopes that become ready during one batch share the
-   * next.
+   * Submits batches to HotShot until none is left. Transactions that become ready during one batch
+   * share the next.
    */
   private void submitAll() {
     for (SubmitBatch<E> batch = outbox.nextBatch(); !batch.isEmpty(); batch = outbox.nextBatch()) {
@@ -53,7 +65,10 @@ public record EnvelopeSubmitter<E extends InFlightEnvelopes.PendingEnvelope>(
     outbox.update(inFlight -> inFlight.submitted(failures));
   }
 
-  /** Asks HotShot for the status of overdue envelopes, and resubmits the undecided ones. Blocks. */
+  /**
+   * Asks HotShot for the status of each submission that is {@linkplain InFlightEnvelopes#overdue
+   * overdue}, and resubmits the undecided ones. This method blocks.
+   */
   public void check() {
     List<E> overdue = new ArrayList<>();
     outbox.update(inFlight -> overdue.addAll(inFlight.overdue()));

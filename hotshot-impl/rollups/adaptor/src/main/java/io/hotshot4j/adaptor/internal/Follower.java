@@ -17,8 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The loop that feeds a rollup node: it streams the namespace, retries the node's failures, and
- * reports why the node is out of date. Runs on its own two threads until it is closed.
+ * Feeds HotShot blocks to a rollup node: it streams the rollup's namespace, retries failed calls to
+ * the rollup node, and reports why that node is out of date. Runs on its own two threads until it
+ * is closed.
  */
 public final class Follower implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Follower.class);
@@ -29,18 +30,24 @@ public final class Follower implements AutoCloseable {
   private static final Duration TICK = Duration.ofMillis(100);
 
   /**
-   * The pause after an unknown protocol version, which only a newer release can read. The adaptor
-   * keeps running, and is not ready.
+   * How long the feed pauses after it meets a HotShot protocol version that only a newer release
+   * can read. The adaptor keeps running, and reports that it is not ready.
    */
   private static final Duration UNTIL_UPGRADED = Duration.ofHours(1);
 
-  /** One pass over the namespace, which starts at the node's position. */
+  /**
+   * One attempt to feed a rollup node the blocks of its namespace, starting at the height that the
+   * node has stored.
+   */
   public interface Pass {
-    /** Feeds the node. If it returns, the next pass starts at once. */
+    /**
+     * Feeds blocks to the rollup node. If this returns, the {@link Follower} calls it again at
+     * once.
+     */
     void run() throws InterruptedException;
   }
 
-  /** Takes the namespace's blocks. */
+  /** Receives the blocks that a {@link Follower} streams from the rollup's namespace. */
   public interface Sink {
     /** Called with the next blocks, or without any after a short wait. */
     void accept(Optional<NamespaceBlocks> blocks) throws IOException, InterruptedException;
@@ -48,7 +55,7 @@ public final class Follower implements AutoCloseable {
 
   /** A call to the rollup node. */
   public interface NodeCall<T> {
-    /** Makes one attempt. */
+    /** Makes one attempt at the call to the rollup node, and returns its result. */
     T call() throws IOException;
   }
 
@@ -73,7 +80,10 @@ public final class Follower implements AutoCloseable {
   private long askedAt;
   private long awaited = -1;
 
-  /** Creates a follower, whose watching thread runs {@code onTick} ten times a second. */
+  /**
+   * Creates a follower that runs {@code pass} repeatedly on one thread. Its second thread watches
+   * HotShot's height, and runs {@code onTick} ten times a second.
+   */
   public Follower(Namespace namespace, Scheduler time, Pass pass, Runnable onTick) {
     this.namespace = namespace;
     this.time = time;
@@ -92,7 +102,7 @@ public final class Follower implements AutoCloseable {
     feeder.start();
   }
 
-  /** Returns why the node's state may be out of date, or an empty string. */
+  /** Returns why the rollup node's state may be out of date, or an empty string. */
   public String problem(boolean hasCaughtUp) {
     String own = nodeProblem;
     if (!own.isEmpty()) {
@@ -109,12 +119,12 @@ public final class Follower implements AutoCloseable {
         : lag;
   }
 
-  /** Returns the height below which all blocks have been executed. */
+  /** Returns the height below which the rollup node has executed all HotShot blocks. */
   public long reached() {
     return freshness.reached();
   }
 
-  /** Notes that all blocks below a height have been executed. */
+  /** Records that the rollup node has executed all HotShot blocks below a height. */
   public void reached(long height) {
     freshness.reached(height);
   }
@@ -124,22 +134,31 @@ public final class Follower implements AutoCloseable {
     return freshness.networkHeight();
   }
 
-  /** Returns whether the blocks below a height include the highest that a node has reported. */
+  /**
+   * Returns whether {@code until} is above the latest height that a HotShot node has reported;
+   * false if none has reported one.
+   */
   public boolean caughtUp(long until) {
     return freshness.caughtUp(until);
   }
 
-  /** Returns whether a HotShot node has responded lately. */
+  /** Returns whether a HotShot node has responded in the last 15 seconds. */
   public boolean responding() {
     return freshness.responding(time.nanoTime());
   }
 
-  /** Returns whether the node in use lacks blocks that have been executed. */
+  /**
+   * Returns whether the rollup node has executed blocks above the latest height that a HotShot node
+   * has reported.
+   */
   public boolean isAhead() {
     return freshness.isAhead();
   }
 
-  /** Passes on the blocks from a height, until the sink throws or this follower is closed. */
+  /**
+   * Streams the namespace's blocks from height {@code from} to {@code sink}, until the sink throws
+   * or this follower is closed.
+   */
   public void follow(long from, Sink sink) throws IOException, InterruptedException {
     reached(from);
     try (Namespace.Reader stream = namespace.read().apply(from)) {
@@ -152,9 +171,9 @@ public final class Follower implements AutoCloseable {
   }
 
   /**
-   * Repeats a call until it succeeds.
+   * Repeats a call to the rollup node, with growing pauses, until it succeeds.
    *
-   * @throws IOException only if the node has lost blocks
+   * @throws IOException only if the call fails and {@code hasLostBlocks} returns true
    */
   public <T> T persist(NodeCall<T> call, BooleanSupplier hasLostBlocks)
       throws IOException, InterruptedException {
@@ -257,8 +276,9 @@ public final class Follower implements AutoCloseable {
   }
 
   /**
-   * Finds out why the feed has not advanced since the last check, by asking for its next block. The
-   * stream itself retries forever without giving a reason, such as that the block is pruned.
+   * Finds out why the rollup node has received no block since the last check, by asking HotShot for
+   * the next block that it needs. The block stream itself retries forever without giving a reason,
+   * such as that the block is pruned.
    */
   private void explainStall(long height) {
     long next = reached();

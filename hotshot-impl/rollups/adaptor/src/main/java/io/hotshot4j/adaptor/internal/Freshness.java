@@ -3,8 +3,8 @@ package io.hotshot4j.adaptor.internal;
 import java.time.Duration;
 
 /**
- * Decides whether a feed is keeping up with HotShot. Times are in nanoseconds of a monotonic clock.
- * Thread-safe.
+ * Decides whether a rollup node's execution is keeping up with HotShot. Times are in nanoseconds of
+ * a monotonic clock. Thread-safe.
  */
 final class Freshness {
   private static final Duration SILENCE = Duration.ofSeconds(15);
@@ -14,7 +14,10 @@ final class Freshness {
   private long networkHeight = -1;
   private long reached;
 
-  /** A decided height that the feed is on its way to, and when it was first seen. */
+  /**
+   * A decided HotShot height that the rollup node must execute within {@link #LAG} to count as up
+   * to date; -1 until a height is known. {@link #goalSince} is when it was first seen.
+   */
   private long goal = -1;
 
   private long goalSince;
@@ -23,7 +26,7 @@ final class Freshness {
     heardAt = now;
   }
 
-  /** Notes a node's claim about the height. */
+  /** Records that a HotShot node reported this as its latest height at time {@code now}. */
   synchronized void heard(long height, long now) {
     heardAt = now;
     networkHeight = height;
@@ -33,12 +36,15 @@ final class Freshness {
     goal = reached > goal ? height : Math.min(goal, height);
   }
 
-  /** Notes that verified blocks have arrived. */
+  /**
+   * Records that verified blocks arrived from a HotShot node at time {@code now}, which counts as a
+   * response.
+   */
   synchronized void heard(long now) {
     heardAt = now;
   }
 
-  /** Notes that all blocks below a height have been executed. */
+  /** Records that the rollup node has executed all HotShot blocks below a height. */
   synchronized void reached(long height) {
     reached = height;
   }
@@ -51,22 +57,31 @@ final class Freshness {
     return Math.max(0, Math.max(networkHeight, reached - 1));
   }
 
-  /** Returns whether the blocks below a height include the highest that the feed has heard of. */
+  /**
+   * Returns whether {@code until} is above the latest height that a HotShot node has reported;
+   * false if none has reported one.
+   */
   synchronized boolean caughtUp(long until) {
     return networkHeight >= 0 && until > networkHeight;
   }
 
-  /** Returns whether the node in use lacks blocks that have been executed. */
+  /**
+   * Returns whether the rollup node has executed blocks above the latest height that a HotShot node
+   * has reported.
+   */
   synchronized boolean isAhead() {
     return networkHeight >= 0 && reached - 1 > networkHeight;
   }
 
-  /** Returns whether a HotShot node has responded lately. */
+  /** Returns whether a HotShot node has responded within {@link #SILENCE} before {@code now}. */
   synchronized boolean responding(long now) {
     return networkHeight >= 0 && now - heardAt <= SILENCE.toNanos();
   }
 
-  /** Returns why HotShot's latest blocks may be missing, or an empty string. */
+  /**
+   * Returns why the rollup node may lack HotShot's latest blocks, or an empty string if it is up to
+   * date.
+   */
   synchronized String problem(boolean hasCaughtUp, long now) {
     if (now - heardAt > SILENCE.toNanos()) {
       long seconds = Duration.ofNanos(now - heardAt).toSeconds();

@@ -10,11 +10,12 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What a rollup contract records about its rollup. It never changes.
+ * The immutable values with which a rollup's L1 contract identifies its rollup. Contracts that
+ * release 2 of this library deployed lack some of them.
  *
  * @param address the contract's address
  * @param namespace the rollup's namespace
- * @param genesis the network's genesis hash; empty for a phase 1 contract of release 2
+ * @param genesis the network's genesis hash; empty for a contract of release 2 that has an operator
  * @param firstHeight the first HotShot block of the rollup; empty for a contract of release 2
  */
 public record Identity(
@@ -54,17 +55,26 @@ public record Identity(
     return new Identity(address, namespace, genesis, Optional.empty());
   }
 
-  /** Returns whether this is a contract of release 2 (c486f2dc). */
+  /**
+   * Returns whether the contract was deployed with release 2 of this library (commit c486f2dc),
+   * whose contracts record no first height.
+   */
   public boolean isOfRelease2() {
     return firstHeight.isEmpty();
   }
 
-  /** Returns the first height. Release 2 read a namespace from height 1, whatever the contract. */
+  /**
+   * Returns the height of the rollup's first HotShot block. It is 1 if the contract records none,
+   * because release 2 of this library, which deployed such contracts, always started there.
+   */
   public long start() {
     return firstHeight.orElse(1L);
   }
 
-  /** Returns a rollup contract's operator; empty in phase 2. */
+  /**
+   * Returns the account that alone may post transactions to a rollup contract; empty if the
+   * contract takes signed commitments from anyone instead (phase 2).
+   */
   public static Optional<EthereumAddress> operator(Contract rollup) throws IOException {
     return Optional.of(rollup.address("operator()"))
         .filter(operator -> !operator.equals(EthereumAddress.ZERO));

@@ -16,38 +16,49 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks an outbox's submitted envelopes, and decides when to submit more. It never blocks. Not
- * thread-safe: the outbox guards it together with its transactions.
+ * Tracks the envelopes (HotShot transactions in the rollup's namespace) that have been submitted
+ * and are not known to be decided, and decides when to submit more. It never blocks. Not
+ * thread-safe: the outbox, which queues the rollup's transactions, guards it with its own lock.
  */
 public final class InFlightEnvelopes<E extends InFlightEnvelopes.PendingEnvelope> {
   private static final Logger LOG = LoggerFactory.getLogger(InFlightEnvelopes.class);
 
-  /** How long an envelope may stay undecided before HotShot is asked for its status. */
+  /**
+   * How long a submitted HotShot transaction may stay undecided before HotShot is asked for its
+   * status.
+   */
   private static final long OVERDUE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   /** The pause after a failed submission. */
   private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** The number of envelopes that one check asks about, at most. */
+  /** The most overdue submissions whose status is requested from HotShot in one check. */
   private static final int MAX_QUESTIONS = 100;
 
   /**
-   * A submitted envelope, which is one entry of the rollup's namespace, whose outcome is awaited.
+   * One HotShot transaction in the rollup's namespace, which carries the rollup's own transactions,
+   * and whose outcome is awaited.
    */
   public interface PendingEnvelope {
     /** Returns the bytes to submit. Any thread may call it. */
     Bytes envelope();
 
-    /** Returns the hashes of its transactions whose outcome is unknown. */
+    /**
+     * Returns the hashes of the rollup transactions in this submission whose outcome is still
+     * unknown.
+     */
     List<Hash> pending();
   }
 
-  /** The outbox's transactions. */
+  /** The queue of pending rollup transactions from which submissions are made. */
   public interface Source<E> {
     /** Returns whether transactions may be ready to submit, so that a batch is worth starting. */
     boolean mayHaveMore();
 
-    /** Takes back an envelope that no node accepted, or that was decided before it was sent. */
+    /**
+     * Takes back a submission that is no longer tracked: no HotShot node accepted it or, if {@code
+     * wasDecided}, the same bytes had been decided before it was sent.
+     */
     void recall(E entry, boolean wasDecided);
   }
 
@@ -55,10 +66,13 @@ public final class InFlightEnvelopes<E extends InFlightEnvelopes.PendingEnvelope
   private final EnvelopeSubmitter<E> submitter;
   private final LongSupplier nanoClock;
 
-  /** When HotShot was last given each envelope, or asked about it. */
+  /**
+   * The submissions that await a decision, each with the time in nanoseconds at which it was last
+   * sent to HotShot or its status was last requested.
+   */
   private final Map<E, Long> inFlight = new LinkedHashMap<>();
 
-  /** The envelopes in flight that were still undecided when HotShot was asked about them. */
+  /** The overdue submissions that were still undecided when HotShot was asked for their status. */
   private final Set<E> late = new HashSet<>();
 
   private boolean sending;
@@ -66,7 +80,10 @@ public final class InFlightEnvelopes<E extends InFlightEnvelopes.PendingEnvelope
   private long fedUntil;
   private String problem = "";
 
-  /** Creates an empty set, which starts the submitter whenever the source has more. */
+  /**
+   * Creates a tracker with nothing in flight, which starts {@code submitter} whenever {@code
+   * source} has transactions to submit.
+   */
   public InFlightEnvelopes(
       Source<E> source, EnvelopeSubmitter<E> submitter, LongSupplier nanoClock) {
     this.source = source;
@@ -79,7 +96,10 @@ public final class InFlightEnvelopes<E extends InFlightEnvelopes.PendingEnvelope
     return nanoClock.getAsLong();
   }
 
-  /** Returns why the last batch failed, or else that envelopes are overdue, or an empty string. */
+  /**
+   * Returns why the last batch of submissions to HotShot failed, or else a message that accepted
+   * transactions are still undecided, or an empty string if neither applies.
+   */
   public String problem() {
     if (problem.isEmpty() && late.stream().anyMatch(it -> !it.pending().isEmpty())) {
       return "transactions are overdue: a node has accepted them, but they are not decided";
@@ -87,20 +107,29 @@ public final class InFlightEnvelopes<E extends InFlightEnvelopes.PendingEnvelope
     return problem;
   }
 
-  /** Notes that the source has seen all blocks below a height, and submits what is ready. */
+  /**
+   * Records that the queue of pending transactions has seen all decided blocks below a height, and
+   * submits the transactions that are ready.
+   */
   public void reached(long height) {
     fedUntil = height;
     send();
   }
 
-  /** Removes the envelopes that have no pending transaction left, and submits what is ready. */
+  /**
+   * Stops tracking the submissions that have no pending transaction left, and submits the queued
+   * transactions that are ready.
+   */
   public void tidy() {
     inFlight.keySet().removeIf(entry -> entry.pending().isEmpty());
     late.retainAll(inFlight.keySet());
     send();
   }
 
-  /** Submits what is ready, without waiting. */
+  /**
+   * Starts submitting the queued transactions in the background, unless that is under way already
+   * or paused after a failure.
+   */
   public void send() {
     if (sending || !source.mayHaveMore() || now() - pausedUntilNanos < 0) {
       return;
@@ -109,7 +138,10 @@ public final class InFlightEnvelopes<E extends InFlightEnvelopes.PendingEnvelope
     submitter.start();
   }
 
-  /** Fills a batch with the packer's envelopes. An empty batch stops the submitter. */
+  /**
+   * Fills a batch with the submissions that {@code packer} supplies, and tracks them as in flight.
+   * An empty batch stops the {@link EnvelopeSubmitter}.
+   */
   public SubmitBatch<E> nextBatch(Supplier<Optional<E>> packer) {
     SubmitBatch<E> batch = new SubmitBatch<>();
     while (now() - pausedUntilNanos >= 0 && !batch.isFull()) {
@@ -124,7 +156,10 @@ public final class InFlightEnvelopes<E extends InFlightEnvelopes.PendingEnvelope
     return batch;
   }
 
-  /** Takes the result of a batch. Failed envelopes are recalled, and submissions pause. */
+  /**
+   * Records the result of submitting a batch. Any failed entries go back to the {@link Source}, and
+   * submitting then pauses for a second.
+   */
   void submitted(Map<E, Throwable> failures) {
     if (failures.isEmpty()) {
       problem = "";
@@ -146,17 +181,23 @@ public final class InFlightEnvelopes<E extends InFlightEnvelopes.PendingEnvelope
     source.recall(entry, wasDecided);
   }
 
-  /** Restarts the time after which an envelope is overdue. */
+  /**
+   * Restarts the timer after which a submission counts as overdue. Called just before HotShot is
+   * asked for its status.
+   */
   void asking(E entry) {
     inFlight.replace(entry, now());
   }
 
-  /** Notes that an overdue envelope is not decided. */
+  /** Records that HotShot reports an overdue submission as still undecided. */
   void undecided(E entry) {
     late.add(entry);
   }
 
-  /** Returns the envelopes to ask HotShot about, the oldest first. */
+  /**
+   * Returns the submissions that are still pending {@link #OVERDUE_NANOS} after they were last sent
+   * or checked, the oldest first and at most {@link #MAX_QUESTIONS}.
+   */
   List<E> overdue() {
     long now = now();
     return inFlight.entrySet().stream()
@@ -168,8 +209,9 @@ public final class InFlightEnvelopes<E extends InFlightEnvelopes.PendingEnvelope
   }
 
   /**
-   * Handles an envelope that HotShot reports as decided at a height. If the feed has passed that
-   * height without reporting it, it was decided before this submission, and is recalled.
+   * Handles a submission that HotShot reports as decided at a height. If the adaptor has already
+   * read past that height, the same bytes were decided before this submission, so the entry goes
+   * back to the {@link Source} as decided.
    */
   void decided(E entry, long height) {
     if (height < fedUntil) {

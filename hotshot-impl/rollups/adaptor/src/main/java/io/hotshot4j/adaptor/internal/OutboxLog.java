@@ -24,10 +24,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Persists an outbox's transactions so that they survive a process crash. A record is its length
- * and CRC-32C (4 bytes each), then a transaction or the hash of a dropped one. A record is written
- * at once, and {@link #sync} forces all new records to the disk together, so a power failure loses
- * only those since. Any thread may call {@link #sync}; the outbox guards the rest.
+ * An append-only file of a rollup's pending transactions, so that they survive a process crash. A
+ * record is its length and CRC-32C (4 bytes each), then a transaction or the hash of a dropped one.
+ * A record is written immediately, and {@link #sync} forces all new records to the disk together,
+ * so a power failure loses only those since the last sync. Any thread may call {@link #sync}; the
+ * caller must serialize calls of the other methods.
  */
 public final class OutboxLog<T> implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(OutboxLog.class);
@@ -37,15 +38,18 @@ public final class OutboxLog<T> implements AutoCloseable {
   /** For how many calls {@link #needsRewrite} returns false after a rewrite has failed. */
   private static final int TICKS_AFTER_FAILURE = 40;
 
-  /** Converts transactions to records, which must be longer than a hash. */
+  /**
+   * Converts transactions to and from the records of the log file. A record must be longer than a
+   * hash, because one of that length marks a dropped transaction.
+   */
   public interface Codec<T> {
-    /** Returns the record of a transaction. */
+    /** Encodes a transaction as a record of the log file. */
     Bytes encode(T transaction);
 
-    /** Returns the transaction of a record. */
+    /** Decodes a transaction from a record that {@link #encode} returned. */
     T decode(Bytes record) throws DecodeException;
 
-    /** Returns the hash by which a transaction is dropped. */
+    /** Returns the hash that identifies a transaction to {@link OutboxLog#drop}. */
     Hash hash(T transaction);
   }
 
@@ -55,7 +59,10 @@ public final class OutboxLog<T> implements AutoCloseable {
   private final AtomicBoolean unsynced = new AtomicBoolean();
   private long length;
 
-  /** Whether a write has failed. It may have left part of a record, which hides any behind it. */
+  /**
+   * Whether a write to the file has failed. It may have left part of a record, which makes all
+   * later records unreadable.
+   */
   private volatile boolean damaged;
 
   private int ticksUntilRewrite;
@@ -66,7 +73,10 @@ public final class OutboxLog<T> implements AutoCloseable {
     this.codec = codec;
   }
 
-  /** Returns the stored transactions, up to a record that was cut off. Call it first. */
+  /**
+   * Returns the stored transactions that have not been dropped, ignoring a truncated record and
+   * anything after it. Call it before any other method.
+   */
   public List<T> read() {
     if (file.isEmpty() || !Files.exists(file.get())) {
       return List.of();
@@ -158,7 +168,10 @@ public final class OutboxLog<T> implements AutoCloseable {
     return !damaged;
   }
 
-  /** Returns whether to rewrite the file now, given the size of the transactions that are left. */
+  /**
+   * Returns whether to {@link #rewrite} the file now, because a write has failed or most of it is
+   * obsolete. {@code bytes} is the size of the transactions that are still pending.
+   */
   public boolean needsRewrite(long bytes) {
     if (ticksUntilRewrite > 0) {
       ticksUntilRewrite--;

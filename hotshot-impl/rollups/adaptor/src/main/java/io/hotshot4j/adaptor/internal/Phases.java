@@ -20,8 +20,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Picks a rollup contract's batches by its phase: those of phase 1 if it has an operator, and
- * otherwise those of phase 2.
+ * Chooses what to post to a rollup's L1 contract: the transactions themselves (phase 1) if the
+ * contract has an operator, and otherwise commitments that HotShot's members have signed (phase 2).
  */
 public final class Phases implements Destination {
   private final Payer payer;
@@ -29,14 +29,20 @@ public final class Phases implements Destination {
   private final Batches phase2;
   private Optional<EthereumAddress> operator = Optional.empty();
 
-  /** Creates a destination that asks the contract for its phase. */
+  /**
+   * Creates a chooser that posts the batches of {@code phase1} (transaction data) if the rollup
+   * contract has an operator, and otherwise those of {@code phase2} (signed commitments).
+   */
   public Phases(Payer payer, Batches phase1, Batches phase2) {
     this.payer = payer;
     this.phase1 = phase1;
     this.phase2 = phase2;
   }
 
-  /** Starts a rollup's writer, which counts its daily gas in the adaptor's directory. */
+  /**
+   * Starts and returns the {@link BatchWriter} that posts a rollup's batches to L1. It records its
+   * daily gas use in the {@code storage} directory, if there is one.
+   */
   public BatchWriter startWriter(
       L1Client l1, WriterSettings settings, LightClientCalls calls, Optional<Path> storage) {
     BatchWriter writer =

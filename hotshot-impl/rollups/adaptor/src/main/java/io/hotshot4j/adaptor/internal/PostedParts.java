@@ -23,8 +23,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Reads a rollup's inputs from its phase 1 contract. The events go to a temporary file first, and
- * none is used until all of them match the contract's accumulator. Not thread-safe.
+ * Reads back the transaction data that a rollup's operator has posted to its L1 contract. The
+ * contract's events go to a temporary file first, and none is used until together they match the
+ * running hash (accumulator) that the contract keeps. Not thread-safe.
  */
 public final class PostedParts implements AutoCloseable {
   private static final Hash FORCED =
@@ -32,14 +33,15 @@ public final class PostedParts implements AutoCloseable {
   private static final int WORD = Hash.LENGTH;
 
   /**
-   * The number of consecutive failures of the provider at which a download gives up. It is high so
-   * that a long download survives an outage.
+   * The number of consecutive failures of the L1 provider at which a download gives up. It is high
+   * so that a long download survives an outage.
    */
   private static final int MAX_FAILURES = 20;
 
   /**
-   * How often the last events are read again if they do not match the accumulator. A provider's
-   * back end that lags may leave out the last block's events without an error.
+   * How many times the last L1 events are read again if the events do not match the contract's
+   * running hash of all posted data. A provider's back end that lags may leave out the last block's
+   * events without an error.
    */
   private static final int MAX_REREADS = 6;
 
@@ -48,9 +50,12 @@ public final class PostedParts implements AutoCloseable {
   private Hash sum = Hash.of(new byte[WORD]);
   private long parts;
 
-  /** Takes the parts of records. */
+  /** Receives the data that was posted to L1, one part of a HotShot block's data at a time. */
   public interface Consumer {
-    /** Called in the order of the blocks. */
+    /**
+     * Receives one posted part of the data of the HotShot block at {@code height}. Calls are in the
+     * order of the blocks.
+     */
     void accept(long height, Bytes part) throws IOException;
   }
 
@@ -65,7 +70,8 @@ public final class PostedParts implements AutoCloseable {
   }
 
   /**
-   * Downloads and verifies everything that has been posted.
+   * Downloads all transaction data that has been posted to a rollup contract, and verifies it
+   * against the contract's running hash.
    *
    * @param pause how much longer to wait after each consecutive failure of the provider
    */
@@ -133,8 +139,9 @@ public final class PostedParts implements AutoCloseable {
   }
 
   /**
-   * Appends an event's part to the file, and updates the running hash. The event's data is the
-   * height, the part's number, an offset, a length and the part.
+   * Appends the block data in a {@code Forced} event to the temporary file, and updates the running
+   * hash. The event's data is the HotShot height, the number of this part of the block's data, an
+   * offset, a length and the part's bytes.
    */
   private void add(Json event) throws IOException {
     Bytes words;
@@ -156,7 +163,10 @@ public final class PostedParts implements AutoCloseable {
     parts++;
   }
 
-  /** Delivers each part. */
+  /**
+   * Passes each downloaded part of a HotShot block's data to {@code consumer}, in the order in
+   * which they were posted.
+   */
   public void forEach(Consumer consumer) throws IOException {
     DataInputStream in =
         new DataInputStream(new BufferedInputStream(Channels.newInputStream(file.position(0))));

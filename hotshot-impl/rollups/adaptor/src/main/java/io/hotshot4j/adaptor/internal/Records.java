@@ -9,11 +9,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Cuts the phase 1 record of a block into parts, and joins them again. A record is always cut into
- * the same parts, so a writer can continue where another stopped. Not thread-safe.
+ * Splits a record, the data that a rollup posts to L1 for one HotShot block, into parts that each
+ * fit into a contract call, and joins them again. A record is always split into the same parts, so
+ * one adaptor can continue posting where another stopped. Not thread-safe.
  */
 public final class Records {
-  /** The most data that the contract takes in one call. */
+  /**
+   * The maximum size of one part of a block's data, which is the most that the rollup contract
+   * takes in one call.
+   */
   public static final int PART_BYTES = 96 * 1024;
 
   private static final int HEADER = 1 + Integer.BYTES;
@@ -23,12 +27,18 @@ public final class Records {
   private long missing;
   private long height = -1;
 
-  /** Creates a reader of a rollup's parts, from its first one. */
+  /**
+   * Creates a decoder of block data with this format byte, which must be given every part that a
+   * rollup has posted to L1, in order and from the first.
+   */
   public Records(int format) {
     this.format = format;
   }
 
-  /** Returns the parts of a record. */
+  /**
+   * Prefixes a block's data with the format byte and its length, and splits the result into parts
+   * of at most {@link #PART_BYTES}.
+   */
   public static List<Bytes> cut(int format, Bytes body) {
     Bytes data = new CanonicalWriter(1024).u8(format).bytes(body).toBytes();
     List<Bytes> parts = new ArrayList<>();
@@ -38,7 +48,10 @@ public final class Records {
     return parts;
   }
 
-  /** Takes the next part, and returns the record's body if the part completes it. */
+  /**
+   * Consumes the next posted part of the data of the HotShot block at {@code height}. Returns that
+   * data, without its header, if this part completes it.
+   */
   public Optional<Bytes> add(long height, Bytes part) throws DecodeException {
     if (missing > 0 && height != this.height) {
       throw new DecodeException("the last part of block " + this.height + " is missing");

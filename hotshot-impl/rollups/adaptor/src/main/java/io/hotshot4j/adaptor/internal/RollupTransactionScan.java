@@ -15,18 +15,24 @@ import java.util.function.Supplier;
 public final class RollupTransactionScan {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  /** The rollup's namespace. */
+  /** Reads the blocks of the rollup's namespace. */
   @FunctionalInterface
   public interface Source {
     /** Passes on the blocks from this height, in order, until {@code more} returns false. */
     void read(long from, Predicate<NamespaceBlocks> more) throws IOException, InterruptedException;
   }
 
-  /** Decides what counts as a rollup transaction. Equal filters decide alike. */
+  /**
+   * Decides which entries of a namespace count as rollup transactions. Filters that are {@code
+   * equals} must give the same results.
+   */
   @FunctionalInterface
   public interface Filter {
 
-    /** Returns a test that is given the entries of a range in order. */
+    /**
+     * Returns a new test of whether a namespace entry is a rollup transaction. The test is given
+     * the entries of one range of blocks in order.
+     */
     Predicate<OrderedTransaction> begin();
   }
 
@@ -42,23 +48,32 @@ public final class RollupTransactionScan {
   private final Source source;
   private final Supplier<Filter> filter;
 
-  /** The filter with which the remembered range was read. */
+  /** The filter under which the cached range of blocks was found to have no rollup transaction. */
   private Filter assumed = () -> any -> true;
 
   private Predicate<OrderedTransaction> counts = assumed.begin();
   private long emptyFrom;
   private long emptyUntil;
 
-  /** Whether the block at {@link #emptyUntil} is known to have a transaction. */
+  /**
+   * Whether the block at {@link #emptyUntil}, the first after the cached range without rollup
+   * transactions, is known to have one.
+   */
   private boolean found;
 
-  /** Creates a backlog, which reads its range again whenever the filter changes. */
+  /**
+   * Creates a scan of the blocks of {@code source}. It discards its cached result whenever {@code
+   * filter} supplies a different filter.
+   */
   public RollupTransactionScan(Source source, Supplier<Filter> filter) {
     this.source = source;
     this.filter = filter;
   }
 
-  /** Reads a namespace from a network. */
+  /**
+   * Returns a source that streams a namespace's blocks from HotShot, and throws if the next ones do
+   * not arrive within 10 seconds.
+   */
   public static Source of(Namespace namespace) {
     return (from, more) -> {
       try (Namespace.Reader stream = namespace.read().apply(from)) {
@@ -100,8 +115,9 @@ public final class RollupTransactionScan {
   }
 
   /**
-   * Extends the range without transactions by these blocks, and returns false if it finds one. It
-   * stops there, since checking signatures is expensive.
+   * Extends the cached range without rollup transactions by these blocks, and returns false if it
+   * finds such a transaction. It stops at the first, since the filter may check signatures, which
+   * is expensive.
    */
   private boolean extend(NamespaceBlocks blocks) {
     for (OrderedTransaction envelope : blocks.transactions()) {

@@ -15,9 +15,11 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Builds the batches of phase 2, in which one finalized state, signed by the members, commits to
- * all blocks below it. While those have no rollup transaction, states go only to the light client,
- * to keep its escape hatch closed. The ends of epochs come first, whether or not there is a batch.
+ * Builds the L1 calls for a rollup contract that takes commitments instead of transactions (phase
+ * 2): one finalized HotShot state, signed by the members, commits to all blocks below it. While
+ * those have no rollup transaction, states go only to the light client contract, so that its escape
+ * hatch check does not report the network as stalled. A state that ends an epoch is always posted
+ * first, whether or not there are transactions.
  */
 public record StateBatches(
     LongSupplier hotshotHeight,
@@ -29,9 +31,16 @@ public record StateBatches(
   private static final String SEQUENCE =
       "sequence((uint64,uint64,bytes32,bytes32,uint64,uint64,bytes32),bytes,bytes)";
 
-  /** See {@code LightClientCalls.update}. */
+  /**
+   * Builds the {@code update} calls of the light client contract, as {@code
+   * LightClientCalls.update} does.
+   */
   public interface Updates {
-    /** Returns the next call of {@code update}, if one is due. */
+    /**
+     * Returns the data of the next {@code update} call that advances the light client contract
+     * towards a HotShot height, or empty if none is due. A height of 0 asks only for states that
+     * end an epoch.
+     */
     Optional<Bytes> towards(String lightClient, long height)
         throws IOException, InterruptedException;
   }
@@ -62,9 +71,9 @@ public record StateBatches(
   }
 
   /**
-   * Turns an {@code update} call into a batch. It goes to the light client if it ends an epoch or
-   * there is nothing to sequence. Otherwise it goes to the rollup contract, which takes the same
-   * arguments and passes them on.
+   * Turns a light client's {@code update} call into the L1 call to send. It goes to the light
+   * client contract if its state ends an epoch or {@code hasBatch} is false. Otherwise it goes to
+   * the rollup contract's {@code sequence}, which takes the same arguments and passes them on.
    */
   private static Batch batch(Bytes update, boolean hasBatch, EthereumAddress lightClient)
       throws IOException {
@@ -78,8 +87,8 @@ public record StateBatches(
   }
 
   /**
-   * Returns arguments with an all-zero state. Given a state that is not newer, the rollup contract
-   * uses the light client's own.
+   * Returns arguments for the rollup contract's {@code sequence} with an all-zero HotShot state.
+   * Given a state that is not newer than the light client's, the contract uses the light client's.
    */
   private static AbiWriter noState() {
     AbiWriter arguments = new AbiWriter();
@@ -89,7 +98,8 @@ public record StateBatches(
 
   /**
    * Returns whether the light client's newest state is older than {@code maxStateAge}. The contract
-   * measures the age, so L1's clock counts, as for the escape hatch.
+   * measures the age, so L1's clock counts, as it does when other contracts check whether the
+   * network has stalled.
    */
   private boolean isOld(Contract lightClient) throws IOException {
     AbiWriter age = new AbiWriter().number(maxStateAge.toSeconds());

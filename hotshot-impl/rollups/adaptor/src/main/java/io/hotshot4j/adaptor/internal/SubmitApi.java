@@ -8,29 +8,43 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** The HotShot calls that an outbox makes. An envelope is an entry of the rollup's namespace. */
+/**
+ * The HotShot calls with which an adaptor submits envelopes and checks their status. An envelope is
+ * the content of one HotShot transaction in the rollup's namespace.
+ */
 public interface SubmitApi {
   /**
-   * The size limit of an envelope. It is half of a sequencer's limit, so that a request in base64
-   * stays below 1 MiB.
+   * The size limit of one submission to the rollup's namespace. It is half of a sequencer's limit,
+   * so that a request in base64 stays below 1 MiB.
    */
   int MAX_ENVELOPE_BYTES = 512 << 10;
 
-  /** Submits an envelope without waiting for a node, so that several can share a request. */
+  /**
+   * Submits bytes as one HotShot transaction in the rollup's namespace. It does not wait for a
+   * node, so that several submissions can share a request.
+   */
   CompletableFuture<?> submitAsync(Bytes envelope);
 
-  /** Returns the status of an envelope. Blocks, and throws if no node responds. */
+  /**
+   * Returns the status of the HotShot transaction with this content in the rollup's namespace.
+   * Blocks, and throws if no node responds.
+   */
   TransactionStatus status(Bytes envelope);
 
-  /** Returns the size of the largest envelope that may be submitted. Does not block. */
+  /**
+   * Returns the most bytes that one submission to the rollup's namespace may have. Does not block.
+   */
   int maxEnvelopeBytes();
 
-  /** Returns the calls for a namespace of a client's network. */
+  /** Returns an implementation that submits to a namespace through a HotShot client. */
   static SubmitApi of(HotShotClient client, long namespace) {
     return of(() -> Optional.of(client), namespace);
   }
 
-  /** Returns the calls for a client that may not be connected yet. Until then, submissions fail. */
+  /**
+   * Returns an implementation that submits to a namespace through a HotShot client that may not be
+   * connected yet. Submissions fail while {@code client} returns empty.
+   */
   static SubmitApi of(Supplier<Optional<HotShotClient>> client, long namespace) {
     return new SubmitApi() {
       private HotShotClient connected() {

@@ -8,7 +8,10 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-/** Envelopes that are submitted at once, and so share requests. One thread. */
+/**
+ * A group of HotShot transactions that are submitted at once, and so share requests. Not
+ * thread-safe.
+ */
 public final class SubmitBatch<E extends InFlightEnvelopes.PendingEnvelope> {
   // These limit how long the outbox is locked to fill a batch.
   static final int MAX_ENVELOPES = 256;
@@ -32,7 +35,10 @@ public final class SubmitBatch<E extends InFlightEnvelopes.PendingEnvelope> {
     return envelopes.size() >= MAX_ENVELOPES || bytes >= MAX_BYTES;
   }
 
-  /** Submits all envelopes, waits for the results, and returns those that failed with the cause. */
+  /**
+   * Submits all entries of this batch to HotShot, waits for the results, and returns each entry
+   * that failed with its cause.
+   */
   Map<E, Throwable> submit(SubmitApi hotshot) {
     List<CompletableFuture<?>> results = new ArrayList<>();
     for (E entry : envelopes) {
