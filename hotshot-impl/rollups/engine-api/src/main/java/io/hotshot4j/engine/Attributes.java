@@ -10,7 +10,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
-/** The values of an execution block that consensus chooses and the client takes as given. */
+/**
+ * The Engine API's payload attributes: the values of an execution block that consensus chooses and
+ * the execution client takes as given.
+ */
 record Attributes(long timestamp, Bytes feeRecipient, Hash prevRandao, Hash beaconRoot) {
   static final int ADDRESS_LENGTH = 20;
   private static final int VIEW_OFFSET = Hash.LENGTH - Long.BYTES;
@@ -23,9 +26,10 @@ record Attributes(long timestamp, Bytes feeRecipient, Hash prevRandao, Hash beac
   }
 
   /**
-   * Returns the attributes of the block of a view. They differ in every view.
+   * Returns the attributes of the execution block proposed in a view. Its {@code prevRandao} is
+   * derived from the view and the parent leaf, and so differs in every view.
    *
-   * @param hasSecondRules whether the block follows the second rules for {@link Fees}
+   * @param hasSecondRules whether the leader may choose the fee recipient; see {@link Fees}
    */
   static Attributes of(
       long timestamp, Bytes feeRecipient, View view, Hash parentLeaf, boolean hasSecondRules) {
@@ -47,16 +51,17 @@ record Attributes(long timestamp, Bytes feeRecipient, Hash prevRandao, Hash beac
   }
 
   /**
-   * Returns whether these attributes are those of this view's block under the second rules of
-   * {@link Fees}, which allow fee addresses.
+   * Returns whether {@code prevRandao} has the value that marks a block of {@code view} as one
+   * whose leader may choose the fee recipient (the second rules of {@link Fees}).
    */
   boolean hasSecondRules(View view) {
     return equals(of(timestamp, feeRecipient, view, beaconRoot, true));
   }
 
   /**
-   * Returns whether a decided block follows the second rules of {@link Fees}, which allow fee
-   * addresses. It does not need the block's view, which may be pruned.
+   * Returns whether a decided block's {@code prevRandao} marks it as one whose leader may choose
+   * the fee recipient (the second rules of {@link Fees}). It does not need the block's view, which
+   * may be pruned.
    */
   static boolean hasSecondRules(Hash prevRandao, Hash beaconRoot) {
     byte[] expected = secondRandao(beaconRoot, 0).toByteArray();

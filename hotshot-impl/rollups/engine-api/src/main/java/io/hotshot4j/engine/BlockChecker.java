@@ -19,9 +19,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Validates a proposed block. It accepts a block only if the client has answered VALID for the
- * resulting execution block, and rejects one only for a broken rule or for INVALID. Everything else
- * is a failure, which says nothing about the block. On the worker thread.
+ * Validates a proposed block. It accepts a block only if the execution client has answered VALID
+ * for the resulting execution block, and rejects one only for a broken rule or for INVALID.
+ * Everything else is a failure, which says nothing about the block. Used on the {@link Worker}
+ * thread.
  */
 record BlockChecker(Parts parts, Consumer<EmbeddedExecutionBlock> onAccepted) {
   Verdict validate(ProposedBlock proposed, Proposer proposer, boolean isForVote)
@@ -96,8 +97,9 @@ record BlockChecker(Parts parts, Consumer<EmbeddedExecutionBlock> onAccepted) {
   }
 
   /**
-   * Has the client execute a proposed block, and returns the verdict. INVALID counts only if the
-   * client repeats it after a resynchronization has shown that it is on this chain.
+   * Has the execution client execute a proposed block, and returns the verdict. An INVALID answer
+   * rejects the block only if the client repeats it after a resynchronization has shown that the
+   * client is on this chain.
    */
   private Verdict execute(EmbeddedExecutionBlock proposed, StateRef after) throws JsonException {
     Optional<Status> first = firstAttempt(proposed);

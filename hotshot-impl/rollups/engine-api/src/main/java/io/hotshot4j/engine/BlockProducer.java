@@ -19,15 +19,16 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /**
- * Builds the block of a leader. It builds only on the decided tip, so a client's head is a decided
- * block and wallets see no reorganization. Any other view gets an empty block, which helps to
- * decide the previous one.
+ * Builds the block that this member proposes as leader. It builds only on the latest decided
+ * execution block, so the execution client's head is always decided and wallets see no
+ * reorganization. If the parent is undecided, it proposes an empty block, which helps to decide the
+ * parent.
  */
 final class BlockProducer {
   /**
-   * An empty block that takes this long to fetch means that the client was still building. Besu
-   * holds back an empty block for 800 ms if it is still building one with transactions, and for at
-   * most 500 ms otherwise.
+   * The fetch time from which an empty block means that the execution client was still building.
+   * Besu holds back an empty block for 800 ms if it is still building one with transactions, and
+   * for at most 500 ms otherwise.
    */
   private static final long UNFINISHED_MILLIS = 750;
 
@@ -117,7 +118,7 @@ final class BlockProducer {
     return BlockDraft.of(Payload.EMPTY, context.parentState());
   }
 
-  /** The calls for one execution block. On the worker thread. */
+  /** The Engine API calls that build one execution block. Used on the {@link Worker} thread. */
   private final class Job {
     private final BuildContext context;
     private final Tip parent;

@@ -7,30 +7,35 @@ import io.hotshot4j.api.types.View;
 import java.util.Optional;
 
 /**
- * The rules for an execution block that a client does not know about. They are deterministic.
+ * The deterministic validity rules for an execution block that consensus must check, because the
+ * execution client does not know them.
  *
  * @param minStep the least number of seconds from one timestamp to the next that this member votes
  *     for
  */
 record BlockRules(ForkSchedule forks, Fees fees, int minStep) {
   /**
-   * The most that an execution block's timestamp may lag behind its header's. A header may be this
-   * far ahead of the clock, and an honest leader dates its execution block by the clock.
+   * The most that an execution block's timestamp may lag behind that of the HotShot header that
+   * carries it. A header may be this far ahead of the clock, and an honest leader dates its
+   * execution block by the clock.
    */
   private static final long MAX_BEHIND_SECONDS = 12;
 
   /** The facts about a HotShot block from which the attributes of its execution block follow. */
   record Place(Epoch epoch, View view, Proposer proposer, Hash parentLeaf, long timestampMillis) {}
 
-  /** Returns the timestamp that members vote for and that is closest to a time. */
+  /**
+   * Returns the execution block timestamp closest to {@code seconds} that members would vote for.
+   */
   long timestamp(Tip parent, Place place, long seconds) {
     long earliest = Math.max(parent.timestamp() + minStep, latest(place) - MAX_BEHIND_SECONDS);
     return Math.max(earliest, Math.min(seconds, latest(place)));
   }
 
   /**
-   * Returns why this member withholds its vote from a valid block. The block period is a local
-   * setting that may change, so validity cannot depend on it.
+   * Returns why this member withholds its vote from a valid block whose timestamp is too old or too
+   * close to its parent's; empty if it is neither. This is not a validity rule, because the block
+   * period is a local setting that may change.
    */
   Optional<String> objectionToTimestamp(ExecutionBlock block, Tip parent, Place place) {
     long behind = latest(place) - block.timestamp();
@@ -46,7 +51,10 @@ record BlockRules(ForkSchedule forks, Fees fees, int minStep) {
         : Optional.empty();
   }
 
-  /** Returns whether a timestamp is too old for a vote. */
+  /**
+   * Returns whether an execution block's timestamp is too far behind that of its HotShot block for
+   * members to vote for it.
+   */
   static boolean isBackdated(long timestamp, Place place) {
     return timestamp < latest(place) - MAX_BEHIND_SECONDS;
   }
@@ -55,7 +63,7 @@ record BlockRules(ForkSchedule forks, Fees fees, int minStep) {
     return place.timestampMillis() / 1000;
   }
 
-  /** Returns the first rule that a block breaks. */
+  /** Describes the first validity rule that {@code block} breaks; empty if it breaks none. */
   Optional<String> violation(ExecutionBlock block, Tip parent, Place place) {
     if (!block.parentHash().equals(parent.id().hash())
         || block.number() != parent.id().number() + 1) {

@@ -3,17 +3,18 @@ package io.hotshot4j.engine;
 import java.time.Duration;
 
 /**
- * How long the client may fill a block. Some clients return an empty block until they have executed
- * all transactions that fit, so with a fixed time a slow pool would never be drained. An empty
- * block may also mean that the pending transactions cannot be included, which must not slow the
- * chain. Thread-safe.
+ * Adapts the time that the execution client gets to fill a block with transactions. Some clients
+ * return an empty block until they have executed all transactions that fit, so with a fixed time a
+ * slow pool would never be drained. An empty block may also mean that the pending transactions
+ * cannot be included, which must not slow the chain. Thread-safe.
  */
 final class BuildTime {
   /** The longest build time. More would not help, since Geth stops filling a block after 2 s. */
   private static final long LONGEST_MILLIS = 2500;
 
   /**
-   * After the longest build time has not helped, this many builds pass before it is tried again.
+   * The number of builds to wait before trying the longest build time again, after it has failed to
+   * get transactions included.
    */
   private static final int PAUSE = 50;
 
@@ -30,7 +31,7 @@ final class BuildTime {
 
   private long millis;
 
-  /** The time that was last too short for the pending transactions. */
+  /** The latest build time that was too short to include the pending transactions. */
   private double tooShortMillis;
 
   private int pausedBuilds;
@@ -45,12 +46,15 @@ final class BuildTime {
     return Duration.ofMillis(millis);
   }
 
-  /** Returns whether the client has needed more than the configured time. */
+  /** Returns whether the build time is currently above the configured one. */
   synchronized boolean isRaised() {
     return millis > configuredMillis;
   }
 
-  /** Records the outcome of a build. */
+  /**
+   * Adjusts the build time after a build: up if the block is empty although transactions were
+   * pending, and otherwise back towards the configured time.
+   */
   synchronized void onBuilt(boolean hadPending, boolean isEmpty) {
     pausedBuilds = Math.max(0, pausedBuilds - 1);
     if (millis < configuredMillis) {
@@ -66,7 +70,10 @@ final class BuildTime {
     }
   }
 
-  /** Records an empty block that the client held back for this long, because it was not done. */
+  /**
+   * Lengthens the build time after the execution client held back its answer for {@code heldMillis}
+   * and then returned an empty block, because it had not finished building.
+   */
   synchronized void onUnfinished(long heldMillis) {
     pausedBuilds = Math.max(0, pausedBuilds - 1);
     lengthen(millis + heldMillis);
@@ -90,8 +97,8 @@ final class BuildTime {
   }
 
   /**
-   * Records a block that used little gas. That resets a build time that is long enough to slow the
-   * chain, since such a block does not need it.
+   * Resets the build time after a block that used little gas, if the time is long enough to slow
+   * the chain. Such a block does not need it.
    */
   synchronized void onLightBlock() {
     if (millis > Math.max(configuredMillis, withinPeriodMillis)) {

@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The fork choice that the client has confirmed with VALID, and the steps that move it forward. The
- * head never moves to an ancestor of a confirmed head that is still wanted, and {@code safe} and
- * {@code finalized} never move back. On the worker thread.
+ * Tracks and advances the fork choice that the execution client has confirmed with VALID. The head
+ * never moves to an ancestor of a confirmed head that is still wanted, and {@code safe} and {@code
+ * finalized} never move back. Used on the {@link Worker} thread.
  */
 final class ClientState {
   private static final Status EXECUTED = new Status("VALID", Optional.empty(), "");
@@ -25,10 +25,16 @@ final class ClientState {
   private final ForkSchedule forks;
   private final ClockGuard clockGuard;
 
-  /** The block at which the network begins. Its number is 0 until the client is identified. */
+  /**
+   * The execution block on which the network builds its first block. Its number is 0 until it has
+   * been found in the execution client's chain.
+   */
   private volatile BlockId anchor;
 
-  /** The hash of block 0 of the last client that had the anchor; empty until one had it. */
+  /**
+   * The hash of block 0 of the last execution client that had the network's starting block; empty
+   * until one had it.
+   */
   private Optional<Hash> genesisHash = Optional.empty();
 
   private volatile ForkChoice confirmed;
@@ -39,7 +45,10 @@ final class ClientState {
    */
   private ForkChoice claimed;
 
-  /** Signals a client that must not be used, however often it is asked. */
+  /**
+   * Signals that the execution client is permanently unusable, for example because it is on another
+   * chain. Retrying does not help.
+   */
   static sealed class Refusal extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -56,8 +65,8 @@ final class ClientState {
   }
 
   /**
-   * Signals a client that lacks the anchor, the network's first block. The client is refused unless
-   * the caller finds that it may still sync that block.
+   * Signals that the execution client lacks the block on which the network starts. The client is
+   * refused unless the caller finds that it may still sync that block.
    */
   static final class MissingAnchor extends Refusal {
     private static final long serialVersionUID = 1L;
@@ -65,7 +74,10 @@ final class ClientState {
     /** A description of what the client lacks, for messages. */
     final String lack;
 
-    /** Whether the client's block 0 differs from that of an earlier client that had the anchor. */
+    /**
+     * Whether the execution client is on another chain: its block 0 differs from that of an earlier
+     * client that had the network's starting block.
+     */
     final boolean isForeign;
 
     MissingAnchor(Refusal refusal, String lack, boolean isForeign) {
@@ -84,22 +96,31 @@ final class ClientState {
     this.claimed = confirmed;
   }
 
-  /** Returns the confirmed fork choice. Any thread. */
+  /** Returns the last fork choice that the execution client answered with VALID. Thread-safe. */
   ForkChoice confirmed() {
     return confirmed;
   }
 
-  /** Returns the anchor, with the number 0 until a client has had it. Any thread. */
+  /**
+   * Returns the execution block on which the network starts. Its number is 0 until it has been
+   * found in the execution client's chain. Thread-safe.
+   */
   BlockId anchor() {
     return anchor;
   }
 
-  /** Returns whether a client has had the anchor since the start. */
+  /**
+   * Returns whether the network's starting block has been found in an execution client's chain
+   * since this node started.
+   */
   boolean isIdentified() {
     return genesisHash.isPresent();
   }
 
-  /** Checks the client's chain and methods, and returns the anchor. */
+  /**
+   * Checks that the execution client is on this network's chain and has the Engine API methods of
+   * the current fork. Returns the execution block on which the network starts.
+   */
   Tip identify(long nowSeconds) throws JsonException {
     Fork fork = forks.at(nowSeconds);
     List<String> missing = api.missingMethods(fork);
@@ -173,7 +194,10 @@ final class ClientState {
     return found.get();
   }
 
-  /** Returns a block of the client's own chain, as a tip without a HotShot block. */
+  /**
+   * Returns the block with this hash if it is on the execution client's canonical chain. The result
+   * does not identify the HotShot block that carries it.
+   */
   Optional<Tip> canonical(Hash hash) throws JsonException {
     Optional<Tip> found = hash.equals(anchor.hash()) ? api.anchor(hash) : api.decided(hash);
     return found.isPresent()
@@ -192,7 +216,9 @@ final class ClientState {
   }
 
   /**
-   * Reads the client's fork choice. It counts as confirmed only if the client answers VALID to it.
+   * Reads the execution client's {@code safe} and {@code finalized} blocks, and sends them back as
+   * a fork choice with {@code latest} as the head. That choice counts as confirmed only if the
+   * client answers VALID.
    */
   void locate(BlockId latest) throws JsonException {
     BlockId finalized = marked("finalized", marks().finalized());
@@ -232,8 +258,9 @@ final class ClientState {
   }
 
   /**
-   * Executes a block whose parent is certified and executed. Some clients execute only on top of
-   * their head.
+   * Has the execution client execute a block whose parent is certified and executed. If the answer
+   * is neither VALID nor INVALID, it may move the head to the parent and try again, because some
+   * clients execute only on top of their head.
    */
   Status executeOnParent(ExecutionBlock block) throws JsonException {
     Status status = execute(block);
@@ -246,7 +273,10 @@ final class ClientState {
     return movesHead && choose(marks().withHead(parent)).isValid() ? execute(block) : status;
   }
 
-  /** Returns whether the client is ahead of the node, and has a block as safe already. */
+  /**
+   * Returns whether the execution client's {@code safe} block is already at or above a decided
+   * block. Throws if the client then has a different block at that number.
+   */
   boolean hasPassed(EmbeddedExecutionBlock decided) throws JsonException {
     if (decided.number() > confirmed.safe().number()) {
       return false;
@@ -263,7 +293,8 @@ final class ClientState {
   }
 
   /**
-   * Makes an executed block safe. The head stays if it descends from that block.
+   * Makes an executed block the execution client's {@code safe} block. The head stays if it
+   * descends from that block.
    *
    * @param finalized the block to finalize, unless a higher one is finalized already
    */
@@ -293,7 +324,10 @@ final class ClientState {
     return other.number() > one.number() ? other : one;
   }
 
-  /** Starts to build on the safe block, and returns the payload's ID. */
+  /**
+   * Has the execution client start to build on {@code parent}, which must be its {@code safe}
+   * block, and returns the payload ID.
+   */
   Bytes startBuilding(BlockId parent, Attributes attributes, List<Withdrawal> withdrawals)
       throws JsonException {
     if (!parent.equals(marks().safe())) {
@@ -314,7 +348,9 @@ final class ClientState {
     return status;
   }
 
-  /** Describes an INVALID answer, with the client's own latest block. */
+  /**
+   * Describes an INVALID answer for a message, naming the execution client's latest valid block.
+   */
   String rejection(Status status) {
     Hash latest =
         status

@@ -7,20 +7,21 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * Keeps a slow clock from looking like an invalid block. Besu rejects a block that is dated more
- * than 15 s ahead of its clock, and remembers that until it is restarted. On the worker thread.
+ * Keeps a block from counting as invalid when the execution client may have rejected it only
+ * because the client's clock is slow. Besu rejects a block that is dated more than 15 s ahead of
+ * its clock, and remembers that until it is restarted. Used on the {@link Worker} thread.
  */
 final class ClockGuard {
   /**
-   * The greatest age of a block that a slow client can see as over 15 s in the future. A client
-   * accepts this node's tokens only while its clock is at most 60 s behind.
+   * The greatest age of a block that an execution client with a slow clock can see as over 15 s in
+   * the future. A client accepts this node's JWTs only while its clock is at most 60 s behind.
    */
   private static final long OLDEST_SECONDS = 60 - 15;
 
-  /** Besu gives this reason for every rule about a header. */
+  /** The error text with which Besu rejects a block that breaks any header rule. */
   private static final String HEADER_RULE = "Header validation failed";
 
-  /** Besu gives this reason for a block that it has rejected before. */
+  /** The error text with which Besu rejects a block that it has rejected before. */
   private static final String REPEATED = "Block already present in bad block manager";
 
   private static final int REMEMBERED = 1024;

@@ -8,7 +8,10 @@ import java.util.function.Function;
 
 /** Finds execution blocks among the node's decided blocks. */
 record DecidedChain(Function<BlockHeight, Optional<DecidedBlock>> blocks) {
-  /** Returns the execution block of a decided block, unless that is empty. */
+  /**
+   * Returns the execution block in a decided HotShot block's payload; empty if the payload is
+   * empty.
+   */
   static Optional<EmbeddedExecutionBlock> carried(DecidedBlock decided) {
     try {
       return ExecutionBlock.of(decided.payload())
@@ -21,7 +24,10 @@ record DecidedChain(Function<BlockHeight, Optional<DecidedBlock>> blocks) {
     }
   }
 
-  /** Returns the latest execution block up to a height, unless there is none or it is pruned. */
+  /**
+   * Returns the latest execution block at or below a HotShot height, unless there is none or it is
+   * pruned.
+   */
   Optional<EmbeddedExecutionBlock> upTo(BlockHeight height) {
     for (long at = height.value(); at > 0 && has(at); at--) {
       Optional<EmbeddedExecutionBlock> found = carried(block(at));

@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Passes what the node decides, and what L1 settles, to the worker thread. Thread-safe. */
+/**
+ * Passes decided blocks, and the heights settled on L1, to the {@link Worker} thread, which updates
+ * the execution client. Thread-safe.
+ */
 final class Decisions {
   private final Follower follower;
   private final Worker worker;
@@ -18,10 +21,14 @@ final class Decisions {
   private final Positions positions;
   private final RelayedPool pool;
 
-  /** The height that L1 has settled, until the client is told. */
+  /**
+   * The highest HotShot height settled on L1 that the execution client has not been told about yet;
+   * 0 if there is none.
+   */
   private final AtomicLong settled = new AtomicLong();
 
-  // Guarded by this, as is the follower until the worker starts.
+  // The height at which the node resumed, and whether the worker has started. Both are guarded by
+  // this, as is the follower until the worker starts.
   private BlockHeight resumed = BlockHeight.GENESIS;
   private boolean isStarted;
 
@@ -34,14 +41,19 @@ final class Decisions {
     this.headStart = headStart;
   }
 
-  /** Resumes after the node's last decided block. */
+  /**
+   * Records the height of the node's last decided block at startup; processing continues after it.
+   */
   synchronized void resume(BlockHeight lastDecided) {
     follower.record(lastDecided, Optional.empty());
     positions.resume(lastDecided);
     resumed = lastDecided;
   }
 
-  /** Starts the worker. Throws if the node lacks the block that holds the L1 position. */
+  /**
+   * Starts the {@link Worker}. Throws if the node has pruned the block whose header records how far
+   * the chain has followed L1.
+   */
   synchronized void start() {
     try {
       var unused = positions.decided();
@@ -61,7 +73,10 @@ final class Decisions {
     return !isStarted && !height.isAfter(resumed);
   }
 
-  /** Continues after the block of a snapshot, unless the node is past that block already. */
+  /**
+   * Skips ahead to {@code at}, the block of a restored snapshot, unless the node has already
+   * reached that height.
+   */
   synchronized CompletableFuture<?> restore(Block at) {
     if (isStarted) {
       return worker.run(

@@ -91,7 +91,7 @@ final class EngineApi {
   }
 
   /**
-   * The time from which a client has a fork.
+   * A fork that the execution client has scheduled, and its activation time in Unix seconds.
    *
    * @param fork the newest known fork that it includes
    * @param hasUnknownContract whether it has a precompiled or system contract of no known fork
@@ -103,7 +103,7 @@ final class EngineApi {
     this.rpc = rpc;
   }
 
-  /** Returns the methods for a fork that the client does not have. */
+  /** Returns the Engine API methods that {@code fork} needs and the execution client lacks. */
   List<String> missingMethods(Fork fork) throws JsonException {
     List<String> ours = Stream.of(Fork.values()).flatMap(EngineApi::methods).distinct().toList();
     List<String> missing = new ArrayList<>(methods(fork).toList());
@@ -154,13 +154,19 @@ final class EngineApi {
     return first(rpc.call("eth_getBlockByNumber", Json.quantity(0), false));
   }
 
-  /** Returns the block with a hash as the first one of a network, if the client has it. */
+  /**
+   * Fetches the execution block with this hash, if the client has it, as the block on which a
+   * network starts: at HotShot height 0.
+   */
   Optional<Tip> anchor(Hash hash) throws JsonException {
     Json block = rpc.call("eth_getBlockByHash", hash, false);
     return block.isNull() ? Optional.empty() : Optional.of(first(block));
   }
 
-  /** Returns a block of the network as a tip without a HotShot block, if the client has it. */
+  /**
+   * Fetches an execution block that this network has produced, if the client has it. The result
+   * does not identify the HotShot block that carries it.
+   */
   Optional<Tip> decided(Hash hash) throws JsonException {
     Json block = rpc.call("eth_getBlockByHash", hash, false);
     if (block.isNull()) {
@@ -175,7 +181,10 @@ final class EngineApi {
     return Tip.genesis(id(block), Math.min(block.field("timestamp").counter(), 1L << 50));
   }
 
-  /** Returns whether the client has this block, and it was not made through the Engine API. */
+  /**
+   * Returns whether the client has a block with this number and a non-zero difficulty, which means
+   * that it was not made through the Engine API.
+   */
   boolean hasDifficulty(long number) throws JsonException {
     Json block = rpc.call("eth_getBlockByNumber", Json.quantity(number), false);
     return !block.isNull()
@@ -202,7 +211,8 @@ final class EngineApi {
   }
 
   /**
-   * Returns the "safe" or "finalized" block. Before a fork choice, most clients answer an error.
+   * Returns the client's block with the tag "safe" or "finalized". The result is empty on an error,
+   * which is how most clients answer before their first fork choice.
    */
   Optional<BlockId> marked(String tag) throws JsonException {
     try {
@@ -212,7 +222,10 @@ final class EngineApi {
     }
   }
 
-  /** Returns whether the client reports that it is syncing. Some answer an error without peers. */
+  /**
+   * Returns whether the client reports that it is syncing. An error counts as false, because some
+   * clients answer one when they have no peers.
+   */
   boolean isSyncing() throws JsonException {
     try {
       return rpc.call("eth_syncing").isObject();
@@ -274,7 +287,10 @@ final class EngineApi {
     return rpc.call(FORK_CHOICE, choice.toJson(), attributes);
   }
 
-  /** Fetches a built block. Call it once for an ID: a second answer may lack the requests. */
+  /**
+   * Fetches the block that the client has built under a payload ID. Call it only once per ID: a
+   * second answer may lack the execution requests.
+   */
   ExecutionBlock getPayload(Bytes id, Hash beaconRoot, Fork fork, Optional<L1Entry> entry)
       throws JsonException {
     Json result = rpc.call(fork.getPayload(), id);

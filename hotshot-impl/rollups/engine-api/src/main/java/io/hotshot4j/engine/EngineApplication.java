@@ -54,9 +54,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>While the client is unavailable the member does not vote, and it resumes by itself. The node
  * stops if the client belongs to another chain or rejects a decided block. It must keep all blocks,
- * unless {@linkplain Builder#snapshots snapshots} are enabled. The application's part of headers is
- * neither used nor checked, apart from the {@linkplain Builder#followL1 L1 position}, so an
- * application that wraps this one may use it.
+ * unless {@linkplain Builder#snapshots snapshots} are enabled. The application data in block
+ * headers is neither used nor checked, apart from the {@linkplain Builder#followL1 L1 position}, so
+ * an application that wraps this one may use it.
  *
  * <p>Pruning and the features that use L1 need more setup:
  *
@@ -72,8 +72,8 @@ import org.jspecify.annotations.Nullable;
  *       L1, and such a node refuses to start.
  *   <li>For a bridge, build the follower with {@code allowBridge}, whose function <b>must make both
  *       checks that its Javadoc names</b>. The {@code Settlement} needs the root and the paths of
- *       the block tree, and {@code Members} with {@code keepAddresses}. Give a writer the bridge's
- *       address as {@code inbox}, which keeps the bridge open.
+ *       the block tree, and {@code Members} with {@code keepAddresses}. Give the writer that posts
+ *       states to L1 the bridge's address as {@code inbox}, which keeps the bridge open.
  * </ul>
  */
 @SuppressWarnings("deprecation") // PositionWriter is deprecated, but is released API.
@@ -227,7 +227,10 @@ public sealed class EngineApplication implements ManagedApplication, PositionWri
       return this;
     }
 
-    /** Sets the recipients of fees. By default, fees go to the zero address. */
+    /**
+     * Sets the function that names the fee recipient of each proposer's blocks. By default, fees go
+     * to the zero address.
+     */
     public Builder feeRecipients(FeeRecipients function) {
       recipients = Objects.requireNonNull(function);
       return this;
@@ -244,8 +247,10 @@ public sealed class EngineApplication implements ManagedApplication, PositionWri
     }
 
     /**
-     * Approves the switch of a running network to fee addresses. It takes place, for good, once all
-     * members approve. Observers of release 3 stop at that block, so upgrade them first.
+     * Sets whether this member approves switching a running network to {@linkplain #feeAddress fee
+     * addresses} that each leader chooses. The switch is permanent, and takes place once all
+     * members approve. Non-voting nodes that run release 3 stop at the block that switches, so
+     * upgrade them first.
      */
     public Builder approveFeeAddresses(boolean approves) {
       approvesFeeAddresses = approves;
@@ -253,8 +258,9 @@ public sealed class EngineApplication implements ManagedApplication, PositionWri
     }
 
     /**
-     * Sets whether the client's {@code finalized} block follows {@link #onSettled}. By default it
-     * is the latest decided block, as the {@code safe} block always is.
+     * Sets whether the execution client's {@code finalized} block follows the height settled on L1,
+     * as reported to {@link #onSettled}. By default it is the latest decided block, as the {@code
+     * safe} block always is.
      */
     public Builder finalizeOnSettlement(boolean enabled) {
       finalizesOnSettlement = enabled;
@@ -272,9 +278,10 @@ public sealed class EngineApplication implements ManagedApplication, PositionWri
     }
 
     /**
-     * Accepts batches from L1, and mints their deposits. All nodes need this before the first
-     * batch. Headers then start with the position, so a wrapper must put this application's data
-     * first, as {@code ChainFormat.EXECUTED} does, and must not start its own with the byte 3.
+     * Makes the chain accept batches of messages from L1, and mint their deposits. All nodes need
+     * this before the first batch. A header's application data then starts with how far the chain
+     * has followed L1, so an application that wraps this one must put this one's data first, as
+     * {@code ChainFormat.EXECUTED} does, and must not start its own with the byte 3.
      *
      * @param source an {@code L1Follower}, or {@link L1Source#NONE} if this node does not read L1
      * @throws IllegalArgumentException if there is a source, and a batch may not fit in a block
@@ -336,7 +343,10 @@ public sealed class EngineApplication implements ManagedApplication, PositionWri
     return pace.timing(base);
   }
 
-  /** Adds the notices in which members announce their fork schedules and approvals. */
+  /**
+   * Wraps the node's transport so that it also carries the messages in which members announce their
+   * fork schedules and whether they approve {@linkplain Builder#feeAddress fee addresses}.
+   */
   @Override
   public Transport wrapTransport(PeerId self, Transport transport) {
     return peers.wrap(self, transport);
@@ -347,7 +357,8 @@ public sealed class EngineApplication implements ManagedApplication, PositionWri
    * before that. Does not block.
    *
    * @throws IllegalStateException if a node is attached already
-   * @throws EngineException if the node has pruned the block with the L1 position
+   * @throws EngineException if the node has pruned the block that records how far the chain has
+   *     followed L1
    */
   @Override
   public synchronized void attach(HotShotNode running) {
@@ -365,8 +376,9 @@ public sealed class EngineApplication implements ManagedApplication, PositionWri
   }
 
   /**
-   * Stops the worker if the node has failed with a divergence. A client usually diverges by
-   * rejecting a certified block, and only the node knows that the block is certified.
+   * Marks the execution client as permanently unusable if the node has failed with a {@link
+   * DivergenceException}. A client usually diverges by rejecting a certified block, and only the
+   * node knows that the block is certified.
    */
   private void onNodeFailed(Throwable cause) {
     if (cause instanceof DivergenceException divergence) {
@@ -436,8 +448,9 @@ public sealed class EngineApplication implements ManagedApplication, PositionWri
   }
 
   /**
-   * Refuses a client of another chain, and resumes at the last decided block. The client gets the
-   * blocks that it lacks once the node is attached, as it does whenever it falls behind.
+   * Returns {@code lastDecided} as the height to resume at, or throws if the execution client
+   * belongs to another chain. The client gets the blocks that it lacks once the node is attached,
+   * as it does whenever it falls behind.
    */
   @Override
   public BlockHeight onStart(BlockHeight lastDecided) {
@@ -470,8 +483,9 @@ public sealed class EngineApplication implements ManagedApplication, PositionWri
   }
 
   /**
-   * Withholds the vote from an execution block that is dated over 12 s before its header, or that
-   * has its parent's timestamp although this member's block period is 1 s or more.
+   * Validates a block, and also withholds the vote from an execution block that is dated over 12 s
+   * before its HotShot header, or that has its parent's timestamp although this member's block
+   * period is 1 s or more.
    */
   @Override
   public CompletionStage<Verdict> validateForVote(ProposedBlock block, VoteContext vote) {
@@ -493,7 +507,10 @@ public sealed class EngineApplication implements ManagedApplication, PositionWri
         });
   }
 
-  /** Waits until the client has answered VALID, unless it is syncing from its peers. */
+  /**
+   * Passes a decided block to the execution client. The stage completes once the client has
+   * answered VALID, or without that if the client is syncing from its peers.
+   */
   @Override
   public CompletionStage<@Nullable Void> onDecide(DecidedBlock block) {
     if (decisions.isReplayed(block.height())) {
@@ -502,13 +519,19 @@ public sealed class EngineApplication implements ManagedApplication, PositionWri
     return decisions.onDecide(block).thenRun(pacer::consider);
   }
 
-  /** Admits Ethereum transactions, and sends them to the client's pool. */
+  /**
+   * Returns why the node's pool must reject a transaction, or empty for an Ethereum transaction
+   * that can be relayed, which it also sends to the execution client's pool.
+   */
   @Override
   public Optional<String> objectionTo(Transaction transaction) {
     return pool.objectionTo(transaction);
   }
 
-  /** Stops relaying a transaction after a minute. It stays in the pools of the clients. */
+  /**
+   * Returns a reason to evict a transaction from the node's pool once it has been pending for a
+   * minute, or ten block periods if that is longer. It stays in the execution clients' pools.
+   */
   @Override
   public Optional<String> objectionToPending(Transaction transaction) {
     return pool.objectionToPending(transaction);

@@ -83,8 +83,9 @@ public final class EngineClient implements AutoCloseable {
     }
 
     /**
-     * Sets the same client's JSON-RPC URL for wallets, usually on port 8545. With it, the members
-     * relay pending transactions to the leader. Without it, the clients must be peered.
+     * Sets the execution client's public JSON-RPC URL, which wallets use, usually on port 8545.
+     * With it, the members relay pending transactions to the leader. Without it, the members'
+     * execution clients must be peers of each other.
      */
     public Builder ethUrl(URI url) {
       ethUrl = Optional.of(requireHttp(url, "JSON-RPC"));
@@ -128,7 +129,7 @@ public final class EngineClient implements AutoCloseable {
 
   /**
    * Returns the hash of the client's block 0, which is the {@linkplain Genesis#initialState initial
-   * state} of a network for its chain. Blocks.
+   * state} of a network for its chain. This call blocks.
    *
    * @throws EngineException if the client does not answer
    */
@@ -141,7 +142,7 @@ public final class EngineClient implements AutoCloseable {
   }
 
   /**
-   * Returns the number of the client's latest block. Blocks.
+   * Returns the number of the client's latest block. This call blocks.
    *
    * @throws EngineException if the client does not answer
    */
@@ -150,8 +151,9 @@ public final class EngineClient implements AutoCloseable {
   }
 
   /**
-   * Returns the hash of a block. A network with that initial state continues the chain from there,
-   * if no client has a later block. Blocks.
+   * Returns the hash of the execution block with this number. A network whose genesis has that hash
+   * as its initial state continues the existing chain from that block, provided that no execution
+   * client has a later one. This call blocks.
    *
    * @throws EngineException if the client does not answer, or does not have the block
    */
@@ -163,9 +165,10 @@ public final class EngineClient implements AutoCloseable {
   }
 
   /**
-   * Returns why a bridge with this exit address must not be activated: a transfer to an address
-   * with code can fail, and would still be paid out on L1. A client that does not answer is a
-   * reason too. Blocks.
+   * Checks a bridge's exit address, the address on this chain to which users send coins to withdraw
+   * them to L1. Returns why the bridge must not be activated, or empty if the address has no code.
+   * A transfer to an address with code can fail, and would still be paid out on L1. An execution
+   * client that does not answer is a reason too. This call blocks.
    *
    * @see io.hotshot4j.l1.L1Follower.Builder#allowBridge
    */
@@ -181,7 +184,9 @@ public final class EngineClient implements AutoCloseable {
     }
   }
 
-  /** Returns the number of the execution block with a hash, if the client has it. Blocks. */
+  /**
+   * Returns the number of the execution block with a hash, if the client has it. This call blocks.
+   */
   public OptionalLong numberOf(Hash block) throws IOException {
     return api.anchor(block).stream().mapToLong(it -> it.id().number()).findAny();
   }

@@ -14,7 +14,9 @@ public final class EngineException extends HotShotException {
     super(message, cause);
   }
 
-  /** Returns the message. The node logs failed stages, and a class name would add nothing. */
+  /**
+   * Returns only the message, without the class name, which would add nothing to the node's log.
+   */
   @Override
   public String toString() {
     return String.valueOf(getMessage());

@@ -7,10 +7,13 @@ public interface EngineStatus {
   /** Returns why this member cannot execute blocks, or empty if it can. */
   Optional<String> trouble();
 
-  /** Returns the number of the latest decided execution block that the node has passed on. */
+  /** Returns the number of the latest decided execution block that the application has received. */
   long decidedNumber();
 
-  /** Returns the number of the block after which the network begins, or 0 until that is known. */
+  /**
+   * Returns the number of the execution block on which the network built its first block, or 0
+   * until that is known.
+   */
   default long anchorNumber() {
     return 0;
   }
@@ -46,7 +49,10 @@ public interface EngineStatus {
     return Optional.empty();
   }
 
-  /** Returns whether the decided chain allows leaders to name their fee addresses. */
+  /**
+   * Returns whether the decided chain lets each leader choose the address that receives the fees of
+   * its blocks.
+   */
   default boolean allowsFeeAddresses() {
     return false;
   }

@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /** An Ethereum block, as the payload of a HotShot block carries it. Immutable. */
 public final class ExecutionBlock {
-  /** The namespace of the payload's first entry, which has the block's fields. */
+  /** The namespace of the payload's first entry, which holds the block's hash and header fields. */
   public static final long FIELDS_NAMESPACE = 1;
 
   /** The namespace of the signed transactions, one in each entry. */
@@ -103,7 +103,7 @@ public final class ExecutionBlock {
         new ExecutionBlock(Fields.decode(first.payload()), transactions, requests).with(l1Entry));
   }
 
-  /** Returns the one payload that encodes this block. */
+  /** Returns the canonical HotShot payload that encodes this block. */
   public Payload toPayload() {
     List<Transaction> entries = new ArrayList<>();
     entries.add(entry(FIELDS_NAMESPACE, fields.encoded()));
@@ -153,7 +153,8 @@ public final class ExecutionBlock {
   }
 
   /**
-   * Returns the batch from L1 that the block delivers. Its deposits are the block's withdrawals.
+   * Returns the signed batch of L1 messages that the block delivers, if any. The batch's deposits
+   * are minted as the block's withdrawals (EIP-4895).
    */
   public Optional<L1Entry> l1Entry() {
     return l1Entry;

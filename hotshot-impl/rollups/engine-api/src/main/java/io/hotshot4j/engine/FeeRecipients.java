@@ -19,8 +19,9 @@ public interface FeeRecipients {
   Bytes of(Epoch epoch, Proposer proposer);
 
   /**
-   * Returns a copy of a genesis whose network allows fee addresses from its first block. Release 3
-   * cannot run that network. Call this after you have set the genesis's application data.
+   * Returns a copy of a genesis whose network lets each leader choose its {@linkplain
+   * EngineApplication.Builder#feeAddress fee address} from the first block on. Release 3 cannot run
+   * that network. Call this after you have set the genesis's application data.
    */
   static Genesis allowFeeAddresses(Genesis genesis) {
     return Fees.SECOND_RULES.applyTo(genesis);

@@ -12,21 +12,26 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Determines who receives a block's fees. Under the first rules, the recipient follows from the
- * proposer. Under the second, the leader names any address. A block's {@code prevRandao} shows its
- * rules, and a chain keeps the second once it has them. Thread-safe.
+ * Determines who receives a block's fees, under one of two sets of rules. Under the first, {@link
+ * FeeRecipients} derives the recipient from the proposer. Under the second, the leader names any
+ * address, its fee address. A block's {@code prevRandao} shows which rules it follows, and a chain
+ * that has switched to the second keeps them. Thread-safe.
  */
 final class Fees {
   private static final Logger LOG = LoggerFactory.getLogger(Fees.class);
   private static final int SURVEYS_BEFORE_WARNING = 30;
 
   /**
-   * The number of unanimous surveys in a row after which a leader proposes the switch to fee
-   * addresses. The voters learn of the last approval up to two surveys after the leader.
+   * The number of consecutive checks, one a second, that must find all members approving before a
+   * leader proposes the switch to leader-chosen fee addresses. The voters learn of the last
+   * approval up to two checks after the leader.
    */
   private static final int SURVEYS_BEFORE_SWITCH = 4;
 
-  /** The genesis rules of a network that starts with fee addresses. */
+  /**
+   * The version that a genesis records if its leaders may choose their fee addresses from the first
+   * block on.
+   */
   static final GenesisRulesAndMachineVersion SECOND_RULES = new GenesisRulesAndMachineVersion(2, 1);
 
   private final boolean isFromGenesis;
@@ -34,23 +39,23 @@ final class Fees {
   private final Optional<Bytes> address;
 
   /**
-   * Spaces out the proposals of the switch, so that a member that approves but does not vote cannot
-   * cost each leader its view.
+   * The backoff between proposals of the switch to leader-chosen fee addresses, so that a member
+   * that approves but does not vote cannot cost each leader its view.
    */
   private final Interval attempts;
 
   private final Interval warnings;
 
   /**
-   * Why this member neither proposes the switch to fee addresses nor votes for it; empty if all
-   * members approve.
+   * Why this member neither proposes the switch to leader-chosen fee addresses nor votes for it;
+   * empty if all members approve.
    */
   private volatile Optional<String> obstacle =
       Optional.of("no member is known to approve the switch");
 
   private volatile boolean proposesSwitch;
 
-  // On the thread of the surveys.
+  // The following fields are used only by onSurvey, on one thread.
   private long unanimous;
   private long surveys;
   private boolean hasLoggedSwitch;
@@ -63,19 +68,25 @@ final class Fees {
     this.warnings = Interval.ofSeconds(3600, clock);
   }
 
-  /** Returns whether the leader names the recipient of each block after this one. */
+  /** Returns whether leaders may choose the fee recipient of the blocks after {@code parent}. */
   boolean allowsAddressesAfter(Optional<Tip> parent) {
     return isFromGenesis || parent.filter(Tip::hasSecondRules).isPresent();
   }
 
-  /** Returns the attributes of this member's block. */
+  /**
+   * Returns the payload attributes, including the fee recipient, for the block that this member
+   * builds on {@code parent}.
+   */
   Attributes own(Tip parent, Place place, long timestamp) {
     boolean isSecond =
         allowsAddressesAfter(Optional.of(parent)) || (proposesSwitch && attempts.isOver());
     return attributes(place, timestamp, isSecond, address);
   }
 
-  /** Returns the attributes that a block must have. Any block may switch to the second rules. */
+  /**
+   * Returns the payload attributes that a proposed block must have, for comparison with its {@code
+   * actual} ones. Any block may validly switch the chain to leader-chosen fee addresses.
+   */
   Attributes expected(Tip parent, Place place, Attributes actual) {
     boolean isSecond =
         allowsAddressesAfter(Optional.of(parent)) || actual.hasSecondRules(place.view());
@@ -92,8 +103,9 @@ final class Fees {
   }
 
   /**
-   * Records a valid block. If it switches to fee addresses without all members' approval, returns
-   * that as the reason to withhold the vote.
+   * Returns why this member withholds its vote from a valid block that switches the chain to
+   * leader-chosen fee addresses; empty if it does not switch, or if all members approve. A block
+   * that switches also delays this member's own next attempt.
    */
   Optional<String> onProposed(Tip parent, Tip block) {
     if (allowsAddressesAfter(Optional.of(parent)) || !block.hasSecondRules()) {
@@ -104,8 +116,8 @@ final class Fees {
   }
 
   /**
-   * Updates the state of the switch to fee addresses from the members' approvals. Called once a
-   * second.
+   * Updates, from the approvals that the members announce, whether this member proposes and votes
+   * for the switch to leader-chosen fee addresses. Called once a second.
    *
    * @param decided the latest decided block, if it is known
    */

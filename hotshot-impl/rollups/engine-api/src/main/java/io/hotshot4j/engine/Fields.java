@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An execution block without its transactions and requests. Withdrawals create ether, so the
- * encoding has no place for them: they follow from the L1 entry.
+ * The header fields of an execution block: the block without its transactions and execution
+ * requests. Withdrawals create ether, so the encoding has no place for them: they are derived from
+ * the deposits in the block's batch of L1 messages.
  */
 record Fields(
     Hash hash,
@@ -85,8 +86,8 @@ record Fields(
   }
 
   /**
-   * Reads a non-negative amount of gas. It is not read as a counter, because Ethereum allows a gas
-   * limit of up to 2^63 - 1, which is above a counter's range.
+   * Reads a non-negative amount of gas. It does not use {@link CanonicalReader#counter}, whose
+   * range is too small for Ethereum's gas limit of up to 2^63 - 1.
    */
   private static long gas(CanonicalReader in, String what) throws DecodeException {
     long value = in.i64();

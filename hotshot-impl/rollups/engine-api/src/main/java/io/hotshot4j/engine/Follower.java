@@ -19,9 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the client on the decided chain. A client can restart or be replaced between any two calls,
- * so every unexpected answer leads to the same procedure, {@link #synchronize}. On the worker
- * thread.
+ * Keeps the execution client on the decided chain. A client can restart or be replaced between any
+ * two calls, so every unexpected answer leads to the same procedure, {@link #synchronize}. Used on
+ * the {@link Worker} thread.
  */
 final class Follower {
   private static final Logger LOG = LoggerFactory.getLogger(Follower.class);
@@ -32,7 +32,9 @@ final class Follower {
   private final InstantSource clock;
   private final Consumer<String> progress;
 
-  /** The blocks above the tip that the client has executed, by hash. */
+  /**
+   * The proposed blocks that the execution client has executed ahead of their decision, by hash.
+   */
   private final Map<Hash, EmbeddedExecutionBlock> executed = new HashMap<>();
 
   /** The latest block that L1 has settled; empty if blocks are finalized when they are decided. */
@@ -75,12 +77,15 @@ final class Follower {
     return Optional.ofNullable(tip);
   }
 
-  /** Returns the highest HotShot block that is recorded. */
+  /** Returns the height of the latest HotShot block that has been recorded as decided. */
   BlockHeight height() {
     return height;
   }
 
-  /** Returns the decided tip, or the executed block above it, that has a hash. */
+  /**
+   * Returns the execution block with this hash, if it is the latest decided one or a later one that
+   * the client has executed.
+   */
   Optional<Tip> find(Hash hash) {
     return tip()
         .filter(decided -> decided.id().hash().equals(hash))
@@ -100,14 +105,20 @@ final class Follower {
                     && !kept.equals(Optional.of(each.block().hash())));
   }
 
-  /** Continues after a later block, without those in between. Synchronization must follow. */
+  /**
+   * Skips ahead to a decided block, such as that of a snapshot, without the blocks in between. The
+   * caller must then call {@link #synchronize}.
+   */
   void skipTo(Block decided) {
     record(decided.height(), Optional.empty());
     restored = Optional.of(decided.header().stateCommitment());
     tip = null;
   }
 
-  /** Executes the block that was just recorded, if necessary, and makes it safe. */
+  /**
+   * Makes a newly decided block the execution client's {@code safe} block, after executing it if
+   * necessary. Call {@link #record} first.
+   */
   void announce(EmbeddedExecutionBlock decided) throws JsonException {
     EmbeddedExecutionBlock validated = executed.remove(decided.block().hash());
     Status status =
@@ -117,7 +128,10 @@ final class Follower {
     require(status, decided);
   }
 
-  /** Finalizes the latest execution block up to a recorded height. */
+  /**
+   * Makes the latest execution block at or below a HotShot height that L1 has settled the client's
+   * {@code finalized} block. The height must already be recorded as decided.
+   */
   void settle(BlockHeight settledHeight) throws JsonException {
     Optional<BlockId> block = chain.upTo(settledHeight).map(found -> found.block().id());
     if (settled.isPresent() && block.isPresent() && block.get().number() > settled.get().number()) {
@@ -130,9 +144,11 @@ final class Follower {
   }
 
   /**
-   * Identifies the client, finds out where it is, and sends it the decided blocks that it lacks.
+   * Checks that the execution client is on this network's chain, finds its latest block, and sends
+   * it the decided blocks that it lacks.
    *
-   * @throws PeerSync.Underway if the node does not have them
+   * @throws PeerSync.Underway if the node lacks those blocks, so that the client must sync from its
+   *     peers
    */
   void synchronize() throws JsonException {
     if (tip == null) {
@@ -158,7 +174,10 @@ final class Follower {
     peers.onSynchronized();
   }
 
-  /** Refuses a client of another chain, if it answers, before the node's blocks can be read. */
+  /**
+   * Throws if the execution client belongs to another chain; a client that does not answer passes.
+   * Called at startup, before the node's blocks can be read.
+   */
   void checkClient(BlockHeight lastDecided) {
     try {
       client.identify(clock.instant().getEpochSecond());
@@ -176,8 +195,9 @@ final class Follower {
   }
 
   /**
-   * Checks the client's chain, and returns the anchor, the network's first block. A client without
-   * the anchor is told to sync if its chain may end below that block, and is otherwise refused.
+   * Checks the execution client's chain, and returns the block on which the network starts. A
+   * client without that block is told to sync if its chain may end below it, and is otherwise
+   * refused.
    */
   private Tip identify() throws JsonException {
     try {
@@ -194,7 +214,10 @@ final class Follower {
     }
   }
 
-  /** Returns the highest number that the anchor may have. The genesis has only its hash. */
+  /**
+   * Returns an upper bound on the number of the execution block on which the network starts. The
+   * genesis gives only that block's hash.
+   */
   private long highestAnchor() {
     if (client.isIdentified()) {
       return client.anchor().number();
@@ -273,7 +296,7 @@ final class Follower {
     }
   }
 
-  /** Executes a decided block and makes it safe. */
+  /** Has the client execute a decided block and mark it {@code safe}. */
   private Status send(EmbeddedExecutionBlock decided, boolean hasParent) throws JsonException {
     if (!client.hasPassed(decided)) {
       Status status =
@@ -290,9 +313,9 @@ final class Follower {
   }
 
   /**
-   * Throws unless the client has answered VALID for a decided block. The client is identified and
-   * has the parent, so a second rejection shows that it has diverged. One is not enough, because
-   * some clients answer INVALID to a fault of their own.
+   * Throws unless the client has answered VALID for a decided block. The client is known to be on
+   * this chain and to have the parent, so a second INVALID shows that it has diverged. One is not
+   * enough, because some clients answer INVALID to a fault of their own.
    */
   private void requireExecuted(Status status, EmbeddedExecutionBlock decided) throws JsonException {
     if (status.isInvalid()) {

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares the node's fork schedule with the client's (EIP-7910), so that an operator learns of a
- * difference before the fork. A client that does not tell its schedule is not checked.
+ * Compares the node's fork schedule with the execution client's (EIP-7910), so that an operator
+ * learns of a difference before the fork. A client that does not tell its schedule is not checked.
  */
 final class ForkCheck {
   private static final Logger LOG = LoggerFactory.getLogger(ForkCheck.class);
@@ -20,8 +20,8 @@ final class ForkCheck {
   private static final int CHECKS_PER_WARNING = 60;
 
   /**
-   * The clock difference that the comparison tolerates. It exceeds the one that the client's
-   * authentication accepts.
+   * The difference between the node's and the execution client's clocks that is tolerated when
+   * their fork schedules are compared. It exceeds what the client's JWT authentication accepts.
    */
   private static final long SKEW_SECONDS = 120;
 
@@ -37,7 +37,10 @@ final class ForkCheck {
     this.clock = clock;
   }
 
-  /** Checks now, and then once a minute, because a client can be restarted with another file. */
+  /**
+   * Compares the node's and the execution client's fork schedules now and then once a minute,
+   * because a client can be restarted with another genesis file.
+   */
   void start(Worker worker) {
     var unused =
         worker
@@ -47,7 +50,10 @@ final class ForkCheck {
             .thenRun(() -> start(worker));
   }
 
-  /** Returns the difference that the latest check has found. Any thread. */
+  /**
+   * Returns how the node's and the execution client's fork schedules differed at the latest check;
+   * empty if they did not. Thread-safe.
+   */
   Optional<String> mismatch() {
     return mismatch;
   }

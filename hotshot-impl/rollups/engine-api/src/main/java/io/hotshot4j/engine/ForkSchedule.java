@@ -27,7 +27,10 @@ public final class ForkSchedule {
   private final long prague;
   private final long osaka;
 
-  /** The times of BPO1 and BPO2, which only the client applies. */
+  /**
+   * The activation times of the blob-parameter-only forks BPO1 and BPO2, which only the execution
+   * client applies.
+   */
   private final List<Long> blobForks;
 
   /** The total difficulty at which an earlier consensus algorithm ends; 0 if it is not known. */
@@ -141,7 +144,10 @@ public final class ForkSchedule {
     return time >= osaka ? Fork.OSAKA : time >= prague ? Fork.PRAGUE : Fork.CANCUN;
   }
 
-  /** Returns the times of Cancun and the following forks, in order. Any other never begins. */
+  /**
+   * Returns the activation times of Cancun and the following forks, in order. A fork beyond the end
+   * of the list never begins.
+   */
   List<Long> times() {
     return Stream.concat(Stream.of(cancun, prague, osaka), blobForks.stream()).toList();
   }

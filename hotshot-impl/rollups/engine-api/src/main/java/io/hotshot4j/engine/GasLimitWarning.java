@@ -7,7 +7,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Warns if the gas limit permits blocks that the network cannot carry. A leader cannot trim a
  * block, so enough large transactions in the clients' pools would hold up the chain. Clients move
- * the limit towards their own target, so every block is checked. On the worker thread.
+ * the limit towards their own target, so every block is checked. Used on the {@link Worker} thread.
  */
 final class GasLimitWarning {
   private static final Logger LOG = LoggerFactory.getLogger(GasLimitWarning.class);
@@ -38,7 +38,10 @@ final class GasLimitWarning {
     this.forks = forks;
   }
 
-  /** Returns the highest gas limit with which every block fits, beside an L1 entry of this size. */
+  /**
+   * Returns the highest gas limit with which every execution block stays within the network's block
+   * limits, when a batch of L1 messages takes {@code entryBytes} of the payload.
+   */
   long highestSafeLimit(Fork fork, int entryBytes) {
     long perTenBytes = fork == Fork.CANCUN ? GAS_PER_TEN_BYTES : GAS_PER_TEN_BYTES_FROM_PRAGUE;
     return Math.max(

@@ -14,11 +14,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a client that needs more than the configured build time begin before the block is due, so
- * that the additional time does not delay the block. On the worker thread.
+ * Has the execution client start to build this member's next block before it is due, if the client
+ * needs more than the configured build time, so that the extra time does not delay the block. Used
+ * on the {@link Worker} thread.
  */
 final class HeadStart {
-  /** A build that the client has begun. */
+  /** A block that the execution client has begun to build early; {@code id} is its payload ID. */
   record Build(
       BlockRules.Place place,
       Attributes attributes,
@@ -53,7 +54,10 @@ final class HeadStart {
     consider();
   }
 
-  /** Begins the next block if its parent is decided, or arranges that for later. */
+  /**
+   * Schedules an early build of the next block, if this member leads the next view, the parent is
+   * decided, and the execution client needs more than the configured build time.
+   */
   void consider() {
     Block block = before;
     if (block == null || leader == null || skipsNext || !buildTime.isRaised()) {
@@ -99,7 +103,10 @@ final class HeadStart {
     skipsNext = true;
   }
 
-  /** Returns the build for this view and parent, if it was begun for the present slot. */
+  /**
+   * Returns and forgets the build that was started early, if it has the view, parent and block
+   * period slot of {@code place}, and its timestamp is not too old.
+   */
   Optional<Build> take(BlockRules.Place place) {
     Optional<Build> last = begun;
     own = place.proposer().key();

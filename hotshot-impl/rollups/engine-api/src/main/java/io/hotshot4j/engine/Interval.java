@@ -20,7 +20,10 @@ final class Interval {
     return doubling(seconds, seconds, clock);
   }
 
-  /** Returns an interval that doubles each time it begins, between two numbers of seconds. */
+  /**
+   * Returns an interval that lasts {@code first} seconds and doubles each time it begins again, up
+   * to {@code most} seconds.
+   */
   static Interval doubling(long first, long most, InstantSource clock) {
     return new Interval(1000 * first, 1000 * most, clock);
   }

@@ -11,7 +11,8 @@ import java.util.List;
  * The settings that a member announces to its peers. They are not signed, and never decide whether
  * a block is valid.
  *
- * @param approvesFeeAddresses whether its operator approves the switch to fee addresses
+ * @param approvesFeeAddresses whether its operator approves the switch to leader-chosen fee
+ *     addresses
  * @param forks its {@linkplain ForkSchedule#times times of forks}
  */
 record Notice(boolean approvesFeeAddresses, List<Long> forks) {

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Broadcasts this member's notice, and keeps the latest one of each other member. Time is counted
- * in ticks of a second. Thread-safe.
+ * Broadcasts this member's settings as a {@link Notice}, and keeps the latest one from each other
+ * member. Time is counted in calls of {@link #tick}, one a second. Thread-safe.
  */
 final class Notices {
   private static final Logger LOG = LoggerFactory.getLogger(Notices.class);
@@ -32,7 +32,7 @@ final class Notices {
   private final PeerId self;
   private final Notice own;
 
-  // Guarded by this.
+  // The following fields are guarded by this. Times are in ticks of one second.
   private final Map<PeerId, Heard> heard = new HashMap<>();
   private Set<PeerId> members = Set.of();
   private long now;
@@ -59,7 +59,10 @@ final class Notices {
     }
   }
 
-  /** Advances the time, and returns the current notices, with this member's own. */
+  /**
+   * Advances the time by one second, broadcasts this member's {@link Notice} if that is due, and
+   * returns the unexpired notices of all members, including this one.
+   */
   Survey tick(Committee committee) {
     Survey survey;
     boolean isDue;

@@ -9,13 +9,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the node for a block when one is due. Every member asks, so all of them start the leader's
- * timeout at the same moment. Thread-safe.
+ * Asks the consensus node to produce a block whenever an execution block is due. Every member asks,
+ * so all of them start the leader's timeout at the same moment. Thread-safe.
  */
 final class Pacer {
   /**
-   * The most blocks that are requested in one slot. One may not be enough, because a leader that
-   * cannot build proposes an empty block.
+   * The most blocks that are requested in one block period. One may not be enough, because a leader
+   * that cannot build proposes an empty block.
    */
   private static final int REQUESTS_PER_SLOT = 4;
 
@@ -24,7 +24,7 @@ final class Pacer {
   private final ScheduledExecutorService timer;
   private final Supplier<Optional<Tip>> decided;
 
-  // Guarded by this.
+  // The following fields are guarded by this. Times are the ends of slots, in Unix milliseconds.
   private @Nullable HotShotNode node;
   private long proposedUntil;
   private long slotEnd;
@@ -33,7 +33,8 @@ final class Pacer {
   /**
    * Creates a pacer.
    *
-   * @param decided returns the decided tip, or empty while the client is unusable
+   * @param decided returns the latest decided execution block, or empty while the execution client
+   *     is unusable
    */
   Pacer(
       SlotSchedule pace,
@@ -57,12 +58,18 @@ final class Pacer {
     consider();
   }
 
-  /** Records that this slot has a block, although it is not decided yet. */
+  /**
+   * Records that an execution block has been proposed in the current block period, so that no other
+   * is requested while it is undecided.
+   */
   synchronized void onProposed(Tip proposed) {
     proposedUntil = Math.min(pace.due(proposed), pace.nextSlot(clock.millis()));
   }
 
-  /** Asks for a block if one is due, or if the current leader is to pass its turn on. */
+  /**
+   * Requests a block from the node if an execution block is due, or if the current leader should
+   * pass its turn with an empty block; see {@link SlotSchedule#passes}.
+   */
   synchronized void consider() {
     Optional<Tip> tip = decided.get();
     long now = clock.millis();

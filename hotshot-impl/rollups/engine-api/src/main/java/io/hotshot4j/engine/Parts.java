@@ -1,6 +1,6 @@
 package io.hotshot4j.engine;
 
-/** The components that building and validation share. */
+/** The components that block building and block validation share. */
 record Parts(
     EngineApi api,
     ClientState client,

@@ -33,7 +33,10 @@ final class PeerForkCheck {
     this.remarks = Interval.ofSeconds(3600, clock);
   }
 
-  /** Returns the mismatch that the latest check has found. Any thread. */
+  /**
+   * Returns how the node's fork schedule differed at the latest check from those of other members;
+   * empty unless those hold enough stake to include a correct member. Thread-safe.
+   */
   Optional<String> mismatch() {
     return mismatch;
   }

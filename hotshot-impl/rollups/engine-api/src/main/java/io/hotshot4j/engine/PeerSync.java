@@ -8,13 +8,14 @@ import io.hotshot4j.support.internal.json.JsonException;
 import java.util.Optional;
 
 /**
- * Makes the client fetch from its own peers the blocks that the node cannot send. It gives the
- * client only a decided hash, against which the client verifies all that it downloads. On the
- * worker thread.
+ * Makes the execution client fetch from its own peers the blocks that the node cannot send. It
+ * gives the client only a decided hash, against which the client verifies all that it downloads.
+ * Used on the {@link Worker} thread.
  */
 final class PeerSync {
   /**
-   * The target block is sent again after this many attempts, because a restarted client forgets it.
+   * The number of sync requests after which the block to sync to is sent to the execution client
+   * again, because a restarted client forgets it.
    */
   private static final int ATTEMPTS_PER_PAYLOAD = 20;
 
@@ -70,7 +71,8 @@ final class PeerSync {
   }
 
   /**
-   * Makes the latest decided block the client's target.
+   * Tells the execution client to sync from its peers to the latest decided block, which has this
+   * hash.
    *
    * @param block the block with that hash, if the node has it
    * @param lack what the client lacks
@@ -108,7 +110,10 @@ final class PeerSync {
     return isEnabled && peers().orElse(0L) > 0;
   }
 
-  /** Returns the number of the client's peers, if it tells. The Engine API's port does not. */
+  /**
+   * Returns the execution client's peer count, or empty if it is unavailable. This uses the public
+   * JSON-RPC port, because the Engine API's port does not report it.
+   */
   private Optional<Long> peers() {
     try {
       return eth.isEmpty()

@@ -10,7 +10,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Exchanges notices with the members, and passes them to the parts that use them. */
+/**
+ * Exchanges settings ({@link Notice}) with the other members, and passes theirs to {@link
+ * PeerForkCheck} and {@link Fees}.
+ */
 final class Peers {
   final PeerForkCheck forks;
   private final Notice own;
@@ -37,7 +40,8 @@ final class Peers {
   }
 
   /**
-   * Starts to exchange notices once a second. Does nothing unless the node's transport is wrapped.
+   * Starts a task that, once a second, announces this member's settings if that is due and
+   * evaluates those of the others. Does nothing unless {@link #wrap} has been called.
    */
   void start(HotShotNode node, Supplier<Optional<Tip>> decided) {
     Notices exchange = notices;

@@ -22,7 +22,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks how far the chain has followed L1, and checks entries and headers against that.
+ * Tracks how far the chain has followed L1 (its {@link L1Position}), and checks against that each
+ * block's header and its batch of L1 messages ({@link L1Entry}).
  *
  * <p>A header <em>shows</em> the position if its block has a payload and does not end an epoch: it
  * starts with the position, unless there is none yet. Other blocks keep their parent's. The
@@ -31,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Positions {
   /**
-   * The bytes that a block needs beside its L1 entry: for its fields, its requests, and the lengths
-   * of the payload's entries.
+   * The payload bytes that a block needs in addition to its {@link L1Entry}: for the execution
+   * block's header fields, its execution requests, and the length prefixes.
    */
   private static final int OTHER_BYTES = 1 << 10;
 
@@ -51,11 +52,14 @@ final class Positions {
 
   /**
    * The {@link StateRef} reference of a state before the first L1 batch. Later states have their
-   * position as the reference.
+   * {@link L1Position} as the reference.
    */
   private static final Object INACTIVE = new Object();
 
-  /** The latest decided header that shows the position, or the genesis. */
+  /**
+   * The height of the latest decided block whose header can record the L1 position, or that of the
+   * genesis, and the position there.
+   */
   private record Shown(BlockHeight height, Optional<L1Position> position) {}
 
   private final Optional<Following> following;
@@ -63,13 +67,17 @@ final class Positions {
   private final Function<Epoch, Committee> committees;
   private BlockHeight height = BlockHeight.GENESIS;
 
-  /** Null until the node's blocks have been read. */
+  /**
+   * The latest decided L1 position, and the height that records it; null until the node's blocks
+   * have been read.
+   */
   private volatile @Nullable Shown shown;
 
   /**
    * Creates the tracker.
    *
-   * @param following empty if entries are invalid, and headers are not read
+   * @param following empty if the chain does not follow L1; a block with an {@link L1Entry} is then
+   *     invalid, and headers are not read
    */
   Positions(
       Optional<Following> following, DecidedChain chain, Function<Epoch, Committee> committees) {
@@ -78,7 +86,7 @@ final class Positions {
     this.committees = committees;
   }
 
-  /** Returns the size of a block with an entry and without transactions. */
+  /** Returns the size of a block that has an {@link L1Entry} of this length and no transactions. */
   static L1Step.Size size(int entryBytes) {
     return new L1Step.Size(2, entryBytes + OTHER_BYTES);
   }
@@ -87,12 +95,18 @@ final class Positions {
     return following.isPresent();
   }
 
-  /** Returns whether a node can start from a block without those below it. Any thread. */
+  /**
+   * Returns whether a node can start from {@code block} without earlier blocks. If the chain
+   * follows L1, the block's header must be one that records the L1 position. Thread-safe.
+   */
   boolean canStartAt(Block block) {
     return following.isEmpty() || L1PositionSearch.showsPosition(block);
   }
 
-  /** Returns the height of the block that the next start has to read. Any thread. */
+  /**
+   * Returns the height of the block from which a restart reads the L1 position, and which must
+   * therefore not be pruned; empty if the chain does not follow L1. Thread-safe.
+   */
   Optional<BlockHeight> oldestNeeded() {
     Shown known = shown;
     return following.map(any -> known == null ? BlockHeight.GENESIS : known.height());
@@ -108,7 +122,9 @@ final class Positions {
     }
   }
 
-  /** Records the next decided block, or that of a snapshot. */
+  /**
+   * Updates the L1 position from the next decided block, or from the block of a restored snapshot.
+   */
   void onDecided(Block block) {
     height = block.height();
     if (following.isPresent() && L1PositionSearch.showsPosition(block)) {
@@ -126,9 +142,10 @@ final class Positions {
   }
 
   /**
-   * Returns the position after the last decided block.
+   * Returns how far the chain has followed L1 as of the last decided block; empty before the first
+   * L1 batch, or if it does not follow L1.
    *
-   * @throws EngineException if the node has pruned the block that shows it
+   * @throws EngineException if the node has pruned the block whose header records that
    */
   Optional<L1Position> decided() {
     if (following.isEmpty()) {
@@ -184,31 +201,43 @@ final class Positions {
     return INACTIVE.equals(state.reference()) ? Optional.empty() : decided();
   }
 
-  /** Returns the state after a valid block. {@code ChainFormat.EXECUTED} reads its reference. */
+  /**
+   * Returns the state after a valid block, with the resulting L1 position as its reference, which
+   * {@code ChainFormat.EXECUTED} reads.
+   */
   StateRef state(Hash commitment, Optional<L1Entry> entry, Optional<L1Position> parent) {
     Object reference = L1Step.after(entry, parent).map(Object.class::cast).orElse(INACTIVE);
     return new StateRef(commitment, following.isEmpty() ? null : reference);
   }
 
-  /** Returns the L1 entry to put into this member's block, if there is one. */
+  /** Returns the signed batch of L1 messages to put into this member's block, if there is one. */
   Optional<L1Entry> entry(Optional<L1Position> parent, Epoch epoch, boolean ends) {
     return following.flatMap(
         it -> new L1Step(parent, committees.apply(epoch), ends).choose(it.source()));
   }
 
-  /** Returns how many bytes an entry may take after a block. */
+  /**
+   * Returns the payload bytes to reserve for an {@link L1Entry} in the blocks after {@code block};
+   * 0 until the chain follows L1.
+   */
   int reservedBytes(Block block) {
     return following.isPresent() && decided().isPresent()
         ? L1Entry.maxBytes(committees.apply(block.leaf().epoch()).size())
         : 0;
   }
 
-  /** Returns the application's part of a header that shows the position. */
+  /**
+   * Returns the start of a block header's application data: the encoded L1 position after {@code
+   * entry}, or no bytes before the first L1 batch.
+   */
   static Bytes prefix(Optional<L1Entry> entry, Optional<L1Position> parent) {
     return L1Step.after(entry, parent).map(L1Position::headerPrefix).orElse(Bytes.EMPTY);
   }
 
-  /** Returns the first rule that a block's entry or header breaks. */
+  /**
+   * Describes the first rule for following L1 that a block's header or {@link L1Entry} breaks;
+   * empty if it breaks none.
+   */
   Optional<String> violation(Block block, Optional<L1Entry> entry, Optional<L1Position> parent) {
     if (following.isEmpty()) {
       return entry.map(any -> "the payload has an L1 entry, but this node does not follow L1 (X1)");

@@ -12,8 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The application with snapshots enabled. It is a class of its own because the engine detects
- * support for snapshots by the type.
+ * An {@link EngineApplication} with snapshots enabled. It is a class of its own because the
+ * consensus engine detects support for snapshots by the type.
  */
 final class PrunableApplication extends EngineApplication implements SnapshotApplication {
   PrunableApplication(Builder builder) {
@@ -21,8 +21,8 @@ final class PrunableApplication extends EngineApplication implements SnapshotApp
   }
 
   /**
-   * Returns an empty snapshot. The header has the execution block's hash, which identifies the
-   * whole state.
+   * Returns an empty snapshot. The block's header has the execution block's hash, which identifies
+   * the whole state.
    */
   @Override
   public CompletionStage<Bytes> snapshot(DecidedBlock at) {
@@ -31,7 +31,7 @@ final class PrunableApplication extends EngineApplication implements SnapshotApp
 
   /**
    * Returns whether a node can start from this block. On a chain that may follow L1, its header
-   * must hold the L1 position.
+   * must record how far it has done so.
    */
   @Override
   public boolean canSnapshot(Block at) {
@@ -47,7 +47,10 @@ final class PrunableApplication extends EngineApplication implements SnapshotApp
     return Optional.of(at.header().stateCommitment());
   }
 
-  /** Continues after a decided block. It does not wait for the client to get there. */
+  /**
+   * Skips ahead to the decided block of a snapshot. It does not wait for the execution client to
+   * sync to that block.
+   */
   @Override
   public CompletionStage<Hash> restore(Block at, Bytes snapshot) {
     if (!canSnapshot(at)) {
@@ -62,8 +65,9 @@ final class PrunableApplication extends EngineApplication implements SnapshotApp
   }
 
   /**
-   * Keeps the node from pruning the latest execution block, which all clients could lose, and the
-   * block that holds the L1 position.
+   * Returns the lowest height that the node must not prune. It must keep the latest execution
+   * block, which all execution clients could lose, and the block that records how far the chain has
+   * followed L1.
    */
   @Override
   public Optional<BlockHeight> oldestNeededBlock() {

@@ -15,10 +15,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Connects the node's pool, which holds Ethereum transactions as entries of a payload, to the
- * relay.
+ * Connects the node's transaction pool, which holds Ethereum transactions as payload entries, to
+ * the {@link Relay} that exchanges them with the execution client.
  *
- * @param relay empty if the clients are peered instead
+ * @param relay empty if the execution clients gossip transactions among themselves instead
  */
 record RelayedPool(Optional<Relay> relay, PoolEntries entries) {
   RelayedPool(Optional<Relay> relay) {
@@ -51,8 +51,9 @@ record RelayedPool(Optional<Relay> relay, PoolEntries entries) {
   }
 
   /**
-   * Sends the client the forced transactions among the messages of a decided L1 entry. The client
-   * refuses data that is not a transaction.
+   * Sends the execution client the transactions that users have submitted through L1 (forced
+   * transactions), from a decided batch of L1 messages. The client refuses data that is not a
+   * transaction.
    */
   void force(L1Entry entry) {
     for (L1Message message : entry.batch().messages()) {
@@ -63,7 +64,10 @@ record RelayedPool(Optional<Relay> relay, PoolEntries entries) {
     }
   }
 
-  /** Sends the client the transactions for this member's block. */
+  /**
+   * Sends the execution client the node's pending transactions, for the block that this member is
+   * about to build.
+   */
   CompletableFuture<Void> fill(BuildContext context) {
     List<RawTransaction> pending = context.pending().stream().map(entries::read).toList();
     return relay

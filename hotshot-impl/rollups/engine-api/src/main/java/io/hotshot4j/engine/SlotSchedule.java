@@ -15,7 +15,10 @@ record SlotSchedule(long periodMillis, long idleMillis) {
   /** How far ahead of the clock a block can be dated, with a second for rounding. */
   private static final Duration DATING_AHEAD = Duration.ofSeconds(13);
 
-  /** Returns the timing with which only the slots trigger blocks. */
+  /**
+   * Returns consensus timing, derived from {@code base}, under which a block is proposed only when
+   * the block period asks for one, and not when transactions arrive.
+   */
   Timing timing(Timing base) {
     // The minimum propose time is above zero, so that no block is built on an uncertified parent.
     Duration least = Duration.ofNanos(1);
@@ -36,7 +39,7 @@ record SlotSchedule(long periodMillis, long idleMillis) {
     return periodMillis < 1000;
   }
 
-  /** Returns the start of the first slot after a time. */
+  /** Returns the first multiple of the block period after {@code millis}. */
   long nextSlot(long millis) {
     return (millis / periodMillis + 1) * periodMillis;
   }
@@ -52,10 +55,11 @@ record SlotSchedule(long periodMillis, long idleMillis) {
   }
 
   /**
-   * Returns whether the leader of a view passes its turn on without waiting. An execution block and
-   * the empty block that decides it take two views, so in a committee of even size only half of the
-   * members would ever build. After every second block, chosen pseudo-randomly, a third view is
-   * added, even if a block is due: on a chain that is slower than its period, one always is.
+   * Returns whether the leader of a view passes its turn by proposing an empty block at once. An
+   * execution block and the empty block that decides it take two views, so in a committee of even
+   * size only half of the members would ever build. After every second block, chosen
+   * pseudo-randomly, a third view is added, even if a block is due: on a chain that is slower than
+   * its period, one always is.
    */
   boolean passes(Tip parent, View view) {
     return parent.height().value() > 0

@@ -5,8 +5,8 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /**
- * Notices that no execution block is decided. The node cannot, because leaders that fail to build
- * propose empty HotShot blocks. Thread-safe.
+ * Detects that no execution block has been decided for too long. The consensus node cannot detect
+ * that, because leaders that fail to build propose empty HotShot blocks. Thread-safe.
  */
 final class StallWatch {
   /**
@@ -26,7 +26,10 @@ final class StallWatch {
     this.sinceMillis = clock.millis();
   }
 
-  /** Called when the node has started, and for each decided execution block. */
+  /**
+   * Restarts the stall timer. Called when the node has started, and for each decided execution
+   * block.
+   */
   void onProgress() {
     sinceMillis = clock.millis();
     buildFailure = Optional.empty();

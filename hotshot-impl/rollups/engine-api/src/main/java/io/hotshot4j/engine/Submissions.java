@@ -10,10 +10,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 
 /**
- * Submits the client's transactions to the node, and limits the large ones. The node forwards its
- * pool in order, 64 KiB or one transaction in each view, so large transactions would delay a
- * transfer for many blocks whatever it pays. A member therefore keeps only two views' worth of
- * large ones pending, and leaves the others for its own blocks. Thread-safe.
+ * Submits the transactions from the execution client's pool to the node, and limits the large ones.
+ * The node forwards its pool in order, 64 KiB or one transaction in each view, so large
+ * transactions would delay a transfer for many blocks whatever it pays. A member therefore keeps
+ * only two views' worth of large ones pending, and leaves the others for its own blocks.
+ * Thread-safe.
  */
 final class Submissions {
   private static final int SMALL_BYTES = 4 << 10;

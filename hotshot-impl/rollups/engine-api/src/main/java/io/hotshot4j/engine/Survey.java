@@ -8,14 +8,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The current notices of a committee.
+ * The settings that each member of a committee currently announces.
  *
- * @param notices one for each member; empty if that is unreachable or runs release 3
+ * @param notices one for each member; empty if that member is unreachable or runs release 3
  */
 record Survey(Committee committee, List<Optional<Notice>> notices) {
   private static final int MAX_NAMED = 5;
 
-  /** Returns the indices of the members whose notice, or lack of one, matches. */
+  /** Returns the indices of the members whose {@link Notice}, or lack of one, matches. */
   List<Integer> members(Predicate<Optional<Notice>> matches) {
     return IntStream.range(0, notices.size())
         .filter(index -> matches.test(notices.get(index)))

@@ -9,7 +9,7 @@ import io.hotshot4j.api.types.View;
  *
  * @param timestamp the execution block's time in seconds
  * @param proposedMillis the timestamp of the HotShot block
- * @param hasSecondRules whether the block follows the second rules for {@link Fees}
+ * @param hasSecondRules whether the block's leader may choose the fee recipient; see {@link Fees}
  */
 record Tip(
     BlockId id,
@@ -33,8 +33,8 @@ record Tip(
   }
 
   /**
-   * Returns whether the HotShot block that carries this one is known. That is false for the anchor,
-   * and for a block that is known only from the client.
+   * Returns whether the HotShot block that carries this one is known. That is false for the block
+   * on which the network starts, and for a block that is known only from the execution client.
    */
   boolean isCarried() {
     return height.value() > 0;

@@ -10,14 +10,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A withdrawal of the Engine API, which mints coins without running code. Here it is a deposit.
+ * A withdrawal of the Engine API, which mints coins without running code. This chain uses it to
+ * credit a deposit from L1.
  *
  * @param index the index of the message from L1
  */
 record Withdrawal(long index, Bytes address, long gwei) {
   /**
-   * Returns the deposits of an L1 entry, which its block mints. A bridge sends an amount only with
-   * an address as the message's data.
+   * Returns the deposits in a batch of L1 messages, as the withdrawals that mint them. A message is
+   * a deposit if it has an amount and its data is an address; a bridge sends amounts in no other
+   * form.
    */
   static List<Withdrawal> of(Optional<L1Entry> entry) {
     return entry.stream()

@@ -18,9 +18,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Runs all Engine API calls on one thread, and tracks whether the client is usable. While it is
- * not, tasks fail at once instead of piling up, and synchronization is retried in the background.
- * Thread-safe.
+ * Runs all Engine API calls on one thread, and tracks whether the execution client is usable. While
+ * it is not, tasks fail at once instead of piling up, and synchronization is retried in the
+ * background. Thread-safe.
  */
 final class Worker {
   private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
@@ -36,10 +36,13 @@ final class Worker {
   private volatile Optional<String> trouble = Optional.empty();
   private volatile Optional<RuntimeException> fatal = Optional.empty();
 
-  /** Completes when the client is next synchronized, or syncs from its peers. */
+  /**
+   * A future that completes when the execution client next has all decided blocks, or starts to
+   * sync them from its peers.
+   */
   private volatile CompletableFuture<Void> usable = new CompletableFuture<>();
 
-  // On the thread.
+  // The following fields are used only on the worker thread.
   private final long beganNanos = System.nanoTime();
   private boolean hasBeenUsable;
   private boolean retrying;
@@ -61,7 +64,10 @@ final class Worker {
     this.synchronization = synchronization;
   }
 
-  /** Synchronizes the client, and then runs the tasks that have been waiting. */
+  /**
+   * Brings the execution client up to date with the decided chain, and then runs the tasks that
+   * have been waiting. Does not block.
+   */
   void start() {
     thread.execute(
         () -> {
@@ -70,7 +76,10 @@ final class Worker {
         });
   }
 
-  /** Runs a task, unless the client is unusable. */
+  /**
+   * Runs a task on the worker thread, or fails without running it if the execution client is
+   * unusable.
+   */
   <T> CompletableFuture<T> call(Task<T> task) {
     if (trouble.isPresent()) {
       return CompletableFuture.failedFuture(unusable());
@@ -88,7 +97,7 @@ final class Worker {
     return new EngineException(trouble.orElse("the execution client was unavailable"));
   }
 
-  /** Runs a task whether or not the client is usable. */
+  /** Runs a task on the worker thread, whether or not the execution client is usable. */
   <T> CompletableFuture<T> run(Task<T> task) {
     return attached.thenApplyAsync(
         started -> {
@@ -132,7 +141,10 @@ final class Worker {
     return fatal.isPresent() ? CompletableFuture.failedFuture(fatal.get()) : usable;
   }
 
-  /** Synchronizes the client, or throws if it is unusable. On the thread. */
+  /**
+   * Brings the execution client up to date with the decided chain, or throws if it is unusable.
+   * Call it on the worker thread.
+   */
   void resynchronize() {
     synchronize();
     if (trouble.isPresent()) {
@@ -140,7 +152,10 @@ final class Worker {
     }
   }
 
-  /** Synchronizes the client, or keeps trying in the background. On the thread. */
+  /**
+   * Brings the execution client up to date with the decided chain, and keeps trying in the
+   * background if that fails. Call it on the worker thread.
+   */
   void synchronize() {
     if (fatal.isPresent()) {
       return;
@@ -190,7 +205,9 @@ final class Worker {
     var unused = thread.schedule(retry, pauses.next(), TimeUnit.MILLISECONDS);
   }
 
-  /** Marks the client as unusable until synchronization has succeeded. On the thread. */
+  /**
+   * Marks the client as unusable until synchronization has succeeded. Call it on the worker thread.
+   */
   void report(String problem) {
     report(problem, "");
   }
@@ -210,7 +227,10 @@ final class Worker {
     }
   }
 
-  /** Gives up on the client for good. The first reason counts. Any thread. */
+  /**
+   * Marks the execution client as permanently unusable, and fails {@link #ended} with {@code
+   * reason}. Only the first call has an effect. Thread-safe.
+   */
   synchronized void stop(RuntimeException reason) {
     if (fatal.isPresent()) {
       return;

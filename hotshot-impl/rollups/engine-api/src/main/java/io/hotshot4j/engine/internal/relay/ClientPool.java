@@ -25,7 +25,7 @@ final class ClientPool {
   private boolean listed;
   private @Nullable String filter;
 
-  /** Takes the pool's transactions. */
+  /** Receives the pending transactions found in the execution client's pool. */
   interface Receiver {
     boolean knows(Hash hash);
 
@@ -48,7 +48,9 @@ final class ClientPool {
     }
   }
 
-  /** Passes on the pending transactions that the receiver does not know. */
+  /**
+   * Passes to the receiver the execution client's pending transactions that it does not know yet.
+   */
   void poll(Receiver receiver) throws JsonException {
     try {
       if (!subscribed) {
@@ -65,7 +67,10 @@ final class ClientPool {
     }
   }
 
-  /** Makes the next poll list the whole pool. The filter stays, with what it has collected. */
+  /**
+   * Makes the next poll list the whole pool. The client's pending-transaction filter stays, with
+   * what it has collected.
+   */
   void rescan() {
     listed = false;
   }

@@ -32,7 +32,8 @@ public final class RawTransactions {
 
   /**
    * Throws unless a transaction starts with a type or is an RLP list. Besu also unwraps one from an
-   * RLP string, which Geth rejects, so a faulty leader could use that form to split them.
+   * RLP string, which Geth rejects, so a faulty leader could use that form to split the members
+   * that run the two.
    */
   public static void requireEnvelope(Bytes raw) throws DecodeException {
     int first = raw.isEmpty() ? 0 : Byte.toUnsignedInt(raw.get(0));
@@ -42,8 +43,9 @@ public final class RawTransactions {
   }
 
   /**
-   * Throws unless a transaction of a type that a bridge reads is in canonical RLP. EthereumJS also
-   * executes other encodings, for which the bridge would not pay.
+   * Throws if a transaction of type 0, 1 or 2, the types that the bridge contract on L1 parses, is
+   * not in canonical RLP. EthereumJS also executes other encodings, for which the bridge would not
+   * pay out a withdrawal.
    */
   public static void requireCanonical(Bytes raw) throws DecodeException {
     requireEnvelope(raw);
@@ -74,8 +76,8 @@ public final class RawTransactions {
   }
 
   /**
-   * Throws unless an access list is in canonical RLP. The bridge hashes these bytes as they are, so
-   * another encoding would change the signer.
+   * Throws unless an access list is in canonical RLP. The bridge contract on L1 hashes these bytes
+   * as they are, so with another encoding it would recover a different signer.
    */
   private static void requireAccessList(RlpReader list) throws DecodeException {
     while (list.hasMore()) {
@@ -114,8 +116,8 @@ public final class RawTransactions {
   }
 
   /**
-   * Encodes a transaction that a client has listed. No method that returns the bytes of a pending
-   * transaction is common to all clients.
+   * Converts a pending transaction from an execution client's JSON form to its signed bytes. No
+   * method that returns the bytes of a pending transaction is common to all clients.
    *
    * @throws JsonException if it has blobs, is of an unknown type, or does not match its hash
    */

@@ -24,9 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Relays transactions between clients that need not be peered. What appears in this client's pool
- * goes to the node, which forwards it to the next leaders. What the node receives goes to this
- * client's pool.
+ * Relays transactions between execution clients through the consensus network, so that the clients
+ * need not be peers. Transactions in the local client's pool go to the node, which forwards them to
+ * the next leaders. Those that the node receives go to the local client's pool.
  */
 public final class Relay {
   public static final SettingName ETH_URL =
@@ -40,8 +40,8 @@ public final class Relay {
   private static final long LOG_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   /**
-   * How long calls are skipped after one has failed. Otherwise each queued transaction would wait
-   * for the timeout while the client is unreachable.
+   * How long calls to the execution client are skipped after one has failed. Otherwise each queued
+   * transaction would wait for the timeout while the client is unreachable.
    */
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
@@ -53,16 +53,19 @@ public final class Relay {
   private final AtomicLong relayed = new AtomicLong();
   private final AtomicBoolean sending = new AtomicBoolean();
 
-  /** Whether the node has had no capacity for a transaction since the pool was last listed. */
+  /**
+   * Whether the node has failed to take a transaction, for example because its pool was full, since
+   * the execution client's pool was last listed.
+   */
   private final AtomicBoolean missed = new AtomicBoolean();
 
   /**
-   * Whether the warning that the node refuses transactions, because its key is removed, has been
-   * logged.
+   * Whether this relay has already warned that the node refuses transactions because the network no
+   * longer admits the node's key.
    */
   private final AtomicBoolean refused = new AtomicBoolean();
 
-  // On the thread.
+  // The following fields are used only on the relay's thread.
   private boolean failing;
   private long failedNanos;
   private long rescannedNanos;
@@ -141,8 +144,8 @@ public final class Relay {
   }
 
   /**
-   * Handles the node's answer to a submitted transaction. One that a removed node refuses is
-   * offered again, because the node's key may be admitted again.
+   * Handles the node's answer to a submitted transaction. If the node refuses it because the
+   * network no longer admits the node's key, it is offered again later, since that may change.
    */
   private void submit(
       CompletionStage<SubmitResult> answer, Hash hash, ClientPool.Receiver receiver) {
@@ -176,8 +179,8 @@ public final class Relay {
 
   /**
    * Passes the client's new transactions to the receiver. It lists the whole pool again if the node
-   * has missed some. An observer also does so regularly, since nobody else can offer its expired
-   * transactions again.
+   * has missed some. A node that is not a member also does so regularly, since nobody else can
+   * offer its expired transactions again.
    */
   private void poll(ClientPool.Receiver receiver, boolean leads) throws JsonException {
     long now = nanoTime.getAsLong();
@@ -198,20 +201,27 @@ public final class Relay {
     return relayed.get();
   }
 
-  /** Queues a transaction that the node has received for the client. Does not block. */
+  /**
+   * Queues a transaction that the node has received, to be sent to the execution client. Does not
+   * block.
+   */
   public void offer(RawTransaction transaction) {
     backlog.add(transaction);
     send();
   }
 
-  /** Queues a forced transaction from L1, in capacity that peers cannot fill. Does not block. */
+  /**
+   * Queues for the execution client a transaction that a user has submitted through L1. It may use
+   * reserved queue capacity that peers cannot fill. Does not block.
+   */
   public void force(RawTransaction transaction) {
     backlog.force(transaction);
     send();
   }
 
   /**
-   * Queues the transactions for this member's block, ahead of all others. Does not block.
+   * Queues for the execution client, ahead of all others, the transactions for the block that this
+   * member is about to build. Does not block.
    *
    * @return completes when they have been sent
    */

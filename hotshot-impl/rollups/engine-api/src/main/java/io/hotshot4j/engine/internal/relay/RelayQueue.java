@@ -12,9 +12,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Queues the transactions to send to the client, and remembers those that it has had. Any peer can
- * fill the queue, because the node applies its quotas later. The transactions for a block have
- * passed the quotas, so they have a queue of their own that goes first. Thread-safe.
+ * Queues the transactions to send to the execution client, and remembers those that it has had. Any
+ * peer can fill the queue, because the node's pool applies its quotas only afterwards. The
+ * transactions for this member's next block have passed the quotas, so they have a separate queue
+ * that goes first. Thread-safe.
  */
 final class RelayQueue {
   private static final int MAX_REMEMBERED = 100_000;
@@ -63,7 +64,10 @@ final class RelayQueue {
     }
   }
 
-  /** Replaces the preferred transactions, and returns a future for when they have been sent. */
+  /**
+   * Replaces the transactions that are sent ahead of all others, and returns a future that
+   * completes when they have been sent.
+   */
   synchronized CompletableFuture<Void> prefer(List<RawTransaction> transactions) {
     preferred.clear();
     for (RawTransaction each : transactions) {
@@ -129,8 +133,8 @@ final class RelayQueue {
   }
 
   /**
-   * Returns whether a transaction has outlived its lifetime, and forgets it if so. The lifetime of
-   * an unknown one starts now.
+   * Returns whether a transaction was first seen too long ago to keep relaying it, and forgets it
+   * if so. An unknown transaction counts as first seen now.
    */
   synchronized boolean expire(Hash hash) {
     Seen entry = seen.get(hash);
