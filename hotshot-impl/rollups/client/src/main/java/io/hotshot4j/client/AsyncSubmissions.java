@@ -11,16 +11,21 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 
 /**
- * Submits transactions asynchronously, with failover from node to node. It retries them while pools
- * are full, and limits the memory that they hold. Any thread.
+ * Submits transactions asynchronously, with failover from node to node. It retries them while the
+ * nodes' pools are full, and limits the memory that they hold. Thread-safe.
  */
 final class AsyncSubmissions {
   static final int MAX_BYTES = 32 << 20;
 
-  /** About the size of the objects that track one transaction. */
+  /**
+   * The estimated memory of the objects that track one pending transaction, beyond its own bytes.
+   */
   static final int OVERHEAD_BYTES = 512;
 
-  /** The most retries while pools are full. The default pauses before them add up to 11 seconds. */
+  /**
+   * The most retries of a submission while the nodes' pools are full. The default pauses before
+   * them add up to 11 seconds.
+   */
   static final int RETRIES = 7;
 
   private final FailoverList failover;
@@ -29,7 +34,10 @@ final class AsyncSubmissions {
   private final OverdueWatch overdue;
   private final Semaphore room = new Semaphore(MAX_BYTES, true);
 
-  /** The latest pause before each retry, shared so that batches form again. Guarded by this. */
+  /**
+   * The latest backoff delay for each retry number. Submissions share a delay, so that they are
+   * resent together in batches. Guarded by this.
+   */
   private final Map<Integer, CompletableFuture<Void>> pauses = new HashMap<>();
 
   AsyncSubmissions(
@@ -43,7 +51,10 @@ final class AsyncSubmissions {
     this.overdue = overdue;
   }
 
-  /** Waits until there is room for the transaction, and starts to submit it. */
+  /**
+   * Waits until the transaction fits within the memory limit for pending submissions, and starts to
+   * submit it.
+   */
   CompletableFuture<Hash> submit(Transaction transaction) {
     int bytes = (int) Math.min(MAX_BYTES, (long) OVERHEAD_BYTES + transaction.bytes().length());
     try {
@@ -85,7 +96,10 @@ final class AsyncSubmissions {
     return pause;
   }
 
-  /** One transaction, which is handed from thread to thread. */
+  /**
+   * The state of one transaction's submission, across failovers and retries. One thread at a time
+   * uses it.
+   */
   private final class Submission {
     private final CompletableFuture<Hash> result = new CompletableFuture<>();
     private final Transaction transaction;

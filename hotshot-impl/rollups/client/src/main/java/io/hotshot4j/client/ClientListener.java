@@ -11,7 +11,8 @@ import java.time.Duration;
 @FunctionalInterface
 public interface ClientListener {
   /**
-   * Called when the client switches away from a node. It is retried once the later ones fail.
+   * Called when the client switches away from a node. That node is tried again once the nodes after
+   * it in the list have failed.
    *
    * @param node the URL as it was given, including any secrets
    * @param reason a description of the node's failure

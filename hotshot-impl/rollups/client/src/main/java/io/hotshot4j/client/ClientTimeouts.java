@@ -6,12 +6,12 @@ import java.time.Duration;
  * A client's timeouts, and its pauses between retries.
  *
  * @param poll how long a node may hold back its answer until there is a new block
- * @param answer how long an answer may take beyond that, and at first a transaction until it is
- *     decided
- * @param lag how long another node may have had a block before the one in use is left, and the time
- *     between checks for overdue transactions
- * @param firstPause after all nodes have failed once; it doubles each time
- * @param longestPause the most it grows to, and how long a node gets no batches after it has
+ * @param answer how long a response may take beyond {@code poll}; also the initial time limit for a
+ *     submitted transaction to be decided
+ * @param lag how long another node may have had a block before the client switches to it, and the
+ *     time between checks for overdue transactions
+ * @param firstPause the pause after all nodes have failed once; it doubles each further time
+ * @param longestPause the longest such pause, and how long a node gets no batches after it has
  *     rejected one
  */
 record ClientTimeouts(
@@ -24,7 +24,9 @@ record ClientTimeouts(
           Duration.ofMillis(100),
           Duration.ofSeconds(5));
 
-  /** Returns the pause that follows this many earlier ones. */
+  /**
+   * Returns the exponential backoff before the next retry, after {@code earlier} pauses in a row.
+   */
   Duration pause(int earlier) {
     return Duration.ofNanos(
         Math.min(longestPause.toNanos(), firstPause.toNanos() << Math.min(earlier, 16)));

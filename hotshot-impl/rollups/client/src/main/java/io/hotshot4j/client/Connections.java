@@ -28,8 +28,8 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends HTTP requests to all nodes, with limits on response size and time, until it is closed. Any
- * thread.
+ * Sends HTTP requests to all nodes, with limits on response size and time, until it is closed.
+ * Thread-safe.
  */
 final class Connections implements AutoCloseable {
   private final ClientThreads own = new ClientThreads("hotshot-client");
@@ -38,7 +38,7 @@ final class Connections implements AutoCloseable {
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Set<CompletableFuture<?>> underWay = ConcurrentHashMap.newKeySet();
 
-  /** Null once closed. */
+  /** The HTTP client for all nodes; null once this object is closed. */
   private volatile @Nullable HttpClient http =
       own.adopt(
           HttpClient.newBuilder()
@@ -113,7 +113,8 @@ final class Connections implements AutoCloseable {
   }
 
   /**
-   * Sends on a thread of this client, because {@code sendAsync} waits for the JVM's common pool.
+   * Sends a request with a blocking call on one of this client's threads. It avoids {@code
+   * sendAsync}, which depends on the JVM's common pool.
    */
   private CompletableFuture<HttpResponse<byte[]>> exchange(
       HttpClient open, HttpRequest request, int maxBytes) {

@@ -14,22 +14,25 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /**
- * Fetches the ends of epochs from one node, page by page, and gives them to a verifier. Each page
- * must bring a valid new end, and the node has a limited time for all pages together.
+ * Fetches from one node, page by page, the proofs of how epochs ended ({@link EpochEnd}), from
+ * which a verifier learns each next committee. Each page must bring a valid new proof, and the node
+ * has a limited time for all pages together.
  */
 final class EndsFetch {
-  /** The target that fetches all ends that the node has. */
+  /** The target epoch that makes a fetch continue through all epochs that the node has. */
   static final Epoch ALL = new Epoch(View.MAX_VALUE);
 
   /**
-   * The size limit of a page. A node ends a page after 1 MiB, and an end of the largest committee
-   * takes less than that.
+   * The size limit of one response with end-of-epoch proofs. A node closes a page after 1 MiB, and
+   * one proof takes less than that even for the largest committee.
    */
   private static final int PAGE_BYTES = 8 << 20;
 
   private static final int PAGE_ENDS = 64;
 
-  /** All pages together may take as long as this many responses. */
+  /**
+   * The time limit for all pages of a fetch together, as a multiple of the limit for one response.
+   */
   private static final int RESPONSE_TIMES = 6;
 
   private final URI uri;
@@ -61,8 +64,9 @@ final class EndsFetch {
   }
 
   /**
-   * Fetches until the verifier knows the target, or the node has no more that this release can
-   * verify. Fails with a {@link NodeFault} if the verifier still lacks its checkpoint then.
+   * Fetches end-of-epoch proofs until the verifier knows epoch {@code target}, or the node has no
+   * more that this release can verify. Fails with a {@link NodeFault} if the verifier has a trusted
+   * checkpoint and the proofs do not reach it.
    */
   static CompletableFuture<Void> start(
       URI uri,
@@ -100,7 +104,10 @@ final class EndsFetch {
             connections.threads());
   }
 
-  /** Verifies and adds the ends of one page. Returns whether there are more to fetch. */
+  /**
+   * Verifies the end-of-epoch proofs of one page, and adds them to the verifier. Returns whether
+   * there are more to fetch.
+   */
   private boolean take(Epoch from, Bytes page) throws DecodeException {
     CanonicalReader reader = new CanonicalReader(page);
     long latest = reader.counter("latest epoch");

@@ -6,15 +6,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Fetches the ends of epochs for a program that has a verifier of its own. A {@link HotShotClient}
- * does this by itself.
+ * Fetches the proofs of how epochs ended, which name each next committee, for a program that has
+ * its own {@link FinalityVerifier}. A {@link HotShotClient} does this by itself.
  */
 public final class EpochEnds {
   private EpochEnds() {}
 
   /**
-   * Asks each node in turn for the ends that the verifier lacks, and adds the valid ones. One node
-   * that is honest and up to date is enough to learn them all. Blocks for a limited time per node.
+   * Asks each node in turn for the end-of-epoch proofs that the verifier lacks, and adds the valid
+   * ones. One node that is honest and up to date is enough to learn them all. Blocks for a limited
+   * time per node.
    *
    * @param nodes the base URLs of one or more nodes
    * @return a message for each node that failed

@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 /** A client's nodes. One is in use, and the next takes over when it fails. Thread-safe. */
 final class FailoverList {
   /**
-   * How long the client uses further nodes before it tries the fixed ones again. A further node may
-   * drop submissions without ever failing.
+   * How long the client uses nodes from {@link HotShotClient#withFurtherNodes} before it tries its
+   * configured nodes again. Such a node may drop submissions without ever failing.
    */
   private static final Duration LONGEST_ABSENCE = Duration.ofMinutes(1);
 
@@ -26,14 +26,17 @@ final class FailoverList {
   private final ClientListener listener;
   private final LongSupplier nanos;
 
-  // Guarded by this.
+  // The following fields are guarded by this.
   private List<URI> offered = List.of();
   private List<NodeConnection> nodes;
   private int used;
   private int compared;
   private long leftFixedAt;
 
-  /** Creates a list of fixed nodes, followed by those that {@code further} names at the time. */
+  /**
+   * Creates a list of the {@code fixed} nodes, followed by those that {@code further} returns,
+   * which may change over time.
+   */
   FailoverList(
       List<NodeConnection> fixed,
       Supplier<List<URI>> further,

@@ -7,11 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Gets the genesis with a given hash from any node. Blocks. */
+/** Fetches the genesis with a given hash from any node that has it, blocking the caller. */
 final class GenesisFetch {
   private GenesisFetch() {}
 
-  /** Asks the nodes in order, without waiting long for any one before it also asks the next. */
+  /**
+   * Returns the genesis with the hash {@code wanted}, or throws if no node has it. It asks the
+   * nodes in order, and waits only briefly for each before it also asks the next.
+   */
   static Genesis run(
       Hash wanted, List<URI> uris, Connections connections, ClientTimeouts timeouts) {
     CompletableFuture<Genesis> found = new CompletableFuture<>();

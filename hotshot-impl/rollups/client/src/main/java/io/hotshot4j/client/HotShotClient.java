@@ -147,11 +147,11 @@ public final class HotShotClient implements AutoCloseable {
   }
 
   /**
-   * Returns a client that also fails over to a changing list of nodes, such as the seats of a stake
-   * table. They never get the {@linkplain #withToken token}. If the list changes while one of them
-   * is in use, the client goes on with its first entry, so rotating it keeps any one of them from
-   * withholding submissions for long. After a minute among them, the client tries its own nodes
-   * again. Both clients share their connections.
+   * Returns a client that also fails over to a changing list of nodes, such as the validators
+   * registered in a staking contract on L1. They never get the {@linkplain #withToken token}. If
+   * the list changes while one of them is in use, the client goes on with the list's first entry,
+   * so rotating the list keeps any one of them from withholding submissions for long. After a
+   * minute among them, the client tries its own nodes again. Both clients share their connections.
    *
    * @param nodes returns the current base URLs without blocking; the client connects to any of them
    *     that is an HTTP or HTTPS URL, so remove those that it must not reach
@@ -203,18 +203,18 @@ public final class HotShotClient implements AutoCloseable {
   }
 
   /**
-   * Returns the latest end of an epoch that this client has verified, or else the checkpoint that
-   * it was given. Store it with a stream's cursor, for {@link #withCheckpoint} after a restart.
-   * Does not block.
+   * Returns a checkpoint at the latest epoch-ending block that this client has verified, or else
+   * the checkpoint that it was given. Store it with a stream's cursor, for {@link #withCheckpoint}
+   * after a restart. Does not block.
    */
   public Optional<Checkpoint> checkpoint() {
     return network.latestCheckpoint();
   }
 
   /**
-   * Fetches the ends of epochs that the current node has and this client lacks, and returns all
-   * verified epochs. The result stays current. A node that lags or lies may withhold later epochs,
-   * but the epoch of each block that this client has returned is included.
+   * Fetches the end-of-epoch proofs that the current node has and this client lacks, and returns
+   * all verified epochs. The result stays current. A node that lags or lies may withhold later
+   * epochs, but the epoch of each block that this client has returned is included.
    *
    * @throws ClientException if no node responds
    */
@@ -314,16 +314,17 @@ public final class HotShotClient implements AutoCloseable {
 
   /**
    * Returns the verified block at a height, or throws a {@link ClientException} if no node has it.
-   * With a DA committee, its header may describe transactions that do not count: see {@link
-   * #settled}.
+   * With a data availability (DA) committee, its header may commit to a payload that turned out to
+   * be invalid and is never delivered: see {@link #settled}.
    */
   public Block block(long height) {
     return ask(node -> node.block(height));
   }
 
   /**
-   * Returns the form in which contracts take a final block. That is the block itself, unless it is
-   * void: then it is its empty stand-in. Only a network with a DA committee has void blocks.
+   * Returns a final block in the form that contracts on L1 verify. That is the block itself, unless
+   * it is void, meaning that its header commits to a payload that no node delivers: then it is a
+   * copy with an empty payload. Only a network with a DA committee has void blocks.
    *
    * @throws ClientException if no node proves either form
    */
@@ -332,8 +333,9 @@ public final class HotShotClient implements AutoCloseable {
   }
 
   /**
-   * Returns the verified root over all earlier blocks that members sign at a final block. It is the
-   * header's state commitment or, with a DA committee, the root of the settlement tree.
+   * Returns the verified Merkle root over all blocks before {@code block}, which members sign at
+   * that final block. It is the header's state commitment or, with a DA committee, the root of the
+   * tree over the blocks' {@link #settled} forms.
    *
    * @throws ClientException if no node proves it. Without a DA committee, none can for an EVM block
    *     or the empty block of a late leader, whose headers lack the root
@@ -349,8 +351,9 @@ public final class HotShotClient implements AutoCloseable {
   }
 
   /**
-   * Returns the verified audit path from a block's {@link #settled} form to the {@link #rootBelow}
-   * a later one, as contracts need it, or throws a {@link ClientException}.
+   * Returns the verified Merkle path from the {@link #settled} form of {@code older} to the
+   * {@linkplain #rootBelow root over the blocks before} {@code newer}, as contracts on L1 need it,
+   * or throws a {@link ClientException}.
    */
   public List<Hash> auditPath(Block older, Block newer) {
     return ask(
@@ -376,10 +379,11 @@ public final class HotShotClient implements AutoCloseable {
   }
 
   /**
-   * Opens a stream of the messages from L1, with their senders. It reads the reserved namespace,
-   * and ignores blocks whose headers have no L1 position, because anyone may have submitted to it
-   * there. With a DA committee, it also ignores blocks whose headers announce no entry. The stream
-   * has no messages until the network follows an inbox.
+   * Opens a stream of the messages sent to the chain's inbox contract on L1, with their senders. It
+   * reads the namespace reserved for them, but ignores blocks whose headers do not record how far
+   * the chain has followed L1, because there anyone may have submitted to that namespace. With a DA
+   * committee, it also ignores blocks whose headers do not announce a batch of L1 messages. The
+   * stream has no messages until the network follows an inbox.
    *
    * @param from the height of the first block: 0 for all blocks, or the cursor of an earlier stream
    */

@@ -10,8 +10,8 @@ import java.util.Optional;
  * @param from the first height, inclusive
  * @param until the end height, exclusive; the cursor from which to resume, even after a restart
  * @param messages the messages in the order of their indices; may be empty
- * @param position the position after these blocks, which names the inbox; empty until the stream
- *     has passed a header with a position
+ * @param position how far the chain has followed L1 after these blocks, including the inbox
+ *     contract's address; empty until the stream has passed a header that records it
  */
 public record L1Blocks(
     long from, long until, List<OrderedL1Message> messages, Optional<L1Position> position) {

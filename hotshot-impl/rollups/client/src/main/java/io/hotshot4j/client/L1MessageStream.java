@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A verified stream of the messages that a chain has delivered from its inbox on L1. It is
+ * A verified stream of the messages that a chain has delivered from its inbox contract on L1. It is
  * complete, ordered and free of duplicates, even across node failovers. Store {@link
  * L1Blocks#until} together with the results of processing the messages, and resume from it after a
  * restart.

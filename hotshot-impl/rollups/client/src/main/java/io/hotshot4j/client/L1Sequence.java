@@ -25,9 +25,10 @@ final class L1Sequence {
   }
 
   /**
-   * Returns the messages of the next block.
+   * Processes the next block, and returns the L1 messages that it delivers.
    *
-   * @throws DecodeException if the block breaks the rules for entries
+   * @throws DecodeException if the block breaks the rules for delivering L1 messages, for example
+   *     by skipping one
    */
   List<OrderedL1Message> add(RangeProof.Content content) throws DecodeException {
     Optional<L1Position> header = L1Position.ofHeader(content.block().header().application());

@@ -6,14 +6,18 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Suspects the node in use of being behind if another one claims to have had the next block for a
- * while. A claim proves nothing, so the other one is then asked for the block. A node that delivers
- * many bytes is not suspected, because a consumer is always behind while it catches up.
+ * Detects that the node from which a stream reads may be lagging, because another node has claimed
+ * for a while to have the next block. A claim proves nothing, so the stream then asks the other
+ * node for the block. A node that delivers many bytes is not suspected, because a consumer is
+ * always behind while it catches up.
  *
- * <p>Threads: that of the stream.
+ * <p>Used only on the thread that reads the stream.
  */
 final class Lag {
-  /** A node that delivers this many bytes in the period is not suspected. */
+  /**
+   * The number of bytes that clear the node in use of lagging, if it delivers them after another
+   * node has claimed to be ahead.
+   */
   private static final long MIN_BYTES = 256 * 1024;
 
   private final FailoverList failover;
@@ -42,13 +46,14 @@ final class Lag {
     received += bytes;
   }
 
-  /** Discards the other node's claim, because the client has switched nodes. */
+  /** Discards the height that another node has claimed, because the client has switched nodes. */
   void forget() {
     claim = null;
   }
 
   /**
-   * Returns another node that has claimed the next block for too long, if there is one.
+   * Returns another node that has claimed to have block {@code next} for longer than the lag limit
+   * while the node in use has not delivered it, if there is one.
    *
    * @param next height of the block that is waited for
    * @param takenNanos how long the node in use has taken for its current request
@@ -70,7 +75,10 @@ final class Lag {
     return Optional.of(known.node());
   }
 
-  /** Asks the other nodes in turn for their height, one each time. */
+  /**
+   * Asks one other node for its height, a different one each time, or records the answer to the
+   * previous question if it is at least {@code next}.
+   */
   private void learn(long next, long takenNanos) {
     long now = System.nanoTime();
     Question asked = question;

@@ -105,7 +105,8 @@ public final class NamespaceStream implements AutoCloseable {
   }
 
   /**
-   * Waits up to {@code nanos} for the end of a pause or for an answer, and returns any new blocks.
+   * Waits up to {@code nanos} for a retry delay to end or for the node to answer, and returns any
+   * new blocks.
    */
   private Optional<NodeConnection.Batch> attempt(long nanos) throws InterruptedException {
     long pause = pausedUntil - System.nanoTime();

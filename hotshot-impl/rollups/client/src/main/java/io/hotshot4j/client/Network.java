@@ -60,7 +60,10 @@ final class Network {
     return finality;
   }
 
-  /** Returns the latest verified end, or else the checkpoint that was given. */
+  /**
+   * Returns a checkpoint at the latest verified block that ends an epoch, or else the checkpoint
+   * that was given.
+   */
   Optional<Checkpoint> latestCheckpoint() {
     Block root = finality.epochs().latest().root();
     return finality.isEnd(root.leaf())

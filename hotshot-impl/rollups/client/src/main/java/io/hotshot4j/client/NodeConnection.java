@@ -49,8 +49,8 @@ final class NodeConnection {
   private static final String BINARY = "application/octet-stream";
 
   /**
-   * Identifies this client to nodes. They treat the JDK's default user agent as release 2, which
-   * cannot verify later epochs or versions.
+   * The {@code User-Agent} header of requests. Nodes take the JDK's default value for a client of
+   * release 2, which cannot verify later epochs or versions.
    */
   private static final String USER_AGENT = "hotshot-client/3";
 
@@ -64,7 +64,10 @@ final class NodeConnection {
   /** Whether the node has returned this network's genesis since it last failed. */
   private volatile boolean isMember;
 
-  /** The latest fetch of ends; there is one at a time. Guarded by this. */
+  /**
+   * The latest fetch of end-of-epoch proofs from this node; only one runs at a time. Guarded by
+   * this.
+   */
   private CompletableFuture<Void> fetching = CompletableFuture.completedFuture(null);
 
   NodeConnection(
@@ -207,14 +210,19 @@ final class NodeConnection {
                                 .orElseGet(() -> verifier.isGenesis(leaf))));
   }
 
-  /** The verified epochs, including all that the node has. */
+  /**
+   * Fetches and verifies all epochs that the node has, and returns the client's verified epochs.
+   */
   CompletableFuture<EpochHistory> epochs() {
     return confirmed()
         .thenCompose(ignored -> fetchEnds(EndsFetch.ALL))
         .thenApply(ignored -> network.finality().epochs());
   }
 
-  /** Fetches the ends up to an epoch, as far as the node has them. */
+  /**
+   * Fetches the end-of-epoch proofs that the client needs to know the committee of {@code epoch},
+   * as far as the node has them.
+   */
   CompletableFuture<Void> learn(Epoch epoch) {
     return network.finality().knows(epoch)
         ? CompletableFuture.completedFuture(null)
@@ -229,7 +237,10 @@ final class NodeConnection {
     }
   }
 
-  /** Waits for a fetch that is under way, which may be for a lower epoch, and then for one more. */
+  /**
+   * Fetches end-of-epoch proofs up to {@code target}. It first waits for any fetch in progress,
+   * which may stop at a lower epoch.
+   */
   private CompletableFuture<Void> fetchEnds(Epoch target) {
     CompletableFuture<Void> earlier;
     synchronized (this) {
@@ -248,12 +259,17 @@ final class NodeConnection {
     return fetching;
   }
 
-  /** The claim that a block is an ancestor of a verified ending block. */
+  /**
+   * A node's unverified Merkle proof that a block is an ancestor of the verified block {@code end},
+   * usually the last block of an epoch.
+   */
   record Ancestry(BlockProof proof, Block end) {}
 
   /**
-   * Fetches what is needed beside a response to verify it: the ends up to an epoch and, if the last
-   * leaf is below a known end, its ancestry. The certificate of a former committee does not count.
+   * Fetches the additional proofs needed to verify the blocks of a response: the end-of-epoch
+   * proofs up to {@code epoch} and, if {@code last} is below the last block of an ended epoch, the
+   * proof that it is an ancestor of that block. The certificate of a former committee does not
+   * count.
    *
    * @param first the height of the response's first block
    */
@@ -280,7 +296,10 @@ final class NodeConnection {
             connections.threads());
   }
 
-  /** The verified audit path from a block to the root in a later one. */
+  /**
+   * Fetches and verifies the Merkle path from {@code older} to the root over earlier blocks in the
+   * header of {@code newer}.
+   */
   CompletableFuture<List<Hash>> auditPath(Block older, Block newer) {
 
     return ancestry(older.leaf(), newer)

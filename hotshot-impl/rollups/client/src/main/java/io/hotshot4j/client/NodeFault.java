@@ -67,14 +67,15 @@ final class NodeFault extends RuntimeException {
   }
 
   /**
-   * Returns the fault for a block that predates the settlement tree. Only a proof of absence from
-   * another node can help.
+   * Returns the fault for a block whose contents cannot be verified, because the network has a DA
+   * committee and the block predates protocol version 3. Only another node's proof that the
+   * namespace is absent from the block can help.
    */
   static NodeFault unreadable(String reason) {
     return new NodeFault(reason, Kind.UNREADABLE);
   }
 
-  /** Throws if there is an objection to a response. */
+  /** Throws a fault if {@code objection} holds a reason why a response failed verification. */
   static void refuse(Optional<String> objection) {
     if (objection.isPresent()) {
       throw of("the response failed verification: " + objection.get());
@@ -105,12 +106,15 @@ final class NodeFault extends RuntimeException {
     return kind == Kind.RELEASE;
   }
 
-  /** Returns true once. The transactions of a batch share a fault, and only one reports it. */
+  /**
+   * Returns true only on the first call. The transactions of a batch share one fault, and only one
+   * of them should report it.
+   */
   boolean claimReport() {
     return !reported.getAndSet(true);
   }
 
-  /** The reason. */
+  /** Returns why the request failed. */
   String reason() {
     return String.valueOf(getMessage());
   }

@@ -15,7 +15,10 @@ final class NodeUrls {
 
   private NodeUrls() {}
 
-  /** Returns scheme, host and port. All other parts may hold a password or an API key. */
+  /**
+   * Returns a URL's scheme, host and port, for messages. It omits the other parts, which may hold a
+   * password or an API key.
+   */
   static String shown(URI node) {
     Matcher parts = PARTS.matcher(String.valueOf(node));
     if (!parts.matches()) {

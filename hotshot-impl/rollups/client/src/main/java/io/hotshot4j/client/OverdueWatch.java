@@ -18,8 +18,8 @@ final class OverdueWatch {
   static final int MAX_WATCHED = 1_024;
 
   /**
-   * The most transactions that one check asks about. If all are decided, it stops watching the
-   * rest.
+   * The most transactions whose status one periodic check asks the node for. If all of them are
+   * decided, the other transactions are no longer watched.
    */
   static final int SAMPLE = 4;
 
@@ -33,7 +33,7 @@ final class OverdueWatch {
   private final LongSupplier nanos;
   private final Executor background;
 
-  // Guarded by this.
+  // The following fields are guarded by this.
   private final Map<Hash, Accepted> watched = new LinkedHashMap<>();
   private boolean isRunning;
   private int leftInARow;
@@ -57,7 +57,10 @@ final class OverdueWatch {
     return nanos.getAsLong();
   }
 
-  /** Notes a node's acknowledgement. Repeating it does not give the node more time. */
+  /**
+   * Starts to watch a transaction that a node has accepted. If the same node accepts it again, the
+   * node gets no more time.
+   */
   void accepted(NodeConnection node, Hash transaction, long sentAt) {
     synchronized (this) {
       if (watched.size() >= MAX_WATCHED) {
@@ -75,14 +78,14 @@ final class OverdueWatch {
     background.execute(this::run);
   }
 
-  /** Notes transactions that a stream has verified. */
+  /** Stops watching transactions that a stream has verified as decided. */
   synchronized void decided(List<OrderedTransaction> transactions) {
     if (!watched.isEmpty()) {
       transactions.forEach(it -> decided(it.hash()));
     }
   }
 
-  /** Notes a transaction that is proven to be decided. */
+  /** Stops watching a transaction that is proven to be decided. */
   synchronized void decided(Hash transaction) {
     Accepted entry = watched.remove(transaction);
     if (entry != null && now() - entry.sentAt() < timeouts.answer().toNanos()) {
@@ -115,7 +118,10 @@ final class OverdueWatch {
     isRunning = false;
   }
 
-  /** Asks the node in use about the oldest transactions that it has accepted. Blocks. */
+  /**
+   * Asks the node in use whether the oldest transactions that it has accepted are decided, and
+   * switches away from it if one is overdue. This call blocks.
+   */
   void check() {
     NodeConnection node = failover.inUse();
     for (int i = 0; i < SAMPLE; i++) {

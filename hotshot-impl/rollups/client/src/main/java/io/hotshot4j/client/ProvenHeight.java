@@ -23,20 +23,23 @@ final class ProvenHeight {
   private final FutureTimeouts deadlines;
   private final LongSupplier nanos;
 
-  // Guarded by this.
+  // The highest verified height. It and the following fields are guarded by this.
   private long proven;
 
   /** A height that has been proven for so long that every node should have it. */
   private long expected;
 
-  /** The next value of {@link #expected}, and since when it is proven. */
+  /**
+   * The proven height that becomes {@link #expected} once the lag limit has passed since {@link
+   * #candidateAt}.
+   */
   private long candidate;
 
   private long candidateAt;
 
   /**
-   * The nodes that the client has left for being below {@link #expected}. Each is left only once
-   * for one height, which on a halted network no node may reach.
+   * The nodes that the client has switched away from for being below {@link #expected}. That
+   * happens only once per node and height, because on a halted network no node may reach it.
    */
   private final Set<NodeConnection> leftBehind = new HashSet<>();
 
@@ -54,7 +57,9 @@ final class ProvenHeight {
     this.nanos = nanos;
   }
 
-  /** Notes a verified block, and returns the highest. */
+  /**
+   * Records that the block at {@code height} is verified, and returns the highest verified height.
+   */
   synchronized long proven(long height) {
     proven = Math.max(proven, height);
     expected();
@@ -101,7 +106,10 @@ final class ProvenHeight {
         : CompletableFuture.completedFuture(true);
   }
 
-  /** A node's verified height, and the one that was expected when it was asked. */
+  /**
+   * A node's verified height, the height that every node should have had when it was asked, and how
+   * long it took to answer.
+   */
   record Report(NodeConnection node, long height, long expected, long takenNanos) {}
 
   /** Asks for a node's height. The result is a {@link NodeFault} unless the node proves it. */

@@ -24,7 +24,10 @@ final class Round {
     return order.get(index);
   }
 
-  /** Records a success. If the previous node refused the request, it was wrong and is left. */
+  /**
+   * Records that the current node has succeeded. If the previous node refused the same request as
+   * invalid, it was wrong, and the client switches away from it.
+   */
   void succeeded() {
     if (last.isPresent() && last.get().isRefusal()) {
       String reason = last.get().reason() + ", but " + node() + " accepted it";

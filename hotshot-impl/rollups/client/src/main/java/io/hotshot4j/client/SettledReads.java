@@ -22,14 +22,19 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The requests to one node that differ in a network with a DA committee. See
+ * Fetches and verifies blocks from one node of a network with a DA committee. There a decided block
+ * can be void: its payload is never delivered, and it counts as empty. So a block's contents must
+ * also be proven against a Merkle root that members have signed. See
  * doc/spec/committee.md#certificates. Thread-safe.
  */
 record SettledReads(
     NodeConnection node, Network network, Connections connections, ClientTimeouts timeouts) {
   private static final String ROUTE = "availability/settled/";
 
-  /** A block or its stand-in, and the root of the entries below it. Both are verified. */
+  /**
+   * A block as contracts on L1 see it, which is an empty copy if its payload is never delivered,
+   * and the Merkle root over all earlier blocks in that form. Both are verified.
+   */
   record Entry(Block form, Hash rootBelow) {}
 
   private record Range(RangeProof blocks, SettlementProof proof) {
@@ -47,8 +52,8 @@ record SettledReads(
   }
 
   /**
-   * Returns verified blocks, or empty if the node still waits for the first one, or for the verdict
-   * on whether it is void.
+   * Fetches and verifies a namespace's transactions in a range of blocks. Returns empty if the node
+   * does not have the first block yet, or cannot prove yet whether its payload counts.
    */
   CompletableFuture<Optional<NodeConnection.Batch>> blocks(
       long namespace, long from, long until, Duration wait) {
@@ -97,8 +102,8 @@ record SettledReads(
   }
 
   /**
-   * Returns a verified block as it was decided. That needs neither its payload nor the verdict on
-   * whether it is void.
+   * Fetches and verifies the block at a height, with its header as decided. That needs neither the
+   * payload nor a proof of whether the payload counts.
    */
   CompletableFuture<Block> block(long height) {
     return block(height, true);
@@ -134,7 +139,10 @@ record SettledReads(
             connections.threads());
   }
 
-  /** Fetches and verifies the settlement tree's entry for a final block. */
+  /**
+   * Fetches and verifies the {@link HotShotClient#settled} form of a final block, and the Merkle
+   * root over the blocks before it.
+   */
   CompletableFuture<Entry> entry(Block block) {
     long height = block.height().value();
     return ask(
@@ -159,7 +167,10 @@ record SettledReads(
     return tree.rootBelow(form, path).map(root -> new Entry(form, root));
   }
 
-  /** Returns the verified path of a block's settled form to the root below a later block. */
+  /**
+   * Fetches and verifies the Merkle path from the {@link HotShotClient#settled} form of {@code
+   * older} to the root over the blocks before {@code newer}.
+   */
   CompletableFuture<List<Hash>> auditPath(Block older, Block newer) {
     long height = older.height().value();
     long size = newer.height().value();
@@ -188,7 +199,10 @@ record SettledReads(
     return BlockProof.read(reader);
   }
 
-  /** Verifies the certificate of a proof that has paths. */
+  /**
+   * Verifies the members' signatures on the Merkle root in a proof, and returns the signed tree;
+   * empty if the proof has no Merkle paths, and so needs none.
+   */
   private CompletableFuture<Optional<SettlementProof.Tree>> tree(SettlementProof proof) {
     if (proof.paths().isEmpty()) {
       return CompletableFuture.completedFuture(Optional.empty());
@@ -237,7 +251,10 @@ record SettledReads(
             connections.threads()));
   }
 
-  /** Checks a node's claim that a final block is from before protocol version 3. */
+  /**
+   * Returns the fault to raise when a node claims that a final block predates protocol version 3:
+   * the node's own if the claim is false, and otherwise {@link NodeFault#unreadable}.
+   */
   private static NodeFault beforeTree(long height, EpochHistory epochs) {
     Membership epoch = epochs.at(NodeConnection.height(height));
     if (epoch.hasSettlementTree()) {

@@ -16,14 +16,17 @@ import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
 /**
- * The submissions to one node. A transaction is sent at once unless too many requests are in
- * flight, and those that accumulate meanwhile share the next request. If a batch does not get
- * through, transactions are sent one by one for a while. Any thread.
+ * Queues and batches the transactions submitted to one node. A transaction is sent at once unless
+ * too many requests are in flight, and those that accumulate meanwhile share the next request. If a
+ * batch does not get through, transactions are sent one by one for a while. Thread-safe.
  */
 final class SubmitQueue {
   static final int BATCHES_IN_FLIGHT = 4;
 
-  /** A node serves this many requests of one client at a time. */
+  /**
+   * The most single-transaction requests in flight, which is how many requests of one client a node
+   * serves at a time.
+   */
   static final int SINGLES_IN_FLIGHT = 16;
 
   static final int BATCH_TRANSACTIONS = 4_096;
@@ -52,7 +55,8 @@ final class SubmitQueue {
   private final LongSupplier nanoClock;
   private final long fallbackNanos;
 
-  // Guarded by this. Its size is limited by the callers.
+  // The transactions that are not sent yet; the callers limit their number. This queue and the
+  // following fields are guarded by this.
   private final Deque<Entry> waiting = new ArrayDeque<>();
   private int inFlight;
   private long singlesUntilNanos;
@@ -71,7 +75,10 @@ final class SubmitQueue {
     this.singlesUntilNanos = nanoClock.getAsLong();
   }
 
-  /** Returns the hash once the node has the transaction. Cancelling withdraws it if it waits. */
+  /**
+   * Queues a transaction, and returns a future of its hash that completes once the node has it.
+   * Cancelling the future withdraws a transaction that has not been sent yet.
+   */
   CompletableFuture<Hash> submit(Transaction transaction) {
     Entry entry = new Entry(transaction, new CompletableFuture<>());
     synchronized (this) {

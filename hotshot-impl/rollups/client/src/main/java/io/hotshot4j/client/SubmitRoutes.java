@@ -8,8 +8,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The formats of a node's two routes for submissions. A request yields a result for each
- * transaction, which is empty if the node has it, or fails as a whole with a {@link NodeFault}.
+ * Encodes the requests and decodes the responses of a node's two HTTP routes for submitting
+ * transactions, singly or in a batch. A request yields a result for each transaction, which is
+ * empty if the node has it, or fails as a whole with a {@link NodeFault}.
  */
 record SubmitRoutes(Post post) {
   static final String SINGLE = "submit/submit";

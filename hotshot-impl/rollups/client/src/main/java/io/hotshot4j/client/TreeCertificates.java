@@ -8,7 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Verifies certificates on the settlement tree, and remembers the latest valid ones. Thread-safe.
+ * Verifies members' signatures on the Merkle root over a chain's blocks ({@link TreeCertificate}),
+ * and caches the latest valid ones. Thread-safe.
  */
 final class TreeCertificates {
   static final int REMEMBERED = 16;
@@ -18,7 +19,8 @@ final class TreeCertificates {
   private final Map<Verified, SettlementProof.Tree> trees = new LinkedHashMap<>();
 
   /**
-   * Returns the certified tree, or throws a {@link NodeFault} unless these members vouch for it.
+   * Returns the Merkle tree that a certificate signs, or throws a {@link NodeFault} unless members
+   * with more than a third of the stake in {@code latest} have signed it.
    */
   synchronized SettlementProof.Tree verify(TreeCertificate certificate, Membership latest) {
     SettlementProof.Tree tree =

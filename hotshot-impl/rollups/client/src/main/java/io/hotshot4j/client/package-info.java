@@ -12,8 +12,8 @@
  * takes more than 10 seconds, or sends a response that is invalid or too long. It also switches if
  * the node has not delivered a block 2 seconds after another node proved it, does not prove its
  * height within 10 seconds, or reports less than was proven 2 seconds earlier. A node that claims a
- * later epoch has 60 seconds to prove all missing ends, and must reach the checkpoint within 64 MiB
- * of them.
+ * later epoch has 60 seconds to prove the ends of all earlier epochs, and must reach the checkpoint
+ * within 64 MiB of such proofs.
  *
  * <p>A node must prove within 10 seconds that a transaction which it has accepted is decided. The
  * client watches up to 1,024 transactions that neither a stream nor {@code status} has shown as
