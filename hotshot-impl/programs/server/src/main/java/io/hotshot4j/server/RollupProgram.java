@@ -38,9 +38,11 @@ public final class RollupProgram {
   }
 
   /**
-   * Returns the program of a machine. The API of a {@code TypedMachine} also describes its calls.
+   * Returns a program that runs a state machine as a rollup. For a {@code TypedMachine}, the HTTP
+   * API also publishes the type of its calls.
    *
-   * @param machine must be thread-safe, because the four members of {@code dev} share it
+   * @param machine must be thread-safe, because the four members that the {@code dev} command runs
+   *     share it
    */
   public static RollupProgram of(StateMachine<?> machine) {
     MachineTypes types =
@@ -65,8 +67,9 @@ public final class RollupProgram {
   }
 
   /**
-   * Returns a copy whose API also lists these tables, and whose nodes notice a change of their
-   * types. Single keys of any table can always be read.
+   * Returns a copy whose HTTP API also lists the rows of these {@link Table}s, the typed key-value
+   * maps in the machine's state, and whose nodes detect a change of their key or value types.
+   * Single keys of any table can always be read.
    *
    * @throws IllegalArgumentException if two tables have the same name
    */
@@ -75,7 +78,8 @@ public final class RollupProgram {
   }
 
   /**
-   * Returns a copy that also answers a query, under the simple name of its record.
+   * Returns a copy whose HTTP API also answers this read-only {@link Query}, under the simple name
+   * of its record class.
    *
    * @throws UnsupportedOperationException if the record or its answer cannot be encoded
    */
@@ -84,7 +88,8 @@ public final class RollupProgram {
   }
 
   /**
-   * Returns a copy that tells clients the type of the machine's results, so that they decode them.
+   * Returns a copy that publishes the type of the results of the machine's calls, so that clients
+   * can decode them.
    */
   public RollupProgram result(Class<?> type) {
     return with(definition.types().withResult(type));
@@ -100,8 +105,8 @@ public final class RollupProgram {
   }
 
   /**
-   * Returns a copy whose nodes serve the files in a directory as a web page. If that does not
-   * exist, they look for it in the program's jar.
+   * Returns a copy whose nodes serve the files in a directory as a web page. If the directory does
+   * not exist, they look for it in the program's jar.
    */
   public RollupProgram page(Path directory) {
     return new RollupProgram(

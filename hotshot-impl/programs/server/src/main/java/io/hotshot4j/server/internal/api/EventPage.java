@@ -20,11 +20,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** The messages of consecutive blocks, as server-sent events. */
+/**
+ * Encodes the state machine's events from a run of consecutive blocks (a page) as server-sent
+ * events, with at most one message per block.
+ */
 final class EventPage {
   /**
-   * The size limit of a block's message. It is below the memory that a client can always reserve on
-   * an otherwise idle server.
+   * The size limit of the server-sent event for one block. It is below the memory that a client can
+   * always reserve on an otherwise idle server.
    */
   private static final int MAX_MESSAGE_BYTES = 6 << 20;
 
@@ -38,10 +41,12 @@ final class EventPage {
 
   record Message(String height, List<Responses.Emitted> events, List<Delivered> l1Messages) {}
 
-  /** The text of a page, and the height after its last block. */
+  /**
+   * The encoded server-sent events of consecutive blocks, and the height after the last of them.
+   */
   record Text(Bytes bytes, long next) {}
 
-  // Guarded by this.
+  // The following fields are guarded by this.
   private final CanonicalWriter text = new CanonicalWriter(1024);
   private final CompletableFuture<Text> whole = new CompletableFuture<>();
   private long next;
@@ -53,7 +58,8 @@ final class EventPage {
   }
 
   /**
-   * Reads at least one block, and at most those up to a height that the node has applied.
+   * Encodes the events of one or more consecutive blocks, from height {@code from} up to at most
+   * {@code last}, which the node must have applied.
    *
    * @throws ApiError if the first block cannot be served
    */
@@ -110,7 +116,10 @@ final class EventPage {
     }
   }
 
-  /** Returns a block's message, which has no bytes without events, or empty if it is too large. */
+  /**
+   * Encodes a block as one server-sent event. The result has no bytes if the block has neither
+   * events nor L1 messages, and is an empty optional if its events are too large.
+   */
   private static Optional<Bytes> message(BlockReceipt block) {
     List<Event> events = block.events();
     if (Responses.length(events) > MAX_MESSAGE_BYTES) {

@@ -21,9 +21,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * Streams events to all readers with one subscription at a time. A reader is only a height: nothing
- * is queued for it, and those at the same height share a page. One thread reads pages and another
- * sends heartbeats, which also detect readers that have gone.
+ * Streams the state machine's events to all HTTP clients (readers) as server-sent events, with one
+ * subscription to the node at a time. Nothing is queued for a reader: only its next height is
+ * stored, and readers at the same height share an {@link EventPage}. One thread reads pages and
+ * another sends heartbeats, which also detect readers that have disconnected.
  */
 final class EventStreams implements AutoCloseable {
   static final Quota QUOTA = new Quota(2_048, 256);
@@ -32,7 +33,10 @@ final class EventStreams implements AutoCloseable {
   private static final long POLL_MILLIS = 50;
   private static final long RETRY_MILLIS = 1_000;
 
-  /** A stream and its next height. Only the thread that took it from {@code idle} may use it. */
+  /**
+   * One client's open event stream, and the next height to send to it. Only the thread that took it
+   * from {@code idle} may use it.
+   */
   private record Reader(Exchange exchange, long next, boolean hasBegun, long sentNanos) {}
 
   private final ReplicatedState<?> node;
@@ -42,10 +46,16 @@ final class EventStreams implements AutoCloseable {
   private final ScheduledExecutorService threads =
       Executors.newScheduledThreadPool(2, DaemonThreads.named("event-streams"));
 
-  /** The readers without a write in progress, in the order of their turns. Guarded by this. */
+  /**
+   * The open streams without a write in progress, in the order in which they are served. Guarded by
+   * this.
+   */
   private final List<Reader> idle = new ArrayList<>();
 
-  /** The next height of the readers that keep up with the chain. Only {@link #serve} uses it. */
+  /**
+   * The next height to send to the streams that keep up with the chain. Only {@link #serve} uses
+   * it.
+   */
   private long live;
 
   EventStreams(ReplicatedState<?> node, Duration heartbeat) {
@@ -97,7 +107,8 @@ final class EventStreams implements AutoCloseable {
   }
 
   /**
-   * Alternates between the live readers and one other height, so that history cannot starve them.
+   * Sends new events to the open streams. It alternates between those that keep up with the chain
+   * and those at one older height, so that catching up cannot starve the former.
    */
   private void serve() {
     while (!threads.isShutdown()) {
@@ -113,7 +124,10 @@ final class EventStreams implements AutoCloseable {
     }
   }
 
-  /** Sends a page to the readers at a height. Returns the next height, if any reader has got it. */
+  /**
+   * Sends the next {@link EventPage} to all idle streams at height {@code from}. Returns the height
+   * after that page, or empty if no stream got it.
+   */
   private OptionalLong sendPage(long from, long last) {
     List<Reader> readers = take(reader -> reader.next() == from);
     if (readers.isEmpty()) {

@@ -14,8 +14,8 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * Decodes the JSON arguments of reads. Unlike a signed call, they may have any layout, and hex in
- * any case.
+ * Decodes the JSON arguments of read requests leniently. Unlike a signed call, they may have any
+ * whitespace and field order, and hex digits in either case.
  */
 final class LooseJson {
   private static final ObjectReader READER =
@@ -36,7 +36,10 @@ final class LooseJson {
     }
   }
 
-  /** Returns the start of a key's text in the store, with its hexadecimal parts in lower case. */
+  /**
+   * Converts a key prefix from a URL to the form in which keys are stored, with its hexadecimal
+   * parts in lower case.
+   */
   static String prefix(Codec<?> keys, String text) {
     JsonNode key = schema(keys);
     String[] parts = text.split("/", -1);

@@ -13,9 +13,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The types that a machine shows to its clients.
+ * The types that a state machine publishes to its clients: those of its calls, key-value tables,
+ * queries, call results and events.
  *
- * @param result empty if results have the form of their own classes
+ * @param result the declared type of call results; if empty, each is encoded by its own class
  */
 public record MachineTypes(
     Optional<Class<?>> calls,

@@ -23,7 +23,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Describes the network and the node, and lists the bridge's claims. These routes may block. */
+/**
+ * The HTTP routes that describe the network and the node, and list the withdrawals that can be
+ * claimed from the bridge on L1. They may block.
+ */
 record NetworkRoutes(ReplicatedState<?> node, Optional<Bridge> bridge, ObjectNode declared) {
   private static final int ADDRESS_BYTES = 20;
 

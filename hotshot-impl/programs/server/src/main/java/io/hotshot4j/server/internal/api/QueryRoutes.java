@@ -25,9 +25,15 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The routes for the machine's queries, simulations and searches of past calls. None blocks. */
+/**
+ * The HTTP routes that run the state machine's queries, simulate calls and search past calls. None
+ * of them blocks.
+ */
 final class QueryRoutes {
-  /** The quota of these routes. It is separate, so that a client's calls and other reads go on. */
+  /**
+   * The limit on concurrent queries, simulations and searches, in total and per client. It is
+   * separate from the server's, so that they cannot crowd out calls and other reads.
+   */
   static final Quota QUOTA = new Quota(256, 32);
 
   private static final int MAX_ANSWER_BYTES = 1 << 20;
@@ -73,7 +79,7 @@ final class QueryRoutes {
     this.types = types;
   }
 
-  /** Returns the route of a query. */
+  /** Returns the HTTP handler that answers queries of this type. */
   Consumer<Exchange> query(Class<? extends Query<?>> type) {
     Codec<Object> answers = Codec.ofAnswer(type);
     return exchange -> {

@@ -30,9 +30,15 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and proves the state. No thread waits for the node or for a client. */
+/**
+ * The HTTP routes that read the state machine's state, with or without a proof. No thread waits for
+ * the node or for a client.
+ */
 final class ReadRoutes {
-  /** The quota of reads that wait for a block. It is separate, so that other reads go on. */
+  /**
+   * The limit on concurrent reads that wait for a future block, in total and per client. It is
+   * separate from the server's, so that they cannot crowd out other reads.
+   */
   static final Quota WAITING = new Quota(512, 128);
 
   static final int DEFAULT_ROWS = 100;
@@ -47,8 +53,8 @@ final class ReadRoutes {
   record Row(RawValue key, RawValue value) {}
 
   /**
-   * A page of a table. Without a prefix or an order in the request, it omits {@code proven}, to
-   * keep the released format.
+   * The response with one page of the rows of a key-value {@link Table}. If the request has neither
+   * a prefix nor an order, it omits {@code proven}, to keep the released format.
    */
   record Page(
       String height,
@@ -188,7 +194,10 @@ final class ReadRoutes {
     return consistency;
   }
 
-  /** Counts a request against a budget until its end, instead of the server's own quota. */
+  /**
+   * Counts a request against {@code budget} instead of the server's own quota until it ends, or
+   * rejects it with status 429 if the budget is used up.
+   */
   static void count(Exchange exchange, ClientBudget budget, String problem) {
     AddressRange client = exchange.client();
     if (!budget.take(client, 1)) {

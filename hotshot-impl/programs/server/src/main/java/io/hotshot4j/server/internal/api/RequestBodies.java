@@ -8,7 +8,10 @@ import io.hotshot4j.state.request.Request;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Decodes the bodies that carry signed requests. Each fault is an {@link ApiError}. */
+/**
+ * Decodes the HTTP bodies that carry users' signed requests. Invalid input causes an {@link
+ * ApiError}.
+ */
 public final class RequestBodies {
   /** The most requests in a batch. */
   public static final int MAX_BATCH = 256;

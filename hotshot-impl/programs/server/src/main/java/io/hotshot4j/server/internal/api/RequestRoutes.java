@@ -16,13 +16,19 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Executes signed requests. Nothing blocks, and no thread waits for a block. */
+/**
+ * The HTTP routes that submit users' signed requests, and answer with their outcomes. Nothing
+ * blocks, and no thread waits for a block.
+ */
 record RequestRoutes(ReplicatedState<?> node, MachineTypes types, Optional<SubmitTokens> tokens) {
   private static final String BINARY = "application/octet-stream";
   private static final String TEXT = "text/plain";
   private static final int MAX_BYTES = PoolLimits.MAX_TRANSACTION_BYTES;
 
-  /** The memory for one pending request of a batch, and its shortest response. */
+  /**
+   * The bytes of memory reserved for each pending request of a batch, including its shortest
+   * response.
+   */
   private static final int PENDING_BYTES = 1024;
 
   record Done(String height, @Nullable Object result, List<Responses.Emitted> events) {}
@@ -69,8 +75,8 @@ record RequestRoutes(ReplicatedState<?> node, MachineTypes types, Optional<Submi
   }
 
   /**
-   * Checks the token, and returns the body's media type. Any web page may submit, because it cannot
-   * forge a signature.
+   * Checks the bearer token, if one is required, and returns the body's media type. Web pages of
+   * any origin may submit (CORS), because they cannot forge a signature.
    */
   private String admit(Exchange exchange, List<String> mediaTypes) {
     exchange.setHeader("Access-Control-Allow-Origin", "*");
@@ -124,7 +130,10 @@ record RequestRoutes(ReplicatedState<?> node, MachineTypes types, Optional<Submi
             new Responses.Failure(why.status(), why.code(), why.code(), why.inDoubt()));
   }
 
-  /** Tries to reserve twice a reply's size, because it is copied into the response. */
+  /**
+   * Tries to reserve memory for a reply, and returns whether it could. It reserves twice the
+   * reply's size, because the reply is copied into the response.
+   */
   private static boolean fits(Exchange exchange, Reply reply) {
     return exchange.tryReserve(2L * reply.json().length());
   }

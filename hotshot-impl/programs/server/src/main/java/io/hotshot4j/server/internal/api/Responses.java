@@ -13,13 +13,14 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/** The parts that several responses share. */
+/** The JSON records and conversions that several of the API's responses share. */
 final class Responses {
   private static final int MAX_MESSAGE_CHARS = 1024;
 
   /**
-   * Whether an undeclared result of a class is sent as a plain string. Released versions did that
-   * for types that contain a uint256, an instant or an optional.
+   * For each class, whether a call result of that class is sent as a plain string when the machine
+   * declares no result type. Released versions did that for types that contain a uint256, an
+   * instant or an optional.
    */
   private static final ClassValue<Boolean> IS_TEXT =
       new ClassValue<>() {
@@ -53,7 +54,10 @@ final class Responses {
           e.isInDoubt());
     }
 
-    /** Returns the error of a read, which has no effect that could be in doubt. */
+    /**
+     * Converts this failure to the HTTP error for a read. It omits {@code inDoubt}, because a read
+     * has no effect whose outcome could be unknown.
+     */
     ApiError ofRead() {
       return ApiError.of(status, code, message);
     }
@@ -86,7 +90,10 @@ final class Responses {
     return new RawValue(codec.encode(value).utf8());
   }
 
-  /** Returns a result in its declared form, if it has one and fits it. */
+  /**
+   * Returns a call's result as JSON of the machine's declared result type. If none is declared or
+   * the value does not fit it, the value is encoded by its own class.
+   */
   static @Nullable Object result(MachineTypes types, Object value) {
     try {
       if (types.result().isPresent()) {
@@ -115,8 +122,8 @@ final class Responses {
   }
 
   /**
-   * Returns the type to encode a value as. For a record of a sealed interface that is the
-   * interface, so that the JSON keeps its tag.
+   * Returns the type to encode a value as. For a record that implements a {@code sealed} interface,
+   * that is the interface, so that the JSON says which variant it is.
    */
   private static Class<?> typeOf(Object value) {
     for (Class<?> parent : value.getClass().getInterfaces()) {

@@ -34,7 +34,10 @@ import java.util.function.Consumer;
 /** The HTTP API of a state machine's node, which it serves until it is closed. Thread-safe. */
 public final class RollupApi implements AutoCloseable {
 
-  /** The limit on page files sent at once. Slow readers are disconnected while others wait. */
+  /**
+   * The most static files of the rollup's web page that are sent at once. Slow readers are
+   * disconnected while others wait.
+   */
   private static final int FILES = 8;
 
   private final ApiSettings settings;
@@ -183,8 +186,9 @@ public final class RollupApi implements AutoCloseable {
   }
 
   /**
-   * A placeholder that makes the router list a direct route and refuse other methods on it. It is
-   * never called for the route's own method.
+   * A placeholder handler for a path that {@link DirectRoutes} serves ahead of the router. It makes
+   * the router list the path and refuse other HTTP methods on it, and is never called for the
+   * path's own method.
    */
   private static void listed(Context context) {
     throw new NotFoundResponse();
@@ -212,7 +216,7 @@ public final class RollupApi implements AutoCloseable {
     server.close();
   }
 
-  /** Chooses what is served beside the node. Not thread-safe. */
+  /** Configures the optional parts of a node's HTTP API. Not thread-safe. */
   public static final class Builder {
     private final ReplicatedState<?> node;
     private Optional<NetworkRoutes.Bridge> bridge = Optional.empty();
@@ -228,19 +232,22 @@ public final class RollupApi implements AutoCloseable {
       this.node = node;
     }
 
-    /** Serves the claims of the node's rollup, and names its bridge. */
+    /**
+     * Serves the rollup's withdrawals with the proofs to claim them on L1, and publishes the
+     * address of its bridge contract.
+     */
     public Builder bridge(Rollup<?> rollup, String address) {
       bridge = Optional.of(new NetworkRoutes.Bridge(rollup, address));
       return this;
     }
 
-    /** Serves the report that the command {@code recover} reads. */
+    /** Serves the report on the node's state that the operators' {@code recover} command reads. */
     public Builder recovery(Reporter source) {
       reporter = Optional.of(source);
       return this;
     }
 
-    /** Publishes the machine's types, and serves its tables and queries by name. */
+    /** Publishes the state machine's types, and serves its key-value tables and queries by name. */
     public Builder types(MachineTypes declared) {
       types = declared;
       return this;
@@ -252,7 +259,7 @@ public final class RollupApi implements AutoCloseable {
       return this;
     }
 
-    /** Publishes a provider of L1 that wallets may use. */
+    /** Publishes a JSON-RPC URL of L1 that users' wallets may use. */
     public Builder l1Url(URI url) {
       l1Url = Optional.of(url);
       return this;
@@ -264,13 +271,15 @@ public final class RollupApi implements AutoCloseable {
       return this;
     }
 
-    /** Serves a directory of the class path in the same way. */
+    /**
+     * Serves the files of a directory on the class path, with its {@code index.html} at the root.
+     */
     public Builder packagedPage(ClassLoader loader, String directory) {
       page = Optional.of(path -> loader.getResourceAsStream(directory + path));
       return this;
     }
 
-    /** Serves this registry, to which the API adds only its own metrics. */
+    /** Serves this registry at {@code /metrics}. The API adds only its own metrics to it. */
     public Builder metrics(PrometheusMeterRegistry registry) {
       metrics = registry;
       return this;

@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Answers the probes on the users' port while the node starts, which may take as long as a snapshot
- * takes to download. Thread-safe.
+ * Answers the liveness and readiness probes on the public API's port while the node starts, which
+ * may take as long as a snapshot takes to download. Thread-safe.
  */
 public final class StartingApi implements AutoCloseable {
   private final WebServer server;
   private volatile String step = "opening the state";
 
-  /** Starts to serve. */
+  /** Starts an HTTP server that answers {@code /healthz}, and other requests with status 503. */
   public StartingApi(ApiSettings settings) {
     server =
         WebServer.start(
@@ -33,7 +33,7 @@ public final class StartingApi implements AutoCloseable {
             });
   }
 
-  /** Records the present step of the start. */
+  /** Records the current startup step, which the error responses name. */
   public void onStep(String now) {
     step = now;
   }

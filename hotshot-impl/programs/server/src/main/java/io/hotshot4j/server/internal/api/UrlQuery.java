@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The parameters of a URL. Each fault is an {@link ApiError} that says what is allowed. */
+/**
+ * The query parameters of a URL. An invalid one causes an {@link ApiError} that says what is
+ * allowed.
+ */
 public final class UrlQuery {
   private final Map<String, String> values = new HashMap<>();
 
@@ -55,7 +58,10 @@ public final class UrlQuery {
     return text;
   }
 
-  /** Returns a number within limits, or the default. */
+  /**
+   * Returns a numeric parameter, which must be from {@code least} to {@code most}, or {@code
+   * absent} if it is not given.
+   */
   public long number(String name, long least, long most, long absent) {
     return has(name) ? parse(name, text(name), least, most) : absent;
   }
@@ -69,7 +75,9 @@ public final class UrlQuery {
     return value;
   }
 
-  /** Returns required bytes with a length within limits. */
+  /**
+   * Returns a required hexadecimal parameter, which must have {@code least} to {@code most} bytes.
+   */
   public Bytes bytes(String name, int least, int most) {
     String text = text(name);
     if (text.length() % 2 != 0
@@ -82,7 +90,10 @@ public final class UrlQuery {
     return Bytes.ofHex(text);
   }
 
-  /** Returns the store's key for a table's key, which is JSON or the content of a JSON string. */
+  /**
+   * Converts the parameter {@code key}, a key of {@code table}, to the raw key in the state store.
+   * The parameter is JSON, or the content of a JSON string.
+   */
   public <K> Bytes key(Table<K, ?> table) {
     String text = text("key");
     boolean isJson = text.startsWith("\"") || text.startsWith("{") || text.matches("true|false");
@@ -100,7 +111,10 @@ public final class UrlQuery {
     }
   }
 
-  /** Returns what the store's keys in a scan of a table start with. */
+  /**
+   * Returns the prefix of the raw keys to scan in the state store: the table's name, a slash, and
+   * the optional parameter {@code prefix}.
+   */
   public Bytes prefix(Table<?, ?> table) {
     return Bytes.ofUtf8(
         table.name()
@@ -116,7 +130,9 @@ public final class UrlQuery {
     return order.equals("descending");
   }
 
-  /** Returns the arguments of a machine's query. */
+  /**
+   * Decodes the JSON parameter {@code args}, which holds the arguments of a state machine's query.
+   */
   public <T> T arguments(Codec<T> codec) {
     String text = values.getOrDefault("args", "{}");
     try {
@@ -134,7 +150,7 @@ public final class UrlQuery {
     return Bytes.ofHex(text);
   }
 
-  /** Returns the consistency, which is local by default. */
+  /** Returns the read consistency in the parameter {@code consistency}; the default is local. */
   public Consistency consistency() {
     String text = values.getOrDefault("consistency", "local");
     int end = text.indexOf(':') + 1;
@@ -150,7 +166,10 @@ public final class UrlQuery {
     };
   }
 
-  /** Returns whether a valid consistency needs a block after this height. */
+  /**
+   * Returns whether the requested read consistency makes the read wait for a block after height
+   * {@code applied}. {@link #consistency} must have validated the parameter.
+   */
   boolean waitsAt(BlockHeight applied) {
     String text = values.getOrDefault("consistency", "local");
     int end = text.indexOf(':') + 1;

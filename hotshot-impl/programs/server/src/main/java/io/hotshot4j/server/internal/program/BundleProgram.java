@@ -8,7 +8,7 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Writes the JavaScript client. */
+/** The {@code bundle} command, which writes the rollup's JavaScript client as one module. */
 @Command(
     name = "${bundle:program} bundle",
     description =

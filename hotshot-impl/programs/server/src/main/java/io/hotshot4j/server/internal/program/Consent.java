@@ -7,7 +7,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The changes that a member can consent to through its running node. */
+/**
+ * The actions that a member's operator can approve through the running node: upgrading the state
+ * machine, switching to a later version of the library's execution rules, or refunding a stuck
+ * deposit.
+ */
 enum Consent {
   UPGRADE,
   RULES,
@@ -19,12 +23,18 @@ enum Consent {
     return Stream.of(values()).filter(it -> it.toString().equals(word)).findFirst();
   }
 
-  /** Returns the highest version or index that this kind of consent accepts. */
+  /**
+   * Returns the highest number that this kind of approval accepts: a version or, for a refund, a
+   * deposit's index.
+   */
   long limit() {
     return this == REFUND ? Long.MAX_VALUE : Integer.MAX_VALUE;
   }
 
-  /** Returns a token that only the key's holder can compute. It authorizes only this consent. */
+  /**
+   * Returns the bearer token with which an operator asks the node for this approval. Only the
+   * holder of the member's key can compute it, and it authorizes nothing else.
+   */
   String token(KeyPair member, String nonce, long number) {
     return Bytes.wrap(member.deriveSecret("consent " + this + " " + number + " " + nonce)).toHex();
   }

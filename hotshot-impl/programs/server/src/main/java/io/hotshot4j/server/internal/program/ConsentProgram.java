@@ -11,7 +11,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/** Gives a member's consent through its running node. */
+/**
+ * The {@code approve} command, with which a member approves an upgrade or the refund of a stuck
+ * deposit through its running node.
+ */
 @Command(
     name = "${bundle:program} approve",
     sortOptions = false,

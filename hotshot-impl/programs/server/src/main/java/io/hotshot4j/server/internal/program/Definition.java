@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The definition of a rollup's program, from its developer.
+ * The parts of a rollup's command-line program that its developer supplies.
  *
  * @param page the directory of the web page
  */
@@ -24,7 +24,10 @@ public record Definition(
           "L1_INBOX", "--bridge",
           "NODE_URLS", "--node");
 
-  /** Returns the page's directory on the machine's class path, if it has an index. */
+  /**
+   * Returns the web page's directory on the state machine's class path, if it contains an {@code
+   * index.html}.
+   */
   Optional<String> packagedPage() {
     return page.map(it -> it.normalize().toString().replace(File.separatorChar, '/'))
         .filter(base -> loader().getResource(base + "/index.html") != null);

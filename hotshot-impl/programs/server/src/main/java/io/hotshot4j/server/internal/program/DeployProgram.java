@@ -19,7 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Creates the contracts of a new network. */
+/** The {@code deploy} command, which creates a new network's bridge and light client on L1. */
 @Command(
     name = "${bundle:program} deploy",
     description =

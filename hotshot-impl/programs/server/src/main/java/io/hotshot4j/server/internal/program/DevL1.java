@@ -12,7 +12,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** An anvil process on loopback, which mines each second and finalizes within a few. */
+/**
+ * The L1 for development: a Foundry anvil process on loopback, which mines a block each second and
+ * finalizes it within a few seconds.
+ */
 record DevL1(Process process, URI url, Path log, boolean isKept) implements AutoCloseable {
 
   private static final int SAVING_SECONDS = 20;
@@ -85,8 +88,8 @@ record DevL1(Process process, URI url, Path log, boolean isKept) implements Auto
   }
 
   /**
-   * Polls until a process has ended, or its time to save is over. {@code onExit} would wait for the
-   * common pool.
+   * Polls until a process has ended, or the time that anvil gets to save its chain is over. It
+   * avoids {@code onExit}, which depends on the common pool.
    */
   private static void awaitExit(ProcessHandle process) {
     for (int i = 0; i < SAVING_SECONDS * 100 && process.isAlive(); i++) {

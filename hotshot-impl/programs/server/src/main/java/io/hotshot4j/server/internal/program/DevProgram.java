@@ -45,7 +45,10 @@ final class DevProgram extends Subcommand {
   private static final int MEMBERS = 4;
   private static final int PORTS = 1 + 2 * MEMBERS;
 
-  /** The index of the account that pays: anvil's last, so that users have all the others. */
+  /**
+   * The index of the anvil test account that pays the rollup's gas on L1. It is the last one, so
+   * that users have all the others.
+   */
   private static final int PAYER = 9;
 
   private static final long DEPOSIT_GWEI = 100_000_000_000L;
@@ -182,7 +185,7 @@ final class DevProgram extends Subcommand {
     }
   }
 
-  /** Creates a rollup, and returns its bridge. */
+  /** Sets up and starts a new rollup, and returns the address of its bridge contract. */
   private String bootstrap(DevL1 l1, DevState state) throws IOException, InterruptedException {
     List<Seat> seats =
         IntStream.rangeClosed(1, MEMBERS)

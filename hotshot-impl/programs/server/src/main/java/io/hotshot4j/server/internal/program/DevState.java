@@ -10,7 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** The directory in which {@code dev} keeps L1, the genesis and the members' homes. */
+/**
+ * The directory in which the {@code dev} command keeps the L1 chain, the genesis and each member's
+ * data directory.
+ */
 record DevState(Path directory) {
   Path home(int member) {
     return directory.resolve("node" + member);
@@ -25,7 +28,8 @@ record DevState(Path directory) {
   }
 
   /**
-   * The bridge's address. It is written at the end of a first start, and again at each later one.
+   * Returns the file that holds the bridge contract's address. It is written at the end of a first
+   * start, and again at each later one.
    */
   Path bridge() {
     return directory.resolve("bridge");

@@ -41,10 +41,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The routes for operators and their commands. They have their own port on loopback. Reaching it
- * gives no power: a change carries its approvals, and a consent or a snapshot needs the node's key.
+ * The HTTP routes for operators' commands, on a separate loopback port. Reaching the port gives no
+ * power: a membership change carries the members' approvals, and giving a {@link Consent} or taking
+ * a snapshot needs the node's key.
  *
- * @param nonce differs for each start, so that nobody can repeat a consent that a restart has ended
+ * @param nonce a value in the bearer tokens that differs for each start, so that nobody can replay
+ *     a consent that a restart has ended
  */
 record OperatorRoutes(Rollup<?> rollup, KeyPair key, String nonce) implements MemberGateway {
   private static final String BASE = "/v0";
@@ -95,7 +97,10 @@ record OperatorRoutes(Rollup<?> rollup, KeyPair key, String nonce) implements Me
     Json.write(context, L1Report.of(status.follower().flatMap(L1Status::position), status));
   }
 
-  /** Serves an epoch's committee, which is the part of a sequencer's response that stakers read. */
+  /**
+   * Responds with the addresses and stakes of an epoch's committee. That is the only part of a
+   * sequencer node's response on this route that stakers read.
+   */
   private void committee(Context context) throws IOException {
     Roster roster = MemberRoutes.roster(this, Parameters.height(context, "epoch"));
     List<?> seats =
@@ -122,7 +127,10 @@ record OperatorRoutes(Rollup<?> rollup, KeyPair key, String nonce) implements Me
     Json.write(context, Map.of());
   }
 
-  /** Answers with the snapshot's height, or with an empty string if the caller must ask again. */
+  /**
+   * Has the node take a snapshot, and responds with its height, or with an empty string if it is
+   * not ready within 10 s and the caller must ask again.
+   */
   private void snapshot(Context context) throws IOException, InterruptedException {
     requireToken(context, SnapshotProgram.token(key, nonce));
     var height = rollup.state().engine().takeSnapshot().thenApply(Object::toString);

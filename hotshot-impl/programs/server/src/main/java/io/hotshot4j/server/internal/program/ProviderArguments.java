@@ -11,7 +11,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How a rollup's program reaches L1, and who pays there. */
+/**
+ * The command-line options for the JSON-RPC URLs of L1, and for the account that pays gas there.
+ */
 final class ProviderArguments {
   static final String PAYER_VARIABLE = Definition.PREFIX + "PAYER";
 
@@ -35,7 +37,7 @@ final class ProviderArguments {
               + " to the secret.")
   private @Nullable Path payerFile;
 
-  /** Returns the payer's secret, if one is given. */
+  /** Returns the private key or mnemonic of the L1 account that pays for gas, if one is given. */
   Optional<String> payer(Map<String, String> environment) {
     return payerFile != null
         ? Optional.of(Passwords.text("payer", payerFile))

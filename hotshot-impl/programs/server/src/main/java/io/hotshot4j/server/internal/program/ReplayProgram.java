@@ -73,7 +73,10 @@ final class ReplayProgram extends Subcommand {
     }
   }
 
-  /** Compares two reports of a block. */
+  /**
+   * The {@code compare} command, which finds the first difference between two reports of a block's
+   * execution.
+   */
   @Command(
       name = "${bundle:program} compare",
       description =

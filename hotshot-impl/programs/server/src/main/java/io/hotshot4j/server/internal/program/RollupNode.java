@@ -50,7 +50,10 @@ final class RollupNode implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(RollupNode.class);
 
-  /** Selects write-ahead logging, because by default reads would wait for each checkpoint. */
+  /**
+   * The SQLite URL options. They select write-ahead logging, because by default reads would wait
+   * for each checkpoint.
+   */
   private static final String SQLITE_OPTIONS = "?journal_mode=WAL&synchronous=NORMAL";
 
   private final Resources parts = new Resources();
@@ -129,8 +132,8 @@ final class RollupNode implements AutoCloseable {
   }
 
   /**
-   * Reads the key. It never creates one, so that a wrong directory or a missing disk does not start
-   * a node with a new identity.
+   * Reads the node's key pair from its file. It never creates one, so that a wrong directory or a
+   * missing disk does not start a node with a new identity.
    */
   private static KeyPair key(NodeHome home, RunArguments given, Program command) {
     if (given.key == null && Files.notExists(home.keyFile())) {

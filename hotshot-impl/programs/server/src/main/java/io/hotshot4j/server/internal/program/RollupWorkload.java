@@ -21,7 +21,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Warms up a rollup node through its HTTP API, with wallets' requests and reads of a table. */
+/**
+ * The workload that warms up the JVM before a rollup node starts. It sends signed wallet requests
+ * and state reads to the HTTP APIs of a throwaway network.
+ */
 final class RollupWorkload implements WarmUpWorkload, NodeExtension {
   @Override
   public Client start(Network network) throws IOException, InterruptedException {

@@ -151,7 +151,9 @@ final class RunArguments {
               + " have changed before the chain first followed the bridge. [default: none]")
   @Nullable Epoch trustedEpoch;
 
-  /** Accepted for compatibility. It has no effect, because it selects the default. */
+  /**
+   * A flag that is accepted for compatibility. It has no effect, because it selects the default.
+   */
   @Option(names = "--existing-network", hidden = true)
   boolean existingNetwork;
 

@@ -24,7 +24,10 @@ import picocli.CommandLine.Model.CommandSpec;
             + " only with --first-start. At least one node needs a payer, or the bridge never opens."
             + " An option overrides its environment variable.")
 final class RunProgram extends Program {
-  /** Shared options whose help for a sequencer would be wrong here. */
+  /**
+   * The help texts, by option name, that replace those of options shared with the sequencer
+   * program, whose wording would be wrong for a rollup.
+   */
   static final Map<String, String> DESCRIPTIONS =
       Map.of(
           "--peers",

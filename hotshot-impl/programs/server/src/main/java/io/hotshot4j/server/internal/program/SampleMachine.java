@@ -14,13 +14,16 @@ import io.hotshot4j.support.internal.warmup.WarmUpWorkload;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 
-/** The state machine of the warm-up's throwaway members, with typed calls, a table and events. */
+/**
+ * The state machine that a throwaway network runs to warm up the JVM. It exercises typed calls, a
+ * key-value table and events.
+ */
 final class SampleMachine implements TypedMachine<SampleMachine.Call, String> {
   static final Counters<Integer> TOTALS = Counters.of("totals", Integer.class);
   static final int ROWS = 500;
   private static final int WALLETS = 200;
 
-  /** Adds to a row. */
+  /** A call that adds {@code amount} to the counter with the key {@code row}. */
   record Call(int row, long amount) {}
 
   @Override
@@ -34,7 +37,9 @@ final class SampleMachine implements TypedMachine<SampleMachine.Call, String> {
     return Outcome.done(Long.toString(TOTALS.add(state, call.row, call.amount)));
   }
 
-  /** Returns the call with this number, as the request of an Ethereum wallet. */
+  /**
+   * Returns a sample call derived from {@code number}, as a request signed by an Ethereum wallet.
+   */
   static Request request(Genesis network, int number) {
     Bytes secret = Bytes.wrap(ByteBuffer.allocate(32).putInt(1 + number % WALLETS).array());
     String call = Codec.of(Call.class).encode(new Call(number % ROWS, number)).utf8();

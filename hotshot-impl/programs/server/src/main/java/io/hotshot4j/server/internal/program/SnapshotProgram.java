@@ -17,7 +17,10 @@ final class SnapshotProgram extends StateProgram {
   @Mixin private NodeUrl url = new NodeUrl();
   @Mixin private MemberKey key = new MemberKey();
 
-  /** Returns a token that only the key's holder can compute. It authorizes only a snapshot. */
+  /**
+   * Returns the bearer token with which an operator asks the node for a snapshot. Only the holder
+   * of the node's key can compute it, and it authorizes nothing else.
+   */
   static String token(KeyPair key, String nonce) {
     return Bytes.wrap(key.deriveSecret("snapshot " + nonce)).toHex();
   }

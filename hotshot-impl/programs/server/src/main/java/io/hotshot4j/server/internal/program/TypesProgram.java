@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Writes a machine's types for TypeScript. */
+/** The {@code types} command, which writes a state machine's types as TypeScript declarations. */
 @Command(
     name = "${bundle:program} types",
     description =

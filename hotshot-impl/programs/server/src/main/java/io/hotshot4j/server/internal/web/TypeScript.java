@@ -5,7 +5,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Translates a machine's schemas into the types that the JavaScript client gives its values. */
+/**
+ * Translates a state machine's JSON schemas into TypeScript types for the values that the
+ * JavaScript client accepts and returns.
+ */
 public final class TypeScript {
   private static final String TEMPLATE =
       """
@@ -34,7 +37,10 @@ public final class TypeScript {
         lines(members(schemas.path("tables"), pair)));
   }
 
-  /** Returns the type of the calls. With only one kind of call, the client ignores its name. */
+  /**
+   * Returns the TypeScript type that maps the name of each call to its fields. If the machine has
+   * only one kind of call, any name is allowed, because the client ignores it.
+   */
   private static String calls(JsonNode schema) {
     return schema.path("type").asText().equals("union")
         ? lines(parts(schema.path("cases")))
