@@ -1,11 +1,15 @@
-// The rule of doc/spec/wallets.md#accounts, as far as it needs no L1.
+// The checks of doc/spec/wallets.md#accounts that need no access to L1.
 import { ed25519 } from "@noble/curves/ed25519";
 import { getAddress, hexToString, size } from "viem";
 import { check, hex } from "./bytes.js";
 
 /** @import { Hex } from "viem" */
 
-/** Returns an address or a key in lower case, after it has checked a checksum. @param {string} text */
+/**
+ * Returns an Ethereum address or an Ed25519 public key in lower case. Throws if it is malformed, or
+ * is a mixed-case address with a wrong EIP-55 checksum.
+ * @param {string} text
+ */
 export function parseAccount(text) {
   check(
     /^0x([0-9a-f]{40}|[0-9a-f]{64})$/i.test(text),
@@ -23,7 +27,10 @@ export function parseAccount(text) {
 /** Whether these are 32 bytes that hold an address at either end. @param {Hex} word */
 export const isPadded = (word) => /^0x(0{24}(?!0{16}).{40}|.{40}0{24})$/.test(word);
 
-/** Returns what an account is, if funds would be lost there. @param {Hex} account @param {Hex} [bridge] */
+/**
+ * Returns why funds sent to an account would be lost, such as "the bridge", or null.
+ * @param {Hex} account @param {Hex} [bridge]
+ */
 export function objectionTo(account, bridge) {
   if (isPadded(account)) return "a padded address; remove the 24 zeros";
   if (size(account) !== 20) return isKey(account) ? null : "neither an address nor a valid key";

@@ -53,7 +53,7 @@ export class Bridge {
     this.#genesisHash = genesisHash;
   }
 
-  /** A wallet's user can change its chain at any time. */
+  /** Throws unless the wallet is on the bridge's chain. Its user can switch chains at any time. */
   async requireChain() {
     const id = await this.wallet.chainId();
     if (id !== this.chainId) {
@@ -87,11 +87,19 @@ export class Bridge {
     return this.#read("paid", [index]);
   }
 
-  /** An account that has delegated by EIP-7702 has code, but also a key. @param {Hex} address */
+  /**
+   * Returns whether an address is a contract. An account that has delegated by EIP-7702 is not: it
+   * has code, but also a key.
+   * @param {Hex} address
+   */
   isContract = async (address) =>
     !/^0x($|ef0100)/i.test(await this.wallet.ask("eth_getCode", address, "latest"));
 
-  /** Returns which of the rollup's other contracts an address is, if any. @param {Hex} to */
+  /**
+   * Returns "the light client" or "the stake table" if an address is one of these L1 contracts of
+   * the rollup, where funds would be lost, and otherwise null.
+   * @param {Hex} to
+   */
   async objectionTo(to) {
     await this.#verify();
     if (!(await this.isContract(to))) return null;
@@ -103,7 +111,10 @@ export class Bridge {
     return null;
   }
 
-  /** Returns no bytes if the address lacks the getter. @param {Hex} to @param {string} getter */
+  /**
+   * Calls a contract's getter, and returns its result, or "0x" if the call reverts.
+   * @param {Hex} to @param {string} getter
+   */
   async #probe(to, getter) {
     try {
       return hex(
@@ -129,7 +140,10 @@ export class Bridge {
     value: numberToHex(gwei * 10n ** 9n),
   });
 
-  /** Throws if a transaction would fail. @param {Hex} data @param {bigint} gwei */
+  /**
+   * Estimates the gas of a call to the bridge, and throws if the call would fail.
+   * @param {Hex} data @param {bigint} gwei
+   */
   estimate = (data, gwei) => this.wallet.ask("eth_estimateGas", this.#transaction(data, gwei));
 
   /** @param {Hex} data @param {bigint} gwei @returns {Promise<Hex>} */
@@ -156,7 +170,7 @@ export class Bridge {
   }
 
   /**
-   * Returns the transactions with the account's deposits in a range of blocks.
+   * Returns the hashes of the transactions with the wallet's deposits in a range of L1 blocks.
    * @param {number} from @param {number} to
    */
   async deposits(from, to) {
@@ -175,7 +189,11 @@ export class Bridge {
     return listOf(logs).map((log) => hex(log.transactionHash));
   }
 
-  /** Returns the index of a receipt's deposit or withdrawal. @param {RpcTransactionReceipt} receipt @param {bigint} gwei */
+  /**
+   * Returns the index that the bridge logged in a receipt for the wallet's deposit, or for a
+   * claimed withdrawal, of this amount; undefined if there is none.
+   * @param {RpcTransactionReceipt} receipt @param {bigint} gwei
+   */
   indexIn(receipt, gwei) {
     const logs = receipt.logs.filter((log) => hex(log.address) === this.address);
     // A wallet's relayer may send the calls of several accounts in one transaction.

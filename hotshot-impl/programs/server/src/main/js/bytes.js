@@ -27,7 +27,11 @@ export function hex(text) {
   return `0x${text.slice(2).toLowerCase()}`;
 }
 
-/** Unlike Array.from, it believes no claimed length. @type {(json: unknown) => any[]} */
+/**
+ * Returns the value if it is an array, or throws. Unlike Array.from, it does not trust the `length`
+ * of another object.
+ * @type {(json: unknown) => any[]}
+ */
 export function listOf(json) {
   check(Array.isArray(json), "expected an array");
   return json;

@@ -1,4 +1,4 @@
-// Signs, sends and tries calls.
+// Signs, submits and simulates calls of the rollup's state machine.
 import { check, hex, listOf } from "./bytes.js";
 import { requestId } from "./requests.js";
 import { decode, decodeEvent, encode } from "./typed.js";
@@ -6,12 +6,16 @@ import { decode, decodeEvent, encode } from "./typed.js";
 /** @import { Context } from "./hotshot.js" */
 /** @import { Client, Outcome } from "./index.js" */
 
-/** Includes the time that the user takes to sign. */
+/** How long a request stays valid, including the time that the user takes to sign it. */
 const LIFETIME_MILLIS = 600_000;
 
 /** @param {Context} context @param {Client["checkAccount"]} checkAccount */
 export function calls({ nodes, schemas, wallet }, checkAccount) {
-  /** Returns a call's text, after it has checked each account in it. @param {string} name @param {object} fields */
+  /**
+   * Encodes a call as the JSON text to sign, and throws if funds sent to an account in it would be
+   * lost.
+   * @param {string} name @param {object} fields
+   */
   async function textOf(name, fields) {
     const schema = schemas.calls;
     check(schema, "the machine has no typed calls; use sign and submit");
@@ -22,7 +26,11 @@ export function calls({ nodes, schemas, wallet }, checkAccount) {
     return text;
   }
 
-  /** A result that does not fit its type is left out, since the call has run. @param {any} body @returns {Outcome} */
+  /**
+   * Decodes a node's response to a call. A result that does not fit its type is left out rather
+   * than thrown for, since the call has run.
+   * @param {any} body @returns {Outcome}
+   */
   function outcome(body) {
     const done = { height: BigInt(body.height), proven: false };
     if (!("result" in body)) return done;

@@ -26,7 +26,8 @@ export const withoutClasses = (message) =>
     .replace(/: [\w$.]*(Exception|Error|\w\$[A-Z]\w*)(?=: |$)/g, "");
 
 /**
- * Returns an error and those in it, the innermost last. MetaMask wraps a node's error as `data`.
+ * Returns an error and its nested causes, the innermost last. MetaMask wraps a node's error as
+ * `data`.
  * @param {any} error @returns {any[]}
  */
 export function causesOf(error) {
@@ -39,7 +40,10 @@ export function causesOf(error) {
   return [...all].filter(Boolean);
 }
 
-/** Rethrows an error of a wallet or of viem with a code. @param {unknown} cause @returns {never} */
+/**
+ * Rethrows an error of a wallet or of viem as a RollupError.
+ * @param {unknown} cause @returns {never}
+ */
 export function walletFailure(cause, maybeSent = false) {
   const all = causesOf(cause);
   if (all.some(({ code }) => code === 4001)) {

@@ -11,10 +11,16 @@ import { within } from "./time.js";
 
 const MAX_CLAIMS = 1000;
 const MAX_PAGES = 1000;
-/** A call with many recipients must not flood the wallet. */
+/**
+ * The most concurrent L1 checks of whether an account is one of the rollup's contracts, so that a
+ * call with many recipients does not flood the wallet.
+ */
 const MAX_CONTRACT_CHECKS = 8;
 const CONTRACT_CHECK_MILLIS = 3000;
-/** It is signed with an expiry of 0, so it can never run. */
+/**
+ * The text that a wallet signs before a deposit, to show that it can sign calls. It is signed with
+ * an expiry of 0, so it can never run.
+ */
 const TEST_CALL = "This signature shows that your wallet can use its deposit. It costs nothing.";
 
 /** @param {string | null} what */
@@ -23,7 +29,11 @@ const refuse = (what) => check(!what, `funds for this account would be lost: it 
 /** @param {Context} context */
 export function funds(context) {
   const { options, nodes, wallet } = context;
-  /** Spares L1 the question about every old claim when a page polls. @type {Set<bigint>} */
+  /**
+   * The indices of the withdrawals known to be paid out, so that a page that polls does not ask L1
+   * about them again.
+   * @type {Set<bigint>}
+   */
   const paid = new Set();
   /** @type {{ bridge: Bridge, payments: Payments } | undefined} */
   let opened;
@@ -98,7 +108,8 @@ export function funds(context) {
   }
 
   /**
-   * The largest come first, because anybody can send an account many tiny withdrawals.
+   * Yields the wallet's withdrawals that L1 has not paid out yet. The largest come first, because
+   * anybody can send an account many tiny withdrawals.
    * @type {Client["claims"]}
    */
   async function* claims(from = 0n) {

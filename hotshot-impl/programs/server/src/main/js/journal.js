@@ -2,7 +2,7 @@
 
 /** @import { Hex, TextStorage } from "./index.js" */
 /**
- * @typedef {object} Sent A transaction, from before the wallet is asked for it.
+ * @typedef {object} Sent An L1 transaction, recorded before the wallet is asked to send it.
  * @property {string} id
  * @property {string} gwei
  * @property {string} [claimed] the withdrawal's index, if it is a claim
@@ -11,7 +11,7 @@
  * @property {number} leastNonce
  * @property {number} [nonce]
  * @property {Hex} [hash]
- * @property {Hex[]} others the transactions of entries that have ended since
+ * @property {Hex[]} others the transaction hashes of entries removed since this one was added
  */
 
 /** @param {any} entry @returns {entry is Sent} */
@@ -23,11 +23,17 @@ const isValid = (entry) =>
   ) &&
   Array.isArray(entry.others);
 
-/** It reads the storage for each operation, because other tabs share it. */
+/**
+ * Stores the pending L1 transactions of an account. It reads the storage for each operation,
+ * because other tabs share it.
+ */
 export class Journal {
   #key;
   #storage;
-  /** Holds the content instead of a storage that is missing, full or forbidden. @type {string | null} */
+  /**
+   * The entries as JSON while the storage is missing, full or forbidden; otherwise null.
+   * @type {string | null}
+   */
   #unsaved = null;
 
   /** @param {string} key @param {TextStorage} [storage] */
@@ -76,7 +82,11 @@ export class Journal {
     this.#save(rest);
   }
 
-  /** Whether a transaction is that of another entry. @param {Sent} entry @param {Hex} hash @param {number} [nonce] */
+  /**
+   * Returns whether the transaction with this hash or nonce belongs to a journal entry other than
+   * `entry`.
+   * @param {Sent} entry @param {Hex} hash @param {number} [nonce]
+   */
   isOfOther = (entry, hash, nonce) =>
     this.list().some((it) =>
       it.id === entry.id

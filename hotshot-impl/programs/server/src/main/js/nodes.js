@@ -7,11 +7,20 @@ import { sleep } from "./time.js";
 /** @typedef {{ index: number, code: string, message: string, retry: boolean, isReport?: boolean }} Failure */
 
 const ATTEMPT_MILLIS = 15_000;
-/** A node that is busy with queries must not hold a call back for longer. */
+/**
+ * The time limit for asking a node whether it would accept a call, so that a node that is busy with
+ * queries cannot hold the call back for longer.
+ */
 const ADMISSION_MILLIS = 2000;
-/** Without this limit, a node could delay every call until just before the timeout. */
+/**
+ * The response time above which the client prefers another node. Without this limit, a node could
+ * delay every call until just before the timeout.
+ */
 const SLOW_MILLIS = 5000;
-/** On a slow network all nodes are slow, so one that was left is passed over for this long. */
+/**
+ * How long the client avoids switching back to a node that it has left, when the current one is
+ * slow. On a slow network all nodes are slow.
+ */
 const AVOIDANCE_MILLIS = 60_000;
 const MAX_RESPONSE_BYTES = 32 << 20;
 const REFUSALS = ["not_admitted", "refused", "threw"];
@@ -52,15 +61,19 @@ export class Nodes {
     this.#comparesResults = agreeingNodes !== undefined;
   }
 
-  /** Returns the indices of all nodes: the preferred one first, and the one last left at the end. */
+  /**
+   * Returns the indices of all nodes in the order to ask them. The preferred one comes first, and
+   * the one that the client most recently switched away from comes last.
+   */
   #round() {
     const [first, ...rest] = this.#urls.map((_, i) => (this.#preferred + i) % this.#urls.length);
     return [first, ...rest.sort((a, b) => (this.#leftAt.get(a) ?? 0) - (this.#leftAt.get(b) ?? 0))];
   }
 
   /**
-   * Returns the first response that `accept` does not throw for, or for a request the first that
-   * enough nodes give. It stops once they agree on a failure, all refuse, or the time is over.
+   * Asks the nodes in turn, and returns what `accept` makes of the first response that it does not
+   * throw for. For a signed request, enough nodes must report the same outcome. Throws once enough
+   * nodes agree on a failure, all refuse, or the time is over.
    * @template T
    * @param {string} path
    * @param {(body: any) => T} accept
@@ -70,7 +83,10 @@ export class Nodes {
     const deadline = Date.now() + this.#timeout;
     /** @type {Map<number, { outcome: string, body: any }>} */
     const reports = new Map();
-    /** Returns the bodies with the same outcome. @param {number} index @param {string} outcome @param {unknown} body */
+    /**
+     * Records a node's outcome, and returns the bodies of all nodes that reported the same one.
+     * @param {number} index @param {string} outcome @param {unknown} body
+     */
     function report(index, outcome, body) {
       reports.set(index, { outcome, body });
       return [...reports.values()].filter((it) => it.outcome === outcome).map((it) => it.body);
@@ -139,7 +155,8 @@ export class Nodes {
   }
 
   /**
-   * Chooses among the reports of one success, or returns null if it needs more of them.
+   * Chooses the response to return among those that report a call's success at the same height, or
+   * returns null if more nodes must report it.
    * @param {any[]} bodies @param {boolean} hasAskedAll
    */
   #agreed(bodies, hasAskedAll) {
@@ -156,7 +173,8 @@ export class Nodes {
   }
 
   /**
-   * Tries a call at each node once, and throws if enough refuse to admit it and none would.
+   * Simulates a call at each node in turn, and throws if enough nodes refuse to admit it and none
+   * would admit it.
    * @param {string} path @param {string} call
    */
   async requireAdmission(path, call) {
@@ -220,7 +238,8 @@ export class Nodes {
   });
 
   /**
-   * Keeps a node that has answered, unless it was slow.
+   * Makes a node that has answered the first to ask next time. If it was slow, the next node that
+   * was not left recently takes that place instead.
    * @param {number} index
    * @param {number} taken in milliseconds
    */
@@ -243,7 +262,11 @@ export class Nodes {
   }
 }
 
-/** Reports a missing or unreadable response as status 503. @param {string} url @param {RequestInit} request */
+/**
+ * Sends an HTTP request, and returns its status and JSON body. A missing or unreadable response is
+ * reported as status 503.
+ * @param {string} url @param {RequestInit} request
+ */
 async function send(url, request) {
   try {
     const response = await fetch(url, { ...request, redirect: "error" });

@@ -12,14 +12,24 @@ import { Search } from "./transactions.js";
 /** @import { Sent } from "./journal.js" */
 /** @typedef {{ isFinal?: boolean, problem?: string, index?: bigint, deposit?: Deposit, delegated?: `0x${string}` }} Finding */
 
-/** Ethereum finalizes a block within about 20 minutes. */
+/**
+ * The default time to wait for the outcome of a deposit or claim. Ethereum finalizes a block within
+ * about 20 minutes.
+ */
 const TIMEOUT_MILLIS = 1_800_000;
 const FIRST_POLL_MILLIS = 1000;
 const LAST_POLL_MILLIS = 5000;
-/** A failure must outlast a block of 12 s, which could reorganize it away. */
+/**
+ * The number of consecutive polls that must find a transaction failed before that is reported. They
+ * outlast an L1 block of 12 s, which could undo the failure in a reorganization.
+ */
 const FAILED_POLLS = 13;
 
-/** The end of each account's queue. Clients share it, as they share nonces. @type {Map<string, Promise<unknown>>} */
+/**
+ * For each chain and account, a promise that resolves when its next L1 transaction may be sent. All
+ * clients share it, as they share the account's nonces.
+ * @type {Map<string, Promise<unknown>>}
+ */
 const queues = new Map();
 
 export class Payments {
@@ -134,7 +144,8 @@ export class Payments {
   }
 
   /**
-   * A reorganization can change a deposit's index, so L1 is asked after the nodes have delivered it.
+   * Checks the progress of a deposit or claim once. It asks the rollup's nodes before L1, because a
+   * reorganization can change a deposit's index until they have delivered it.
    * @param {Search} search @param {Sent} sent @param {bigint} [expected] its index at the last poll
    * @returns {Promise<Finding>}
    */

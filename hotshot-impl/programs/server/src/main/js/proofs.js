@@ -13,7 +13,10 @@ const LATEST_VERSION = 3;
 const CLOSING_HEADER = hash("header", uint(0, 116));
 const REGIME_KEY = "0x04";
 
-/** Remembers the ends of epochs that it has seen, so keep one for each network. */
+/**
+ * Verifies proofs of a rollup's state. It remembers the committee of each epoch that it has
+ * verified, so keep one for each network.
+ */
 export class Verifier {
   #domain;
   #checkpoint;
@@ -23,7 +26,7 @@ export class Verifier {
   /**
    * @param {Hex} genesis from any node
    * @param {Hex} genesisHash from a trusted source
-   * @param {string} [checkpoint] likewise
+   * @param {string} [checkpoint] the HEIGHT:HASH of an epoch's last block, from a trusted source
    */
   constructor(genesis, genesisHash, checkpoint) {
     check(
@@ -72,7 +75,11 @@ export class Verifier {
     return { value, height: leaf.height, timestamp };
   }
 
-  /** Returns the last end. None is kept unless they lead to the checkpoint. @param {Hex[]} ends */
+  /**
+   * Verifies consecutive end-of-epoch proofs, remembers the epochs, and returns the leaf that ends
+   * the last one. If there is a checkpoint, none is kept unless they lead to it.
+   * @param {Hex[]} ends
+   */
   #acceptEnds(ends) {
     const isTrusted = () =>
       !this.#checkpoint ||
@@ -123,7 +130,8 @@ export class Verifier {
   }
 
   /**
-   * Reads a certificate of the chain's last leaf, checks that it makes the first final, and returns their epoch.
+   * Reads a certificate of the chain's last leaf, checks that it makes the first leaf final, and
+   * returns their epoch.
    * @param {Reader} r @param {Leaf[]} chain @param {number} type
    */
   #checkCertified(r, chain, type) {
@@ -162,7 +170,8 @@ export class Verifier {
 }
 
 /**
- * WebCrypto would not do: it is cofactorless, so one member could spoil every certificate.
+ * Returns whether an Ed25519 signature is valid. WebCrypto would not do: its verification is
+ * cofactorless, so one member could spoil every certificate.
  * @type {(message: Hex, signature: Hex, key: Hex) => boolean}
  */
 const isSigned = (message, signature, key) =>

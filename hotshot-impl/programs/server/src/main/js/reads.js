@@ -7,7 +7,10 @@ import * as typed from "./typed.js";
 /** @import { CallPage, Client, PageOptions, PastCall, Verifier } from "./index.js" */
 /** @typedef {Record<string, string | number | null | undefined>} Parameters */
 
-/** A search of a node's receipts takes about 32 pages for each 256 MiB. */
+/**
+ * The most pages that one search for past calls requests. A node needs about 32 pages for each 256
+ * MiB of receipts that it searches.
+ */
 const MAX_PAGES = 1024;
 
 /** @template T @param {string} kind @param {Record<string, T>} all @param {string} name */
@@ -19,7 +22,11 @@ function named(kind, all, name) {
   return all[name];
 }
 
-/** Returns a cursor, unless it would repeat a page. @param {string} next @param {Parameters} parameters */
+/**
+ * Returns the pagination cursor `next`, or throws if it is not past the request's `from`, which
+ * would repeat a page.
+ * @param {string} next @param {Parameters} parameters
+ */
 function advanced(next, { from, order }) {
   check(
     !from || (order === "descending" ? next < from : next > from),

@@ -12,7 +12,7 @@ const SIGNATURE_DIGITS = 2 * (4 + 65);
 const fields = (types) => Object.entries(types).map(([name, type]) => ({ name, type }));
 
 /**
- * Gives an object further or other properties in its JSON.
+ * Makes an object's JSON form add or override the properties of `inJson`, and returns the object.
  * @template {object} T @param {T} object @param {object} inJson
  */
 const withJson = (object, inJson) =>
@@ -44,7 +44,11 @@ export function typedData(genesisHash, message) {
   };
 }
 
-/** An Ed25519 signature is a byte shorter. @type {typeof api.requestId} */
+/**
+ * Returns a request's ID: the SHA-256 hash of its encoding without the signature. An Ed25519
+ * signature is a byte shorter than an Ethereum one.
+ * @type {typeof api.requestId}
+ */
 export const requestId = (request) =>
   sha256(`0x${hex(request).slice(2, (request.startsWith("0x04") ? 0 : 2) - SIGNATURE_DIGITS)}`);
 

@@ -7,17 +7,26 @@ import { recoverAuthorizationAddress } from "viem/utils";
 /** @import { Bridge } from "./bridge.js" */
 /** @import { Journal, Sent } from "./journal.js" */
 
-/** Providers limit the range of a request for logs, some to 10 blocks. */
+/**
+ * The most blocks in one `eth_getLogs` request. The range shrinks after a failure, because
+ * providers limit it, some to 10 blocks.
+ */
 const WIDEST_RANGE = 640;
 const NARROWEST_RANGE = 10;
-/** The latest blocks are searched again, because logs may lag or be reorganized. */
+/** The number of latest blocks that are searched again, because logs may lag or be reorganized. */
 const OVERLAP = 8;
 /** The most deposits that one poll looks at. */
 const MAX_CANDIDATES = 8;
-/** Anybody can copy an authorization, so its real sponsor may follow some blocks later. */
+/**
+ * The number of later blocks searched for transactions that carry the account's EIP-7702
+ * authorization. Anybody can copy one, so its real sponsor may follow some blocks later.
+ */
 const SPONSOR_BLOCKS = 64;
 
-/** Each poll makes a bounded number of requests, whatever the wallet answers. */
+/**
+ * Searches L1 for the outcome of one deposit or claim. Each poll makes a bounded number of
+ * requests, whatever the wallet answers.
+ */
 export class Search {
   #bridge;
   #wallet;
@@ -27,7 +36,11 @@ export class Search {
   #range = WIDEST_RANGE;
   /** @type {Set<Hex>} */
   #unrelated = new Set();
-  /** The block that has used the nonce is above the first of these, and at most the second. @type {number[]} */
+  /**
+   * The bisection range for the block that used the transaction's nonce: it is above the first
+   * number, and at most the second.
+   * @type {number[]}
+   */
   #bounds = [];
   #finalized = -1;
 
@@ -112,7 +125,11 @@ export class Search {
       await this.#wallet.ask("eth_getTransactionCount", this.#wallet.account, numberToHex(block)),
     ) > Number(this.#sent.nonce);
 
-  /** Finds a deposit without its hash, however old it is. @param {number} head */
+  /**
+   * Searches the bridge's logs for the deposit's transaction, which works without its hash, however
+   * old it is.
+   * @param {number} head
+   */
   async #inLogs(head) {
     const sent = this.#sent;
     const to = Math.min(head, this.#from + this.#range - 1);
@@ -142,8 +159,8 @@ export class Search {
 
   /**
    * Bisects for the transaction with the nonce, one step in each poll. A missing log would not
-   * prove a cancellation. If an authorization has used the nonce, this returns the transactions
-   * that have it, as in doc/design/payments.md.
+   * prove a cancellation. If an EIP-7702 authorization has used the nonce, this returns the
+   * transactions that carry it, as in doc/design/payments.md.
    * @param {number} head
    */
   async #byNonce(head) {
@@ -190,7 +207,11 @@ export class Search {
     return transactions.filter((_, index) => valid[index]);
   }
 
-  /** Whether it has a valid authorization by the account, with the nonce. @param {RpcTransaction} transaction */
+  /**
+   * Returns whether a transaction carries a valid EIP-7702 authorization by the wallet's account,
+   * with the nonce of the payment being searched for.
+   * @param {RpcTransaction} transaction
+   */
   async #authorizes({ authorizationList }) {
     for (const { address, r, s, ...numbers } of authorizationList ?? []) {
       const [chainId, nonce] = [Number(numbers.chainId), Number(numbers.nonce)];

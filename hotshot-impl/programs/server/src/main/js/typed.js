@@ -6,7 +6,7 @@ import { check, hex } from "./bytes.js";
 /** @import { Emitted, Hex, PastCall } from "./index.js" */
 
 /**
- * A type. It has only the members that belong to its `type`.
+ * A node's description of a value's type. It has only the members that belong to its `type`.
  * @typedef {{ type: string, name: string, min: string, max: string,
  *   item: Schema, fields: Schema[], cases: Schema[] }} Schema
  * @typedef {object} Schemas
@@ -58,7 +58,8 @@ const escapeUnit = (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "
 const quote = (text) => `"${text.replace(/["\\]|[^ -~]/g, escapeUnit)}"`;
 
 /**
- * Returns the value's only encoding, and collects its accounts as they were given.
+ * Returns a value's canonical JSON, or throws if it does not fit the schema. Adds the accounts in
+ * it to `accounts`, spelled as they were given.
  * @type {(schema: Schema, value: any, name: string, accounts?: Set<string>) => string}
  */
 export function encode({ type, min, max, item, fields, cases }, value, name, accounts) {
@@ -123,7 +124,10 @@ export function encode({ type, min, max, item, fields, cases }, value, name, acc
   throw new Error(`${name} has the type ${type}, which needs a newer client`);
 }
 
-/** Returns the value of parsed JSON, or throws. @type {(schema: Schema, json: any) => any} */
+/**
+ * Converts parsed JSON to a value of the schema's type, or throws.
+ * @type {(schema: Schema, json: any) => any}
+ */
 export function decode(schema, json) {
   const value = revived(schema, json);
   encode(schema, value, "the value");
@@ -148,7 +152,10 @@ function revived(schema, json) {
 /** @param {Schema} schema @param {Hex} bytes */
 export const decodeBytes = (schema, bytes) => decode(schema, JSON.parse(hexToString(bytes)));
 
-/** Returns undefined for bytes of another type. @param {Schema | undefined} schema @param {Hex} bytes */
+/**
+ * Decodes bytes, or returns undefined if there is no schema or they do not fit it.
+ * @param {Schema | undefined} schema @param {Hex} bytes
+ */
 function tryDecode(schema, bytes) {
   try {
     return schema ? decodeBytes(schema, bytes) : undefined;
@@ -173,8 +180,9 @@ export function decodeCall({ calls }, data) {
 }
 
 /**
- * Pairs the parts of a key, or its first ones, with their types. The schema comes from a node, so
- * it must not choose the order: it could have another entry proved.
+ * Pairs the fields of a table key, or its first ones, with their types. Throws unless the schema
+ * has them in the caller's order: it comes from a node, which could otherwise reorder them and
+ * prove another entry.
  * @param {Schema} schema @param {any} key @returns {[Schema, any][]}
  */
 function keyParts(schema, key) {
@@ -208,15 +216,18 @@ export function keyText(schema, key) {
   ).join("/");
 }
 
-/** Returns an entry's key in the store. @param {string} table @param {Schema} schema @param {any} key */
+/**
+ * Returns the raw key in the state store for a key of the table with this name.
+ * @param {string} table @param {Schema} schema @param {any} key
+ */
 export function storeKey(table, schema, key) {
   encode(schema, key, "the key");
   return stringToHex(`${table}/${keyText(schema, key)}`);
 }
 
 /**
- * Returns the store's keys that a key could have under another schema. Hex with capitals keeps them
- * as a string, and loses them as an account or bytes.
+ * Returns the other raw keys under which a table key could be stored if the node's schema were
+ * false. Hex digits keep their capitals as a string, and lose them as an account or bytes.
  * @param {string} table @param {Schema} schema @param {any} key
  */
 export function otherSpellings(table, schema, key) {

@@ -36,7 +36,7 @@ export async function findWallets() {
 }
 
 export class Wallet {
-  /** Whether it has made a valid signature for its account. */
+  /** Whether the wallet has made a valid signature for its account. */
   hasSigned = false;
   #genesisHash;
 
@@ -79,7 +79,11 @@ export class Wallet {
 
   chainId = () => getChainId(this.client).catch(walletFailure);
 
-  /** Returns an encoded request whose signature nodes accept. @param {string} call @param {bigint} expiry */
+  /**
+   * Has the wallet sign a call, and returns the encoded request. Throws if nodes would not accept
+   * the signature.
+   * @param {string} call @param {bigint} expiry
+   */
   async sign(call, expiry) {
     const [sequence] = crypto.getRandomValues(new BigUint64Array(1));
     const message = { account: this.client.account.address, call, sequence, expiry };
@@ -97,7 +101,11 @@ export class Wallet {
     return encodeRequest(message, signature);
   }
 
-  /** Follows EIP-3326 and EIP-3085. @param {L1Options} l1 */
+  /**
+   * Switches the wallet to the L1 chain (EIP-3326), adding the chain if the wallet lacks it
+   * (EIP-3085).
+   * @param {L1Options} l1
+   */
   async switchChain({ chainId: id, url, name = `Chain ${id}` }) {
     const chainId = numberToHex(Number(id));
     const change = async () => {
