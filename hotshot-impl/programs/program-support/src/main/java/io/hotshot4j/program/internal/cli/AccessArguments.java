@@ -10,7 +10,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The options that control TLS for an HTTP API and who may submit through it. */
+/**
+ * The command-line options that turn on TLS for an HTTP API and restrict who may submit
+ * transactions through it.
+ */
 public final class AccessArguments {
   @Spec(Spec.Target.MIXEE)
   private @Nullable CommandSpec spec;
@@ -43,7 +46,7 @@ public final class AccessArguments {
   private @Nullable Path submitTokens;
 
   /**
-   * Returns the access settings.
+   * Returns the TLS files and the file of bearer tokens that these options name.
    *
    * @throws ParameterException if only one of the certificate and the key is given
    */

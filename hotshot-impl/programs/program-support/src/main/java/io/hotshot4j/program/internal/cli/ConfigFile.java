@@ -35,7 +35,7 @@ public final class ConfigFile {
   /** Matches a trailing comment. A {@code #} without a space before it belongs to the value. */
   private static final Pattern COMMENT = Pattern.compile("(?:^|\\s)#.*");
 
-  /** A value, whether it was in quotes, and the line that sets it. */
+  /** One configuration setting: its value, whether that was in quotes, and its file and line. */
   public record Setting(String value, boolean isQuoted, Path file, int line) {
     /** Returns the file and line, for messages. */
     String place() {
@@ -50,9 +50,10 @@ public final class ConfigFile {
   }
 
   /**
-   * Reads a file that may set the given names.
+   * Reads a configuration file that may set only the options in {@code names}.
    *
-   * @throws ProgramException with the position of an error and the allowed values
+   * @throws ProgramException if the file is unreadable or invalid. The message gives the line, and
+   *     the valid names if a name is unknown
    */
   public static ConfigFile read(Path file, Collection<String> names) {
     Map<String, Setting> settings = new HashMap<>();
@@ -115,7 +116,7 @@ public final class ConfigFile {
     return Optional.ofNullable(settings.get(name)).filter(setting -> !setting.value().isEmpty());
   }
 
-  /** Returns the line that sets a name to an empty value. */
+  /** Returns the setting for a name only if its value is empty, which {@link #find} ignores. */
   Optional<Setting> findEmpty(String name) {
     return Optional.ofNullable(settings.get(name)).filter(setting -> setting.value().isEmpty());
   }

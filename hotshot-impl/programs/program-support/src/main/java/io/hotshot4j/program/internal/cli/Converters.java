@@ -38,7 +38,10 @@ public final class Converters {
     }
   }
 
-  /** One L1 provider's URL, or a comma-separated list, which {@link ProviderUrls#of} splits. */
+  /**
+   * Parses one L1 provider's URL, or a comma-separated list, into a single URI.
+   * {@link ProviderUrls#of} splits it again.
+   */
   public static final class Provider implements ITypeConverter<URI> {
     @Override
     public URI convert(String value) {
@@ -57,7 +60,7 @@ public final class Converters {
     }
   }
 
-  /** An address of Ethereum. */
+  /** Parses an Ethereum address. */
   public static final class Account implements ITypeConverter<EthereumAddress> {
     @Override
     public EthereumAddress convert(String value) {
@@ -65,7 +68,10 @@ public final class Converters {
     }
   }
 
-  /** The step of an inbox or a bridge, in L1 blocks. */
+  /**
+   * Parses the step of an inbox or bridge contract: members read the contract's messages only up to
+   * L1 blocks whose numbers are multiples of the step.
+   */
   public static final class Step implements ITypeConverter<Long> {
     @Override
     public Long convert(String value) {
@@ -73,7 +79,10 @@ public final class Converters {
     }
   }
 
-  /** The window of an inbox or a bridge. */
+  /**
+   * Parses how long a message from L1 to the network may stay unconfirmed before a bridge contract
+   * refuses deposits, from 1 minute to 30 days.
+   */
   public static final class Window implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String value) {
@@ -126,7 +135,7 @@ public final class Converters {
     }
   }
 
-  /** A namespace, an unsigned 64-bit number. */
+  /** Parses a namespace: the unsigned 64-bit number that assigns a transaction to a rollup. */
   public static final class Namespace implements ITypeConverter<Long> {
     @Override
     public Long convert(String value) {
@@ -137,7 +146,7 @@ public final class Converters {
     }
   }
 
-  /** A hash. */
+  /** Parses a 32-byte hash, written as {@code 0x} and 64 hex digits. */
   public static final class HashValue implements ITypeConverter<Hash> {
     @Override
     public Hash convert(String value) {
@@ -182,7 +191,7 @@ public final class Converters {
     }
   }
 
-  /** Origins of web pages. */
+  /** Parses the comma-separated origins of the web pages that may read an HTTP API (CORS). */
   public static final class Origins implements ITypeConverter<PageOrigins> {
     @Override
     public PageOrigins convert(String value) {
@@ -259,7 +268,11 @@ public final class Converters {
     }
   }
 
-  /** Runs a parser whose {@link IllegalArgumentException} says what is allowed. */
+  /**
+   * Parses an option's value, stripped of white space. If the parser throws an
+   * {@link IllegalArgumentException}, its message becomes the usage error, so it must say what is
+   * allowed.
+   */
   public static <T> T parsed(String value, Function<String, T> parser) {
     try {
       return parser.apply(value.strip());
@@ -281,7 +294,10 @@ public final class Converters {
     }
   }
 
-  /** Returns the parser's result, or says what the value was expected to be. */
+  /**
+   * Returns the parser's result. If the parser throws an {@link IllegalArgumentException}, throws a
+   * usage error that says that {@code value} is not {@code expected}.
+   */
   public static <T> T parse(String value, Supplier<T> parser, String expected) {
     try {
       return parser.get();

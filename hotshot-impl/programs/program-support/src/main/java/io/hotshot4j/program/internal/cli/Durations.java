@@ -12,7 +12,7 @@ public final class Durations {
   private Durations() {}
 
   /**
-   * Parses one or more numbers with units.
+   * Parses a duration that is written as one or more numbers with units, such as {@code 1m30s}.
    *
    * @throws IllegalArgumentException if the text is something else
    */

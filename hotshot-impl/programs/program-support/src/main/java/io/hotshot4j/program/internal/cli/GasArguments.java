@@ -5,7 +5,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** Limits what a writer spends on L1. */
+/** The options that limit the gas and the gas price of a program that posts to L1. */
 public final class GasArguments {
 
   @Option(

@@ -13,7 +13,10 @@ import picocli.CommandLine.Model.OptionSpec;
  * @param hidden the options to leave out
  */
 public record HelpText(Map<String, String> descriptions, Set<String> hidden) {
-  /** Applies the changes. Options are immutable, so all are replaced, which keeps their order. */
+  /**
+   * Changes the descriptions of a command's options and hides some, as this record specifies.
+   * Picocli's options are immutable, so all are replaced, which keeps their order.
+   */
   public void applyTo(CommandSpec spec) {
     for (OptionSpec option : List.copyOf(spec.options())) {
       String name = option.longestName();

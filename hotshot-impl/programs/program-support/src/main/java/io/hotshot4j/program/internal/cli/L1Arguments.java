@@ -17,12 +17,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options for the L1 providers and the account that pays there. */
+/** The options for the L1 JSON-RPC providers and the account that pays for L1 transactions. */
 public final class L1Arguments {
-  /** The time limit for a provider's response. */
+  /** The time limit for a response from an L1 JSON-RPC provider. */
   public static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  /** The environment variables of the options that an EVM node shares with the adaptor. */
+  /**
+   * The environment variable for each option that an EVM rollup node shares with the adaptor, the
+   * program that connects a rollup's own node to sequencers and L1.
+   */
   public static final Map<String, String> VARIABLES =
       Map.of(
           "--l1-provider", "ESPRESSO_ZKEVM_L1_PROVIDER or ESPRESSO_SEQUENCER_L1_PROVIDER",
@@ -57,17 +60,20 @@ public final class L1Arguments {
     return providers.isEmpty() ? providers : ProviderUrls.of(providers);
   }
 
-  /** Returns the mnemonic, which must be given. */
+  /** Returns the paying wallet's mnemonic, or throws {@link ProgramException} if none is given. */
   public String requiredMnemonic() {
     return mnemonic().orElseThrow(() -> new ProgramException("--sequencer-mnemonic is required"));
   }
 
-  /** Returns the mnemonic, if one is given, after checking its form. */
+  /** Returns the paying wallet's mnemonic, if one is given, after checking its form. */
   public Optional<String> mnemonic() {
     return payer().map(valid -> mnemonic);
   }
 
-  /** Returns the key that pays, if one is given. See {@link Payer#key} for when this asks L1. */
+  /**
+   * Returns the key of the L1 account that pays, if a mnemonic is given. Queries L1 only if earlier
+   * releases derived another key from that mnemonic; see {@link Payer#key}.
+   */
   public Optional<EthereumKey> key() {
     return payer().map(this::key);
   }

@@ -6,8 +6,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks an option that turns a protection on. An empty environment variable or line in the
- * configuration file is refused for it, instead of counting as unset.
+ * Marks an option that must not be set to an empty value in the environment or the configuration
+ * file. Such a value normally counts as unset, which would silently turn off a protection such as
+ * TLS.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.FIELD)

@@ -18,14 +18,18 @@ public final class Passwords {
 
   private Passwords() {}
 
-  /** Returns the password, if one was given. */
+  /**
+   * Returns the first line of {@code file}, or if that is null the value of the environment
+   * variable. Returns empty if neither gives a password.
+   */
   public static Optional<char[]> find(
       @Nullable Path file, String variable, Map<String, String> environment) {
     return find("password", file, variable, environment);
   }
 
   /**
-   * Returns the secret, if one was given.
+   * Returns a secret: the first line of {@code file}, or if that is null the value of the
+   * environment variable. Returns empty if neither is given.
    *
    * @param what the kind of secret, for error messages
    * @throws ProgramException if the file cannot be used
@@ -58,8 +62,8 @@ public final class Passwords {
   }
 
   /**
-   * Returns the path of a file that holds a secret, if it exists. Otherwise the error does not show
-   * it, because the user may have given the secret instead.
+   * Returns the path of a secret's file, or throws if the file does not exist. The error omits the
+   * path, because the user may have given the secret itself in its place.
    */
   private static Path existing(String what, Path file) {
     if (!Files.exists(file)) {

@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** The options of every command that pays. */
+/**
+ * The options of every command that pays for an L1 transaction: the maximum gas price, and the
+ * journal directory that records each transaction before it is sent.
+ */
 public final class PaymentArguments {
   private static final String VARIABLE = "HOTSHOT4J_JOURNAL";
 
@@ -39,8 +42,9 @@ public final class PaymentArguments {
   private long maxGasPrice;
 
   /**
-   * Returns options that journal each payment, so that repeating a command that has not succeeded
-   * resumes the payment instead of paying twice.
+   * Returns the settings for a command's L1 transactions. They record each payment in a journal on
+   * disk, so that repeating a command that has not succeeded resumes the payment instead of paying
+   * twice.
    */
   public PaymentOptions options(Subcommand command) {
     Optional<Path> directory;
@@ -59,8 +63,8 @@ public final class PaymentArguments {
   }
 
   /**
-   * Marks another command's journaled payment, given by its transaction, as complete once this
-   * command succeeds.
+   * Marks the L1 transaction that another command has sent as complete in the payment journal, once
+   * {@code command} succeeds.
    */
   public void adopt(Subcommand command, Hash transaction) {
     Optional<Path> directory;

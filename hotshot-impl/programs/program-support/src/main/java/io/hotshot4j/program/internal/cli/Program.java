@@ -24,7 +24,7 @@ public abstract class Program implements Callable<Integer> {
     this.environment = environment;
   }
 
-  /** Returns the names of the program that offers this command. */
+  /** Returns the command names and environment variable prefixes of the enclosing program. */
   public final ProgramNames names() {
     return names;
   }
@@ -49,7 +49,7 @@ public abstract class Program implements Callable<Integer> {
     print(program().getErr(), line);
   }
 
-  /** Returns the error of a program whose arguments do not begin with one of its commands. */
+  /** Returns the usage error for arguments that do not begin with a known subcommand. */
   protected final ParameterException noSuchCommand(List<String> words, String expected) {
     // Echo only a plain word, because anything else may be an option with a secret.
     boolean isWord = !words.isEmpty() && words.get(0).matches("[a-zA-Z-]{1,20}");

@@ -5,11 +5,12 @@ import java.util.Map;
 
 /**
  * The names under which a program offers the shared commands, and the prefixes of their environment
- * variables. Help text refers to a component as in <code>${bundle:program}</code>.
+ * variables. Help text refers to a record component as in <code>${bundle:program}</code>.
  *
  * @param keys the command that creates a key
- * @param stakes the command that manages a stake table
- * @param settings the names of the settings for which this program lacks the usual option, by ID
+ * @param stakes the command that manages the stake table contract on L1
+ * @param settings this program's own names for settings that the library's messages recommend, by
+ *     setting ID. They override the usual option names
  */
 public record ProgramNames(
     String program,
@@ -34,7 +35,10 @@ public record ProgramNames(
         Map.of());
   }
 
-  /** Returns a copy for a command that has its own name for a setting. */
+  /**
+   * Returns a copy in which messages refer to the setting with this ID by {@code name}, for a
+   * command whose option differs from the usual one.
+   */
   public ProgramNames with(String settingId, String name) {
     Map<String, String> all = new HashMap<>(settings);
     all.put(settingId, name);
@@ -46,7 +50,10 @@ public record ProgramNames(
     return "'" + program + " " + words + "'";
   }
 
-  /** Returns the program's option or command for each setting that the library advises, by ID. */
+  /**
+   * Returns this program's option or command for each setting that the library's error and log
+   * messages may recommend, by setting ID.
+   */
   public Map<String, String> allSettings() {
     Map<String, String> all = new HashMap<>();
     all.put("FIRST_START", "--first-start");

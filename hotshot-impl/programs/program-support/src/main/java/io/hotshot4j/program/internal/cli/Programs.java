@@ -35,10 +35,10 @@ import picocli.CommandLine.ParameterException;
 
 /** Behaviour shared by all programs: environment variables and one-line error messages. */
 public final class Programs {
-  /** The time limit for closing. By default, Kubernetes kills a process after 30 s. */
+  /** The time limit for closing at shutdown. By default, Kubernetes kills a process after 30 s. */
   private static final long CLOSE_SECONDS = 25;
 
-  /** The system property with the default parent of data directories. The launchers set it. */
+  /** The system property with the default parent of data directories. Launch scripts set it. */
   private static final String STATE_PROPERTY = "hotshot4j.state";
 
   private final Sources sources;
@@ -89,7 +89,10 @@ public final class Programs {
     }
   }
 
-  /** Makes the advice in the library's messages name this program's options, process-wide. */
+  /**
+   * Makes the library's error and log messages recommend this program's options instead of Java
+   * calls. It sets system properties, so it affects the whole process.
+   */
   public static void nameSettings(ProgramNames names) {
     names.allSettings().forEach((id, name) -> System.setProperty(SettingName.property(id), name));
   }
@@ -132,7 +135,10 @@ public final class Programs {
     return storage == null ? Optional.of(stateRoot().resolve(name)) : storage.directory();
   }
 
-  /** Waits until a node has ended, closes it and returns the exit code. A signal closes it too. */
+  /**
+   * Waits until {@code ended} completes, closes the node and returns the exit code 0. The node is
+   * also closed if a signal shuts the JVM down.
+   */
   public static int runUntil(CompletionStage<?> ended, AutoCloseable node) {
     try {
       closeAtExit(node);
@@ -243,8 +249,8 @@ public final class Programs {
   }
 
   /**
-   * Reports a failure and returns the exit code. An expected one takes one line; any other is a
-   * bug, and gets its stack trace.
+   * Reports a command's failure and returns the exit code. A {@link ProgramException} is printed as
+   * one line; any other exception is a bug, and gets its stack trace.
    */
   private static int fail(CommandLine commandLine, Exception failure) {
     boolean isBug = !(failure instanceof ProgramException);
@@ -272,7 +278,10 @@ public final class Programs {
     err.flush();
   }
 
-  /** Runs the command of a group that the first argument names, or else the group itself. */
+  /**
+   * Runs the subcommand that the first argument names, and returns its exit code. If there is no
+   * such subcommand, runs the parent command {@code group} with all arguments.
+   */
   public static int runNamed(
       Object group,
       ProgramNames names,

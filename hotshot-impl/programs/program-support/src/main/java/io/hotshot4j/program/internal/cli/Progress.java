@@ -15,7 +15,7 @@ public final class Progress {
 
   /** One attempt at a step. It throws, with the reason, until the step is done. */
   public interface Step<T> {
-    /** Returns the result. */
+    /** Returns the step's result, or throws an {@link IOException} that says why it is not done. */
     T attempt() throws IOException;
   }
 
@@ -24,7 +24,7 @@ public final class Progress {
   private final Scheduler time;
   private final long start;
 
-  /** Starts the time limit of all steps together. */
+  /** Creates an instance and starts its time limit, which applies to all steps together. */
   public Progress(Consumer<String> out, Duration limit, Scheduler time) {
     this.out = out;
     this.limit = limit;

@@ -11,7 +11,10 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Refuses a misplaced secret before any other message can quote it. */
+/**
+ * Detects a secret that is given in the wrong place, such as a key instead of its file's name, and
+ * refuses it before another error message can quote it.
+ */
 final class SecretOptions {
   private static final int MIN_WORDS = 12;
 
@@ -22,7 +25,10 @@ final class SecretOptions {
 
   private SecretOptions() {}
 
-  /** Returns whether an option names the file of a secret that could look like a path. */
+  /**
+   * Returns whether an option names a file with a password, a token or the secret of a paying L1
+   * account. Such a secret, if given directly by mistake, could look like a path.
+   */
   static boolean isPasswordFile(OptionSpec option) {
     return option.longestName().matches(".*-(password|token|payer)-file");
   }

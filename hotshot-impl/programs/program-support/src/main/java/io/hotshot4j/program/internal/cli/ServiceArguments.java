@@ -84,7 +84,8 @@ public final class ServiceArguments {
    * With the prefix {@code P_}, the variable for {@code --log-level} is {@code P_LOG_LEVEL}.
    *
    * @param arguments an object whose fields declare the program's own options
-   * @param others the variables with another name, or for options that are declared elsewhere
+   * @param others the variables that do not follow this rule, or whose options are declared
+   *     elsewhere, by option name
    */
   public static Map<String, String> variables(
       String prefix, Object arguments, Map<String, String> others) {

@@ -37,9 +37,9 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
   private static final String ENVIRONMENT = "environment";
 
   /**
-   * The delimiter around the option's name, with which a default path is prefixed because Picocli
-   * does not tell a converter where a value is from. No argument or path can contain this
-   * character.
+   * The delimiter in {@code TAG + option name + TAG + path}, the form in which a path from the
+   * environment or the configuration file reaches its converter. Picocli does not tell a converter
+   * where a value is from. No argument or path can contain this character.
    */
   private static final String TAG = "\0";
 
@@ -50,7 +50,7 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
   private boolean hasJoinedStorage;
 
   /**
-   * Creates the sources of a program.
+   * Creates the resolver of a program's option values.
    *
    * @param variables maps each option's name to its environment variable
    */
@@ -97,7 +97,10 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
     return option.type().equals(Path.class) || option.type().equals(Storage.class);
   }
 
-  /** Returns an option's environment variable, or "". Of "A or B", it is the first that is set. */
+  /**
+   * Returns the name of an option's environment variable, or "" if it has none. If the option has
+   * alternatives, written "A or B", returns the first that is set, or else that whole text.
+   */
   String variable(ArgSpec argument) {
     String names =
         argument instanceof OptionSpec option
@@ -148,9 +151,9 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
   }
 
   /**
-   * Refuses a value that ends in another setting, as after appending to a file that has no final
-   * newline. A data directory that already has such a name is accepted, because it holds the newest
-   * safety record.
+   * Refuses an option value that ends in another setting, as after appending to a file that has no
+   * final newline. A data directory that already has such a name is accepted, because it holds the
+   * newest record of what the node has signed.
    */
   private void refuseJoinedLines(CommandSpec program, List<String> names) {
     Pattern joined =
@@ -176,7 +179,10 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
     }
   }
 
-  /** Returns whether the name of the existing data directory ends in another setting. */
+  /**
+   * Returns whether the name of the existing data directory ends in the text of another setting,
+   * because two lines of configuration were joined by mistake.
+   */
   static boolean hasJoinedStorage(CommandSpec program) {
     return program.defaultValueProvider() instanceof Sources sources && sources.hasJoinedStorage;
   }
@@ -200,14 +206,20 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
     }
   }
 
-  /** Describes the variable or line that sets an option without a value to the empty string. */
+  /**
+   * Returns, for a message, the environment variable or configuration line that sets an option to
+   * the empty string, if any. Call it only for an option that has no other value.
+   */
   private Optional<String> emptyPlace(OptionSpec option) {
     return environment.containsKey(variable(option))
         ? Optional.of("the environment variable " + variable(option))
         : file.findEmpty(name(option)).map(setting -> name(option) + " in " + setting.place());
   }
 
-  /** Returns the places that set a path to an empty value, which counts as unset. */
+  /**
+   * Describes each environment variable or configuration line that sets a path option to an empty
+   * value, which counts as unset.
+   */
   static List<String> emptyPaths(CommandSpec program) {
     return program.defaultValueProvider() instanceof Sources sources
         ? program.options().stream()
@@ -297,7 +309,7 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
     return argument instanceof OptionSpec option ? file.find(name(option)) : Optional.empty();
   }
 
-  /** Where a value comes from that is not on the command line, for a message. */
+  /** Describes the environment variable or configuration line that sets an option, if any. */
   Optional<String> place(ArgSpec argument) {
     return fromEnvironment(argument)
         .map(value -> "the environment variable " + variable(argument))
@@ -305,8 +317,8 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
   }
 
   /**
-   * Returns the name of an option if the user has set it, followed by the place unless that is the
-   * command line.
+   * Returns the name of an option if the user has set it. Unless it was set on the command line,
+   * the name is followed by the environment variable or configuration line.
    */
   public static Optional<String> whereSet(CommandSpec program, String name) {
     if (program.commandLine().getParseResult().hasMatchedOption(name)) {

@@ -25,7 +25,8 @@ public final class SqliteLibrary {
   private SqliteLibrary() {}
 
   /**
-   * Loads the library, from the data directory if the temporary directory does not allow execution.
+   * Loads SQLite's native library. If the temporary directory does not allow execution, the library
+   * is extracted to the data directory {@code storage} instead.
    *
    * @throws ProgramException if no directory allows it
    */
@@ -37,8 +38,8 @@ public final class SqliteLibrary {
   }
 
   /**
-   * Loads the library and deletes the extracted copy. The driver would delete it only at a normal
-   * exit, so each kill would leave one behind.
+   * Loads SQLite's native library, and deletes the copy that the driver has extracted. The driver
+   * would delete it only at a normal exit, so each kill would leave one behind.
    */
   private static synchronized void load() {
     Properties properties = System.getProperties();
@@ -82,8 +83,8 @@ public final class SqliteLibrary {
   }
 
   /**
-   * Returns an empty directory for the library inside the data directory. It removes any copy left
-   * by a process that was killed while loading.
+   * Returns an empty directory for SQLite's native library inside the data directory. It removes
+   * any copy left by a process that was killed while loading.
    */
   private static Path emptied(Path storage) {
     try (NodeHome state = Programs.expecting(NodeHome.of(storage)::lock, NodeException.class)) {

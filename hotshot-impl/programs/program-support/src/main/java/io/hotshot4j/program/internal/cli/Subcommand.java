@@ -24,7 +24,7 @@ public abstract class Subcommand extends Program {
   private Scheduler time = Scheduler.SYSTEM;
   private Function<List<URI>, L1Client> connector = L1Client::open;
 
-  /** Replaces real time and the way to reach providers, for a simulation. */
+  /** Replaces the command's clock and its factory of L1 clients, for a simulation. */
   public final void runIn(Scheduler scheduler, Function<List<URI>, L1Client> clients) {
     time = scheduler;
     connector = clients;
@@ -35,7 +35,10 @@ public abstract class Subcommand extends Program {
     return time;
   }
 
-  /** Returns the command's one client of these providers, which is closed when it ends. */
+  /**
+   * Returns an L1 client for these provider URLs. The command opens one client per list of URLs,
+   * and closes it when the command ends.
+   */
   protected final L1Client open(List<URI> providers) {
     if (providers.isEmpty()) {
       throw new ProgramException("--l1-provider is required: the JSON-RPC URL of L1");
@@ -48,8 +51,9 @@ public abstract class Subcommand extends Program {
   }
 
   /**
-   * Marks the payments so far as complete in the journal, so that an identical command pays again.
-   * A failure is only a warning: the command has succeeded, and an error would invite a repeat.
+   * Marks the L1 payments that this command has made so far as complete in the payment journal, so
+   * that an identical command pays again instead of resuming them. A failure is only a warning: the
+   * command has succeeded, and an error would invite a repeat.
    */
   protected final void completePayments() throws InterruptedException {
     try {
@@ -62,7 +66,7 @@ public abstract class Subcommand extends Program {
     }
   }
 
-  /** Does the job. */
+  /** Does the subcommand's work. If it returns normally, the exit code is 0. */
   protected abstract void run() throws IOException, InterruptedException;
 
   @Override

@@ -31,7 +31,7 @@ final class UserPaths {
       Pattern.compile("\\$\\{([A-Za-z_]\\w*)}|(?<![\\p{L}\\p{N}])\\$([A-Za-z_]\\w*)");
 
   /**
-   * A path as it was given.
+   * A path as the user wrote it, before quotes are removed and variables are expanded.
    *
    * @param mayHaveComment whether it is the unquoted rest of a line that no shell has read
    * @param file the configuration file that it is from
@@ -52,10 +52,10 @@ final class UserPaths {
   }
 
   /**
-   * Converts a path. A relative one in a configuration file that is not in the working directory is
-   * also looked for beside that file.
+   * Converts the user's text to a path. A relative path from a configuration file is resolved
+   * against the working directory, unless it exists only in that file's directory.
    *
-   * @throws TypeConversionException with the cause
+   * @throws TypeConversionException if the text is empty, ambiguous or not a valid path
    */
   Path path(Written written) {
     String text = meaning(written);
@@ -64,8 +64,9 @@ final class UserPaths {
   }
 
   /**
-   * Converts a data directory. If a relative path could mean two places, the one that holds state
-   * is preferred, because the wrong one would give the node a new identity.
+   * Converts the user's text to a data directory, or to no directory if it is {@code memory}. If a
+   * relative path could refer to the working directory or to the configuration file's, the one with
+   * a node's state is preferred, because the wrong one would give the node a new identity.
    */
   Storage storage(Written written) {
     if (written.text().isEmpty() && Directories.holdsState(workingDirectory)) {
@@ -93,14 +94,17 @@ final class UserPaths {
     }
   }
 
-  /** Whether a start from another directory would not find what this path was converted to. */
+  /**
+   * Returns whether a path from a configuration file was resolved against the working directory
+   * instead of that file's directory, so that a start from elsewhere would not find it.
+   */
   boolean dependsOnWorkingDirectory(Written written, Path converted) {
     return beside(written, converted.toString()).isPresent();
   }
 
   /**
-   * Resolves a relative path against its configuration file's directory, unless that is the working
-   * directory.
+   * Resolves a relative path against its configuration file's directory. Returns empty if the path
+   * is absolute or not from such a file, or if that directory is the working directory.
    */
   private Optional<Path> beside(Written written, String text) {
     Path working = workingDirectory.toAbsolutePath().normalize();
@@ -135,7 +139,7 @@ final class UserPaths {
     return isThere.test(bare) ? bare : expand(bare);
   }
 
-  /** Removes white space, quotes and a comment. */
+  /** Returns a path's text without surrounding white space, quotes and a trailing comment. */
   private String bare(Written written) {
     String text = CharMatcher.whitespace().trimFrom(written.text());
     Matcher quoted = QUOTED.matcher(text);
@@ -192,7 +196,10 @@ final class UserPaths {
     return value;
   }
 
-  /** The length of the leading directories that exist as written. */
+  /**
+   * Returns the length of the longest prefix of a path that ends in a slash and names an existing
+   * directory, or 0.
+   */
   private int existingPart(String text) {
     int end = text.lastIndexOf('/') + 1;
     while (end > 0 && !Files.isDirectory(resolve(text.substring(0, end)))) {

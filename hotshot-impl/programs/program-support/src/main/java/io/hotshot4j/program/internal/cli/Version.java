@@ -18,7 +18,7 @@ public final class Version implements IVersionProvider {
     return read().getProperty("version", "unknown");
   }
 
-  /** Returns the abbreviated commit, or an empty string if the build did not know it. */
+  /** Returns the abbreviated Git commit hash, or an empty string if the build did not know it. */
   public static String commit() {
     return read().getProperty("commit", "");
   }

@@ -12,7 +12,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Adds a member's approval to a change file. */
+/**
+ * The command {@code members approve}, which adds a member's signature to the file of a proposed
+ * membership change.
+ */
 @Command(
     name = "${bundle:program} members approve",
     sortOptions = false,

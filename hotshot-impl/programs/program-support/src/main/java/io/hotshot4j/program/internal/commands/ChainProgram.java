@@ -16,12 +16,15 @@ import org.jspecify.annotations.Nullable;
 public abstract class ChainProgram extends StateProgram {
   private final Function<Path, ChainTools> tools;
 
-  /** Takes the tools that verify this kind of chain. */
+  /**
+   * Creates the command. {@code tools} maps a data directory to the {@link ChainTools} that can
+   * verify this program's kind of chain.
+   */
   protected ChainProgram(Function<Path, ChainTools> tools) {
     this.tools = tools;
   }
 
-  /** Returns the tools for a data directory, which print their progress. */
+  /** Returns the {@link ChainTools} for a data directory, set to print their progress. */
   protected final ChainTools tools(@Nullable Path directory) {
     PrintWriter err = program().getErr();
     return tools

@@ -14,9 +14,15 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Follows a submitted change through a node's status, and submits it again if the node lost it. */
+/**
+ * Tracks a submitted membership change by polling a node's status, and submits the change again if
+ * the node has lost it.
+ */
 public final class ChangeProgress {
-  /** The progress of a change: the condition that it waits for, or its effect. */
+  /**
+   * The progress of a membership change. The text says what the change waits for or, once it is
+   * done, what its effect was.
+   */
   public record Step(boolean isDone, String text) {}
 
   private final MembersNode node;
@@ -31,7 +37,10 @@ public final class ChangeProgress {
     this.statusCommand = names.command("members status");
   }
 
-  /** Asks the node once. Throws if the change can no longer take effect. */
+  /**
+   * Polls the node and returns the membership change's progress, after submitting it again if the
+   * node has lost it. Throws if the change can no longer take effect.
+   */
   public Step next() {
     try {
       MembersStatus status = node.status();
@@ -54,7 +63,10 @@ public final class ChangeProgress {
     return step.orElseGet(() -> waiting("the node had lost the change; submitted it again"));
   }
 
-  /** Returns the change's progress in a status, or empty if the node does not know the change. */
+  /**
+   * Returns the membership change's progress according to a node's status, or empty if that node
+   * does not know the change.
+   */
   private Optional<Step> step(MembersStatus status) {
     if (!status.genesis().equals(change.domain().genesis().toString())) {
       return Optional.empty();
@@ -77,8 +89,8 @@ public final class ChangeProgress {
   }
 
   /**
-   * Returns the step, or a warning instead if the node is out of date and so cannot tell what the
-   * change waits for.
+   * Returns {@code waiting} if the node is up to date. Otherwise returns a warning, because the
+   * node cannot tell what the membership change waits for.
    */
   private static Step unlessStale(MembersStatus status, Step waiting) {
     return status.node().upToDate()

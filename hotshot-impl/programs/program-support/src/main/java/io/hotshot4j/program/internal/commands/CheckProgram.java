@@ -27,7 +27,10 @@ public class CheckProgram extends ChainProgram {
     super(tools);
   }
 
-  /** Throws if a file that only this kind of node has is damaged, although the chain is valid. */
+  /**
+   * Lets a subclass verify the files that only its kind of node has, and throw if one is damaged.
+   * It is called once the chain has been found valid; {@code chain} is the summary of that check.
+   */
   protected void checkOtherFiles(NodeHome home, String chain) {}
 
   @Override

@@ -16,7 +16,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Writes a chain to a file that others can check. */
+/**
+ * The command {@code export}, which writes a node's decided blocks and their certificates to a file
+ * that other nodes can verify and import.
+ */
 @Command(
     name = "${bundle:program} export",
     description =

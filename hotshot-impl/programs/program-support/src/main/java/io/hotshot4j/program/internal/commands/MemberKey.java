@@ -31,13 +31,16 @@ public final class MemberKey {
   @Option(names = "--key-password-file", paramLabel = "FILE", description = PASSWORD_HELP)
   private @Nullable Path passwordFile;
 
-  /** Returns the environment variables of these options, which are those of the member's node. */
+  /**
+   * Returns the environment variables for {@code --key} and {@code --key-password-file}, by option
+   * name. They are the same variables that the member's node reads.
+   */
   public static Map<String, String> variables(ProgramNames names) {
     String key = names.prefix() + "KEY";
     return Map.of("--key", key, "--key-password-file", key + "_PASSWORD_FILE");
   }
 
-  /** Reads the key, or throws a {@link ProgramException}. */
+  /** Reads the key pair from the {@code --key} file, or throws a {@link ProgramException}. */
   public KeyPair read(Program command) {
     return read(Objects.requireNonNull(key), passwordFile, command);
   }

@@ -29,7 +29,7 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The node that a {@code members} command talks to. */
+/** An HTTP client for the node that a {@code members} command queries and submits changes to. */
 public final class MembersNode {
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(20);
   private static final Duration PAUSE = Duration.ofMillis(200);
@@ -54,7 +54,7 @@ public final class MembersNode {
   private final ProgramNames names;
   private final Http http = new Http("members-client", MAX_ANSWER);
 
-  /** Takes the address of a node, with or without the API's version. */
+  /** Creates a client for the node at a URL, which may end in the API version {@code /v0}. */
   public MembersNode(URI url, ProgramNames names) {
     this.names = names;
     this.base = url.toString().replaceFirst("(/v0)?/*$", "");
@@ -77,7 +77,10 @@ public final class MembersNode {
     return parse(() -> JSON.convertValue(body, MembersStatus.class));
   }
 
-  /** Returns the light client's height in L1's finalized block, if the node has read one. */
+  /**
+   * Returns the block height that the light client contract has in L1's finalized block, or empty
+   * if the node reports none.
+   */
   OptionalLong settledHeight() {
     try {
       long height = send(request("status/l1")).at("/settlement/finalized_height").asLong();
@@ -93,8 +96,9 @@ public final class MembersNode {
   }
 
   /**
-   * Polls the status until the node is up to date or the time is up, and returns the last one. The
-   * node may need a moment to ask its peers.
+   * Polls the node's membership status until the node has caught up with the network or
+   * {@code most} has passed, and returns the last status. The node may need a moment to ask its
+   * peers.
    */
   MembersStatus upToDateStatus(Duration most) {
     long begun = System.nanoTime();
@@ -106,7 +110,10 @@ public final class MembersNode {
     return status;
   }
 
-  /** Waits before the next request. */
+  /**
+   * Sleeps for 200 ms between two requests. If interrupted, throws a {@link ProgramException} with
+   * the given message.
+   */
   static void pause(String ifInterrupted) {
     try {
       Thread.sleep(PAUSE.toMillis());
@@ -138,12 +145,15 @@ public final class MembersNode {
             .POST(HttpRequest.BodyPublishers.ofByteArray(change.encoded().toByteArray())));
   }
 
-  /** Returns the string that a route answers with. */
+  /** Sends a GET request for a path below {@code /v0/}, and returns the response's JSON string. */
   public String text(String route) {
     return send(request(route)).asText();
   }
 
-  /** Sends a request that has a bearer token and no body, and returns the answer's string. */
+  /**
+   * Sends a POST request with a bearer token and no body to a path below {@code /v0/}, and returns
+   * the response's JSON string.
+   */
   public String post(String route, String token) {
     return send(request(route)
             .header("Authorization", "Bearer " + token)

@@ -9,7 +9,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** The option that names the node of a {@code members} command. */
+/** The {@code --url} option: the HTTP API of the node that a {@code members} command contacts. */
 public final class NodeUrl {
   @Option(
       names = "--url",
@@ -25,7 +25,7 @@ public final class NodeUrl {
     return new MembersNode(Objects.requireNonNull(url), names);
   }
 
-  /** Parses an address to which a route can be appended. */
+  /** Parses an HTTP or HTTPS URL without a query or fragment, so that a path can be appended. */
   public static final class Http implements ITypeConverter<URI> {
     @Override
     public URI convert(String value) {

@@ -28,7 +28,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Prints a change of members that nobody has approved yet. */
+/**
+ * The command {@code members propose}, which prints the file of a new membership change for the
+ * members to approve.
+ */
 @Command(
     name = "${bundle:program} members propose",
     sortOptions = false,
@@ -126,7 +129,10 @@ final class ProposeProgram extends StateProgram {
     say(ChangeFile.format(change).stripTrailing());
   }
 
-  /** Returns the number of the latest change that is submitted and has not taken effect. */
+  /**
+   * Returns the sequence number of the latest membership change that has been submitted and has not
+   * taken effect, if any.
+   */
   private static OptionalLong pending(MembersStatus status) {
     return Stream.concat(
             Stream.ofNullable(status.held()).map(MembersStatus.Held::number),

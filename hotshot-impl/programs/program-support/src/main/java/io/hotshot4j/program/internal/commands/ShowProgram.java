@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Prints a change file without signing it. */
+/**
+ * The command {@code members show}, which prints a proposed membership change and its approvals
+ * without signing it.
+ */
 @Command(
     name = "${bundle:program} members show",
     description =
@@ -41,7 +44,10 @@ final class ShowProgram extends StateProgram {
     }
   }
 
-  /** Prints what an approval covers, and a warning if the change has expired. */
+  /**
+   * Prints everything that a member signs by approving a membership change, and a warning if the
+   * change has expired.
+   */
   static void describe(Change change, Consumer<String> out, Consumer<String> warnings) {
     ChangeText.describe(change).forEach(out);
     if (change.expires().isBefore(Instant.now())) {

@@ -61,7 +61,7 @@ abstract class StakeCommand extends Subcommand {
     return BigDecimal.valueOf(gwei, 9).stripTrailingZeros().toPlainString() + " ether";
   }
 
-  /** The option that names the table. */
+  /** The {@code --stake-table} option: the address of the L1 contract that holds the stakes. */
   static final class Table {
     @Option(
         names = "--stake-table",
@@ -76,7 +76,7 @@ abstract class StakeCommand extends Subcommand {
     }
   }
 
-  /** The options for the paying account and its payments. */
+  /** The options that give the secret of the L1 account that pays, and its payment settings. */
   static final class PayerFile {
     @Option(
         names = "--payer-file",
@@ -93,7 +93,10 @@ abstract class StakeCommand extends Subcommand {
       return payments.options(command);
     }
 
-    /** Returns the private key in hex. */
+    /**
+     * Returns the private key, in hex, of the L1 account that pays. It comes from
+     * {@code --payer-file} or else an environment variable.
+     */
     String secret(StakeCommand command) throws IOException {
       String name = command.names().stakesPrefix() + "PAYER";
       String variable = command.environment().getOrDefault(name, "");

@@ -17,11 +17,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The commands that use an existing stake table. */
+/** The commands that use an existing stake table, the L1 contract that holds members' stakes. */
 final class StakeCommands {
   private StakeCommands() {}
 
-  /** Says when the next seal is possible, which is what a change of the list waits for. */
+  /**
+   * Returns a sentence that says when the stake table can next be sealed. A seal stores a snapshot
+   * of the registered stakes, and changes to them take effect only after that.
+   */
   private static String nextSeal(ProgramNames names, StakeTable table) throws IOException {
     return table
         .lastSeal()
@@ -54,7 +57,10 @@ final class StakeCommands {
         .formatted(member, StakeCommand.ether(stake.gwei()), stake.owner(), state);
   }
 
-  /** The base class of the commands that name a stake by its key or by its address. */
+  /**
+   * The base class of the commands that act on one member's stake, which the user selects by the
+   * member's key file or Ethereum address.
+   */
   abstract static class OfMember extends StakeCommand {
     @Mixin Table table = new Table();
     @Mixin StakerFiles files = new StakerFiles();

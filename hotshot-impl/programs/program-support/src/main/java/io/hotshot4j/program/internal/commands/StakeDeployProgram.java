@@ -13,7 +13,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Creates a stake table, and prints its address. */
+/** Deploys a stake table, the L1 contract that holds members' stakes, and prints its address. */
 @Command(
     name = "${bundle:stakes} deploy",
     description =

@@ -58,7 +58,10 @@ final class StakerFiles {
     return table.nodes(nodes);
   }
 
-  /** Reads the member's key, if there is one. Unlike a node with an empty home, it creates none. */
+  /**
+   * Reads the member's key from {@code --key} or else the directory {@code --home}, if there is
+   * one. Unlike a starting node, it never generates a missing key.
+   */
   Optional<KeyPair> key(StakeCommand command) {
     return Optional.ofNullable(key)
         .or(() -> home().map(NodeHome::keyFile).filter(Files::exists))

@@ -15,7 +15,10 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Dispatches the commands for a stake table, which serve every kind of node. */
+/**
+ * Dispatches the commands for a stake table, the L1 contract that holds members' stakes. They work
+ * with every kind of node.
+ */
 @Command(
     name = "${bundle:stakes}",
     customSynopsis = "${bundle:stakes} COMMAND [OPTIONS]",
@@ -59,7 +62,10 @@ public final class StakesProgram extends Program {
     return commandLine(names, name, environment, L1Client::open);
   }
 
-  /** Returns the command with a name, which gets its client of L1 from a function. */
+  /**
+   * Returns the command line of the stake subcommand called {@code name}, or empty if there is
+   * none. The subcommand opens its L1 client with {@code connector}.
+   */
   public static Optional<CommandLine> commandLine(
       ProgramNames names,
       String name,

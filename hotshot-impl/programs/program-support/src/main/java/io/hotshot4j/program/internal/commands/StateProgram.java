@@ -10,7 +10,7 @@ import io.hotshot4j.program.internal.members.ChangeText;
 
 /** The base class of the commands that do one job and exit. */
 public abstract class StateProgram extends Program {
-  /** Does the job and prints its result. Expected failures are shown to the user in one line. */
+  /** Does the command's work and prints its result. Expected failures are shown in one line. */
   protected abstract void run();
 
   @Override

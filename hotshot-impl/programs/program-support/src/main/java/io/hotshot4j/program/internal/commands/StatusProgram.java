@@ -13,7 +13,10 @@ import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Prints a network's members and the state of their change. */
+/**
+ * The command {@code members status}, which prints a network's members and the progress of any
+ * pending membership change.
+ */
 @Command(
     name = "${bundle:program} members status",
     description =
@@ -100,8 +103,9 @@ final class StatusProgram extends StateProgram {
   }
 
   /**
-   * Says whether L1 can still need the key. The light client enters the current epoch with the
-   * state of the block before that epoch's first.
+   * Returns the text that says whether a former member's key may be destroyed. The key is needed
+   * until the light client contract on L1 has entered the current epoch, which it does with the
+   * state of the previous epoch's last block.
    */
   static String mayDestroyKey(MembersStatus status, OptionalLong settledHeight) {
     if (!status.node().mayLeave() || !status.node().upToDate()) {

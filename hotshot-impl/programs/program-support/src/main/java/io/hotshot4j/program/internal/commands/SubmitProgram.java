@@ -15,7 +15,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Hands an approved change to a node, and follows it until it has taken effect. */
+/**
+ * The command {@code members submit}, which sends an approved membership change to a node and waits
+ * until it has taken effect.
+ */
 @Command(
     name = "${bundle:program} members submit",
     sortOptions = false,
@@ -24,7 +27,10 @@ import picocli.CommandLine.Parameters;
             + " Hands it in again if that node restarts. Stopping this command does not cancel"
             + " the change, and it is safe to run it again.")
 final class SubmitProgram extends StateProgram {
-  /** The minimum interval before a changed progress line. An unchanged one waits {@code REPEAT}. */
+  /**
+   * The minimum time before a progress line with new text is printed. The same text is printed
+   * again only after {@code REPEAT}.
+   */
   private static final Duration NEWS = Duration.ofSeconds(2);
 
   private static final Duration REPEAT = Duration.ofSeconds(15);

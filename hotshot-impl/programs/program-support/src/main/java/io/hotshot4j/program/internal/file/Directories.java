@@ -22,7 +22,10 @@ public final class Directories {
     }
   }
 
-  /** Creates a data directory, but not in place of one on a disk that is not mounted. */
+  /**
+   * Creates a node's data directory. Throws if the path seems to belong to a disk that is not
+   * mounted, so that an empty directory does not take the place of the real one.
+   */
   public static void createForState(Path directory) throws IOException {
     if (!holdsState(directory)) {
       UnmountedDiskDetector.SYSTEM.requireMounted(directory);
@@ -41,7 +44,10 @@ public final class Directories {
     }
   }
 
-  /** Returns whether a sequencer or an L2 adaptor keeps its state in a directory. */
+  /**
+   * Returns whether a directory holds the key or state of a sequencer, or of an L2 adaptor (the
+   * program that connects a rollup's node to sequencers and L1).
+   */
   public static boolean holdsState(Path directory) {
     return Stream.of("key.pem", "consensus", "accepted.log", "outbox.log")
         .anyMatch(name -> Files.exists(directory.resolve(name), LinkOption.NOFOLLOW_LINKS));

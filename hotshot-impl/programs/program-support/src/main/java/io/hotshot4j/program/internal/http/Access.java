@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param submitTokens file with names and tokens of those who may submit; absent for everybody
  */
 public record Access(Optional<Tls> tls, Optional<Path> submitTokens) {
-  /** Plain HTTP for everybody. */
+  /** The settings for plain HTTP, with no token required to submit transactions. */
   public static final Access OPEN = new Access(Optional.empty(), Optional.empty());
 
   /**

@@ -14,11 +14,15 @@ public record AddressRange(InetAddress first, int bits) {
   private static final int IPV6_BYTES = 16;
 
   /**
-   * An IPv6 subscriber has a whole /64 and can use any address in it, so that counts as one client.
+   * The prefix length of the IPv6 addresses that count as one client. A subscriber has a whole /64
+   * and can use any address in it.
    */
   private static final int IPV6_CLIENT_BITS = 64;
 
-  /** The addresses that count as one client. */
+  /**
+   * Returns the range that per-client limits treat as one client: the address itself for IPv4, or
+   * its /64 for IPv6.
+   */
   public static AddressRange ofClient(InetAddress address) {
     int bits = 8 * address.getAddress().length;
     return of(address, address.getAddress().length == IPV6_BYTES ? IPV6_CLIENT_BITS : bits);

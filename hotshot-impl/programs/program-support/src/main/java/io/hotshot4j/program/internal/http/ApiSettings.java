@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param port the port to listen on; 0 for any free one
  * @param trustedProxies the proxies whose forwarding headers are trusted
  * @param pageOrigins the origins whose web pages may read the API
- * @param access the TLS and submit token settings
+ * @param access the settings for TLS and for the bearer tokens that authorize submissions
  * @param version the program's version
  */
 public record ApiSettings(

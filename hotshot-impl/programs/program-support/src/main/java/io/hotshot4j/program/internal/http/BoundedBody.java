@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
 public final class BoundedBody extends FilterInputStream {
   private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /** The minimum rate after the grace period. A body of 6 MiB thus has 101 seconds. */
+  /** The minimum upload rate after the first 5 seconds. A body of 6 MiB thus has 101 seconds. */
   private static final long BYTES_PER_SECOND = 64 * 1024;
 
   private final LongSupplier nanoClock;

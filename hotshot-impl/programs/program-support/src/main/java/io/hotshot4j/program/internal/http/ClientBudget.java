@@ -3,7 +3,10 @@ package io.hotshot4j.program.internal.http;
 import java.util.HashMap;
 import java.util.Map;
 
-/** A resource that all clients share, with a total limit and a limit per client. Thread-safe. */
+/**
+ * Counts how much of a shared resource, such as memory or request slots, each HTTP client holds,
+ * and enforces a total limit and a limit per client. Thread-safe.
+ */
 public final class ClientBudget {
   private final long total;
   private final long perClient;
@@ -32,7 +35,7 @@ public final class ClientBudget {
     return true;
   }
 
-  /** Whether a client holds all that it may. */
+  /** Returns whether a client has reached the per-client limit. */
   synchronized boolean isUsedUpBy(AddressRange client) {
     return byClient.getOrDefault(client, 0L) >= perClient;
   }

@@ -14,13 +14,16 @@ import org.eclipse.jetty.server.ConnectionMetaData;
 import org.eclipse.jetty.websocket.core.WebSocketConnection;
 
 /**
- * Limits the connections, in total and by client. At the limit a new connection replaces the one
- * that has been idle longest, and never one with an admitted request or an open stream. There
- * always is an idle one, because {@link #isCrowded} keeps some from being used. Trusted proxies
- * have the connections of many clients, so only the total limits them. Thread-safe.
+ * Limits an HTTP server's connections, in total and per client. At the limit a new connection
+ * replaces the one that has been idle longest, and never one with a request in progress or an open
+ * WebSocket. There always is an idle one, because requests are refused while {@link #isCrowded}.
+ * Trusted proxies have the connections of many clients, so only the total limits them. Thread-safe.
  */
 final class ConnectionBounds implements Connection.Listener {
-  /** The response to a request that may be on its way when its connection is closed. */
+  /**
+   * The 429 response that is written to an idle connection before it is closed to make room, in
+   * case the client has just sent a request.
+   */
   private static final byte[] REFUSAL =
       Errors.closingResponse(
           "429 Too Many Requests\r\nRetry-After: 1",
@@ -85,7 +88,7 @@ final class ConnectionBounds implements Connection.Listener {
   }
 
   /**
-   * Closes a connection, after sending the refusal if it is plain HTTP. Writing over TLS could
+   * Closes a connection, after sending a 429 response if it is plain HTTP. Writing over TLS could
    * start a handshake, which is too much work for a selector thread.
    */
   private static void refuse(Connection connection) {
@@ -101,14 +104,18 @@ final class ConnectionBounds implements Connection.Listener {
   }
 
   /**
-   * Returns whether only probes may be admitted, because requests and streams hold nearly all
-   * connections. The quotas prevent that, unless the limit on open files has reduced the total.
+   * Returns whether requests and WebSockets hold nearly all connections, in which case only health
+   * and metrics requests are admitted. The quotas on requests and streams prevent that, unless the
+   * limit on open files has reduced the number of connections.
    */
   synchronized boolean isCrowded() {
     return busy.size() + streams >= limit.total() - Math.min(MAX_SPARE, limit.total() / 4);
   }
 
-  /** Protects a connection until {@link #release}. Returns false if it has just been closed. */
+  /**
+   * Marks a connection as busy until {@link #release}, so that it is not closed to make room for a
+   * new one. Returns false if it has just been closed.
+   */
   synchronized boolean hold(Connection connection) {
     AddressRange client = idle.remove(connection);
     if (client != null) {

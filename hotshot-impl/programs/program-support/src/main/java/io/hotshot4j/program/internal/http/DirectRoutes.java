@@ -32,9 +32,10 @@ public final class DirectRoutes extends Handler.Wrapper {
   private final boolean onSelector;
 
   /**
-   * Creates the handler, without routes.
+   * Creates a handler that has no routes yet.
    *
-   * @param hasTls whether the server speaks TLS, whose handshakes take too long for a selector
+   * @param hasTls whether the server uses TLS. If so, no request runs on a selector thread, because
+   *     handshakes take too long
    */
   public DirectRoutes(TrustedProxies proxies, boolean hasTls) {
     this.proxies = proxies;
@@ -42,9 +43,10 @@ public final class DirectRoutes extends Handler.Wrapper {
   }
 
   /**
-   * Adds a route, with and without a trailing slash. It may throw an {@link ApiError}.
+   * Adds a {@code POST} route, with and without a trailing slash. The handler may throw an
+   * {@link ApiError}.
    *
-   * @param isQuick whether a small request is so little work that the selector may do it
+   * @param isQuick whether a small request is so little work that it may run on a selector thread
    */
   public void post(String path, boolean isQuick, Consumer<Exchange> handler) {
     add(posts, path, new Route(handler, isQuick));

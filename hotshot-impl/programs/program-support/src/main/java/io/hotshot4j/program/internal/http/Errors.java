@@ -19,13 +19,16 @@ import org.eclipse.jetty.util.Callback;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Turns every failure into {@code {status, code, message}}; causes stay in the log. */
+/**
+ * Turns every failure of an HTTP request into a JSON response {@code {status, code, message}}.
+ * Internal causes appear only in the log.
+ */
 public final class Errors {
   private static final Logger LOG = LoggerFactory.getLogger(Errors.class);
 
   private Errors() {}
 
-  /** Handles the failures of all routes. */
+  /** Registers the exception handlers that turn any route's failure into a JSON error response. */
   public static void register(RoutesConfig routes) {
     routes.exception(ApiError.class, (error, context) -> answer(context, error));
     routes.exception(
@@ -53,8 +56,9 @@ public final class Errors {
   }
 
   /**
-   * Handles an {@link Error}, such as running out of memory, which Javalin passes to no route. Its
-   * module does not export the handler's interface, so only a proxy can implement that.
+   * Registers a handler that logs an {@link Error}, such as running out of memory, and responds
+   * with 500. Javalin passes errors to no exception handler. Its module does not export the error
+   * handler's interface, so only a dynamic proxy can implement that.
    */
   static void registerFatal(RouterConfig router) {
     ClassLoader loader = RouterConfig.class.getClassLoader();
@@ -94,7 +98,10 @@ public final class Errors {
         failure);
   }
 
-  /** Calls a handler, and ends the request as the server would if it declines or throws. */
+  /**
+   * Calls a Jetty handler. As Jetty itself would, responds with 404 if the handler declines the
+   * request, and fails the callback if it throws.
+   */
   static void pass(Handler handler, Request request, Response response, Callback callback) {
     try {
       if (!handler.handle(request, response, callback)) {
@@ -106,7 +113,10 @@ public final class Errors {
     }
   }
 
-  /** Returns a whole response, for a connection that has no request yet. */
+  /**
+   * Returns the raw bytes of an HTTP error response with {@code Connection: close}, to write to a
+   * connection on which no request has been parsed.
+   */
   static byte[] closingResponse(String statusAndHeaders, ApiError error) {
     byte[] body = Json.bytes(error.body());
     String head =

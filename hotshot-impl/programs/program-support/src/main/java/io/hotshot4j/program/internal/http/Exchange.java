@@ -23,10 +23,14 @@ import org.jspecify.annotations.Nullable;
  * call {@link #answer} or {@link #refuse} once. Any thread may use it, one at a time.
  */
 public final class Exchange {
-  /** The memory that a request may use outside the budget. The limit on requests bounds the sum. */
+  /**
+   * The memory that each request may use without counting against the shared memory limit; also the
+   * largest body that is read on a selector thread. The limit on concurrent requests bounds the
+   * sum.
+   */
   static final int SMALL_BYTES = 16 * 1024;
 
-  /** The largest single write. The JDK keeps a native buffer of that size for each thread. */
+  /** The largest single socket write. The JDK keeps a native buffer of that size per thread. */
   private static final int WRITE_BYTES = 64 * 1024;
 
   private static final HttpField NO_STORE =
@@ -67,7 +71,7 @@ public final class Exchange {
     this.upload = new Upload(request, this);
   }
 
-  /** Refuses a request of any route without blocking. */
+  /** Sends an error response to a request for any of the server's routes, without blocking. */
   static void refuse(Request request, Response response, Callback callback, ApiError error) {
     new Exchange(request, response, callback, TrustedProxies.NONE, new ClientBudget(0), true, false)
         .refuse(error);
@@ -103,7 +107,7 @@ public final class Exchange {
     return request.getHttpURI().getQuery();
   }
 
-  /** Returns the addresses that count as this client. */
+  /** Returns the address range that identifies this request's client for per-client limits. */
   public AddressRange client() {
     if (client == null) {
       client = RequestBounds.clientOf(request, proxies);
@@ -116,13 +120,17 @@ public final class Exchange {
     return isQuick;
   }
 
-  /** Reads the whole body into a heap buffer, and {@linkplain #attempt attempts} the next step. */
+  /**
+   * Reads the whole body, of at most {@code limit} bytes, into a heap buffer and passes it to
+   * {@code then}. If {@code then} throws, the client gets an error response.
+   */
   public void read(int limit, Consumer<ByteBuffer> then) {
     upload.read(limit, then);
   }
 
   /**
-   * Counts memory that the request needs until its response is sent.
+   * Reserves memory for this request, from a limit that all requests share, until the response is
+   * sent.
    *
    * @throws ApiError with the status 429 if there is not enough
    */
@@ -146,7 +154,10 @@ public final class Exchange {
     return Math.max(0, bytes - SMALL_BYTES);
   }
 
-  /** Releases the reserved memory, if the response has not done so yet. Thread-safe. */
+  /**
+   * Releases the memory taken with {@link #reserve}, unless sending the response has already done
+   * so. Thread-safe.
+   */
   public synchronized void release() {
     if (charge(reserved) > 0) {
       memory.release(client(), charge(reserved));
@@ -155,15 +166,19 @@ public final class Exchange {
   }
 
   /**
-   * Allows the connection to be silent for this much longer before the response. The request stops
-   * counting as one in progress, so the route must count it against a quota that the server knows.
+   * Extends the connection's idle timeout by {@code time}, for a response that is expected to take
+   * that long. The request stops counting against the limit on requests in progress, so the route
+   * must count it against its own quota, which must be declared to {@link HttpBounds}.
    */
   public void expectSilence(Duration time) {
     leaveQuota();
     socket().setIdleTimeout(time.toMillis() + HttpBounds.STALL_MILLIS);
   }
 
-  /** Stops counting the request as one in progress, because the route counts it until its end. */
+  /**
+   * Stops counting this request against the server's limit on requests in progress. The route must
+   * count it against its own quota until it ends.
+   */
   public void leaveQuota() {
     if (request instanceof RequestBounds.Admitted admitted) {
       admitted.leaveQuota();
@@ -175,7 +190,10 @@ public final class Exchange {
     Request.addCompletionListener(request, failure -> action.run());
   }
 
-  /** Suspends the idle timeout except during writes. The route must limit its own wait. */
+  /**
+   * Suspends the connection's idle timeout, except during writes, while the route waits for the
+   * node. The route must limit that wait itself.
+   */
   public void awaitNode() {
     isPatient = true;
     socket().setIdleTimeout(0);
@@ -192,7 +210,7 @@ public final class Exchange {
     return request.getConnectionMetaData().getConnection().getEndPoint();
   }
 
-  /** Runs a step of the route, and refuses the request if it throws. */
+  /** Runs a part of the route's handler, and sends an error response if it throws. */
   public void attempt(Runnable step) {
     try {
       step.run();
@@ -203,9 +221,9 @@ public final class Exchange {
   }
 
   /**
-   * {@linkplain #attempt Attempts} the last step once a result is there, or refuses the request.
-   * The thread that completes the result does that for a small request, and the pool for a large
-   * one.
+   * Passes the value of {@code result} to {@code last} once it completes, or sends an error
+   * response if either fails. For a small request, that runs on the thread that completes the
+   * future; for a large one, on the server's thread pool.
    */
   public <T> void after(CompletableFuture<T> result, Consumer<T> last) {
     boolean wasDone = result.isDone();
@@ -241,7 +259,10 @@ public final class Exchange {
     response.getHeaders().put(name, value);
   }
 
-  /** Sends a response with the status 200, once the body has been read. */
+  /**
+   * Sends a response with the status 200, or the last part of a streamed one. Call it only after
+   * the request body has been read.
+   */
   public void answer(String contentType, ByteBuffer body) {
     if (!response.isCommitted()) {
       describe(contentType);
@@ -308,7 +329,7 @@ public final class Exchange {
     send(error.body().status(), Json.bytes(error.body()));
   }
 
-  /** Sends JSON with any status, once the body has been read. */
+  /** Sends a JSON response with any status. Call it only after the request body has been read. */
   public void send(int status, byte[] json) {
     response.setStatus(status);
     if (Errors.isTemporary(status)) {

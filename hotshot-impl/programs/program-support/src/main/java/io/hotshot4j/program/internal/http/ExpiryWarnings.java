@@ -13,8 +13,9 @@ final class ExpiryWarnings {
   private static final Duration INTERVAL = Duration.ofDays(1);
 
   /**
-   * Warnings start no earlier than the last sixth of the lifetime, by when a short-lived
-   * certificate has usually been renewed.
+   * The divisor of a certificate's lifetime that gives the longest notice of its expiry. Warnings
+   * start no earlier than the last sixth, by when a short-lived certificate has usually been
+   * renewed.
    */
   private static final int NOTICE_PARTS = 6;
 

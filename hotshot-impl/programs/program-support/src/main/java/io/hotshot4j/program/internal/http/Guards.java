@@ -12,7 +12,8 @@ import java.util.Optional;
 public record Guards(Optional<TlsConnector> tls, Optional<SubmitTokens> tokens)
     implements AutoCloseable {
   /**
-   * Reads the files.
+   * Loads the TLS certificate, its key and the bearer tokens from the files that {@code access}
+   * names, and watches those files for changes.
    *
    * @throws ProgramException if one of them cannot be used
    */
@@ -26,7 +27,10 @@ public record Guards(Optional<TlsConnector> tls, Optional<SubmitTokens> tokens)
     }
   }
 
-  /** Reloads changed files now, which otherwise happens every few seconds. */
+  /**
+   * Reloads the certificate and token files now if they have changed, which otherwise happens every
+   * few seconds.
+   */
   public void look() {
     tls.ifPresent(TlsConnector::look);
     tokens.ifPresent(SubmitTokens::look);

@@ -30,19 +30,28 @@ import org.slf4j.LoggerFactory;
 public final class HttpBounds {
   private static final Logger LOG = LoggerFactory.getLogger(HttpBounds.class);
 
-  /** Accepted sockets beyond the limit, each of which is about to replace an idle connection. */
+  /**
+   * The file descriptors set aside for sockets that are accepted beyond the connection limit, each
+   * of which is about to replace an idle connection.
+   */
   private static final int ACCEPTING = 8;
 
   /** The default quota of {@code POST} requests in progress. */
   public static final Quota POSTS = new Quota(1_024, 256);
 
-  /** The quota of all other requests in progress. */
+  /** The quota of requests in progress with any method other than {@code POST}. */
   public static final Quota READS = new Quota(512, 256);
 
-  /** Connections that remain for idle and new clients when every quota is used up. */
+  /**
+   * The extra connections that remain for idle and new clients when all quotas of requests and
+   * streams are used up.
+   */
   private static final Quota SPARE = new Quota(512, 512);
 
-  /** The quota of requests that hold a thread. The others wait up to {@code QUEUE_TIME} for one. */
+  /**
+   * The quota of requests that may each block a thread at the same time. Further requests wait up
+   * to {@code QUEUE_TIME} for a thread.
+   */
   private static final Quota BLOCKING = new Quota(32, 16);
 
   private static final Duration QUEUE_TIME = Duration.ofSeconds(30);
@@ -69,7 +78,11 @@ public final class HttpBounds {
     return new BoundedBody(context.req().getInputStream(), limit).readAllBytes();
   }
 
-  /** Returns the limit on connections for these quotas. */
+  /**
+   * Returns the limit on connections: the sum of the quotas for {@code POST} requests, other
+   * requests, long-lived requests and streams ({@code lasting}), and health and metrics requests,
+   * plus some spare connections.
+   */
   public static Quota connections(Quota posts, List<Quota> lasting) {
     Quota sum = lasting.stream().reduce(posts.plus(READS).plus(SPARE), Quota::plus);
     return RequestBounds.PROBES.stream()
@@ -92,13 +105,16 @@ public final class HttpBounds {
         total, Math.max(1, (int) ((long) wanted.perClient() * total / wanted.total())));
   }
 
-  /** Sets the limits of a server without streams; the caller chooses address, port and routes. */
+  /**
+   * Sets the connection, request and thread limits of a server that has no WebSockets or long-lived
+   * requests. The caller chooses address, port and routes.
+   */
   public static void configure(JavalinConfig config, TrustedProxies proxies) {
     configure(config, proxies, POSTS, List.of());
   }
 
   /**
-   * Sets the limits of a server.
+   * Sets a server's connection, request and thread limits.
    *
    * @param lasting the quotas that its routes enforce on WebSockets and on requests that wait
    */

@@ -9,13 +9,13 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The origins whose web pages may read the API in a visitor's browser. This does not let them
- * submit.
+ * The origins whose web pages may read the HTTP API in a visitor's browser (CORS). This does not
+ * let them submit transactions.
  *
  * @param allowed such as {@code https://explorer.example}, in lower case; or an asterisk for all
  */
 public record PageOrigins(Set<String> allowed) {
-  /** Only pages that the node serves itself. */
+  /** Allows no other origin, so only pages that the node serves itself may read the API. */
   public static final PageOrigins OWN = new PageOrigins(Set.of());
 
   private static final String ANY = "*";
@@ -53,7 +53,10 @@ public record PageOrigins(Set<String> allowed) {
     answer(context.method().name().matches("GET|HEAD"), context.header("Origin"), context::header);
   }
 
-  /** Sets the headers of a response to a request from an origin. */
+  /**
+   * Sets a response's CORS headers through {@code headers}. An allowed origin gets access only if
+   * {@code reads} is true, which means that the method is {@code GET} or {@code HEAD}.
+   */
   public void answer(boolean reads, @Nullable String origin, BiConsumer<String, String> headers) {
     if (allowed.isEmpty()) {
       return;

@@ -37,7 +37,10 @@ public final class Parameters {
     }
   }
 
-  /** An unsigned 64-bit number. */
+  /**
+   * Returns the path parameter {@code namespace}: the unsigned 64-bit number that assigns a
+   * transaction to a rollup.
+   */
   public static long namespace(Context context) {
     return namespace(context.pathParam("namespace"));
   }

@@ -167,8 +167,8 @@ public record PemPair(List<X509Certificate> chain, PrivateKey key) {
   }
 
   /**
-   * Converts an RSA or EC key in its older form to PKCS#8, which also names the algorithm. The name
-   * is taken from the public key.
+   * Converts an RSA (PKCS#1) or EC (SEC 1) private key to PKCS#8. That format also names the
+   * algorithm, which is taken from the public key.
    */
   private static byte[] toPkcs8(byte[] publicKey, byte[] key) throws IOException {
     AlgorithmIdentifier algorithm = SubjectPublicKeyInfo.getInstance(publicKey).getAlgorithm();

@@ -12,7 +12,10 @@ import org.eclipse.jetty.http.QuotedQualityCSV;
 public final class Preferences {
   private final Map<String, Double> weights = new HashMap<>();
 
-  /** Reads all lines of a header. A malformed line is ignored, and so are other parameters. */
+  /**
+   * Parses all lines of a request header. Malformed lines, and parameters other than the weight
+   * {@code q}, are ignored.
+   */
   public Preferences(Context context, String header) {
     this(Collections.list(context.req().getHeaders(header)));
   }
@@ -32,7 +35,10 @@ public final class Preferences {
     }
   }
 
-  /** Returns whether {@code Accept} prefers binary to JSON, or names it and ranks both equally. */
+  /**
+   * Returns whether the {@code Accept} header ranks {@code application/octet-stream} above JSON, or
+   * lists it explicitly and ranks both equally.
+   */
   public boolean prefersBinary() {
     String type = "application/octet-stream";
     double binary = weight(type, "application/*", "*/*");

@@ -29,7 +29,10 @@ public final class ProxySafety extends Handler.Wrapper {
   private static final int RESET = 0;
   private static final int ORDERLY = -1;
 
-  /** Closes the socket during a response. It bypasses TLS, which would signal a clean end. */
+  /**
+   * Closes a connection's socket to abort a response. It bypasses TLS, whose close would signal a
+   * clean end.
+   */
   static void abort(EndPoint connection) {
     socketOf(connection).close();
   }

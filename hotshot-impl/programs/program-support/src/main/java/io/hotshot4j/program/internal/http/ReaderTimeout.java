@@ -53,7 +53,7 @@ public final class ReaderTimeout extends Handler.Wrapper {
           last,
           content,
           new Callback.Nested(callback) {
-            /** Suspends the timeout. After the last write, the server sets its own. */
+            /** Suspends the idle timeout between writes. After the last, Jetty sets its own. */
             @Override
             public void succeeded() {
               if (!last) {
@@ -62,7 +62,7 @@ public final class ReaderTimeout extends Handler.Wrapper {
               super.succeeded();
             }
 
-            /** Aborts the connection, or the partial response would look complete. */
+            /** Aborts the connection, so that the partial response does not look complete. */
             @Override
             public void failed(Throwable cause) {
               ProxySafety.abort(socket);

@@ -10,8 +10,9 @@ import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.util.thread.Scheduler;
 
 /**
- * Disconnects a client that reads a response too slowly while other requests wait for its permit. A
- * timer makes the checks, because the thread that writes the response is blocked.
+ * Disconnects a client that reads a response too slowly while other requests wait for the
+ * {@link Throttle} permit that it holds. A timer makes the checks, because the thread that writes
+ * the response is blocked.
  *
  * <p>Only time in which the client has not read what was sent counts, so that a slow node is not
  * blamed on the client.
@@ -20,13 +21,15 @@ import org.eclipse.jetty.util.thread.Scheduler;
  */
 final class ReadingPace implements AutoCloseable {
   /**
-   * The bytes that a client must read during a series of checks at which it kept the node waiting.
+   * The bytes that a client must read within {@link #LOOKS} consecutive checks that find its socket
+   * full, or else it may be disconnected.
    */
   static final long MIN_BYTES = 1 << 20;
 
   /**
-   * The checks in such a series, which take a second. Two rounds of slow readers thus end before
-   * the requests behind them time out.
+   * The number of consecutive checks, one second in total, that may find a client's socket full
+   * before it must have read {@link #MIN_BYTES}. Two successive sets of slow clients are thus
+   * disconnected before the requests that wait behind them time out.
    */
   static final int LOOKS = 10;
 
@@ -53,7 +56,10 @@ final class ReadingPace implements AutoCloseable {
     this.cutOff = cutOff;
   }
 
-  /** Starts checking the response to a request periodically, until the result is closed. */
+  /**
+   * Starts checking periodically how fast the client reads the response to a request, until the
+   * returned object is closed.
+   */
   static ReadingPace of(Context context, BooleanSupplier othersWait) {
     ServletContextRequest request = ServletContextRequest.getServletContextRequest(context.req());
     Connection connection = request.getConnectionMetaData().getConnection();
@@ -84,7 +90,10 @@ final class ReadingPace implements AutoCloseable {
         TimeUnit.MILLISECONDS);
   }
 
-  /** Makes one check, which may disconnect the client. Returns whether to check again. */
+  /**
+   * Checks the client's progress once, and disconnects it if it reads too slowly while other
+   * requests wait. Returns whether to check again.
+   */
   synchronized boolean look() {
     long now = sent.getAsLong();
     if (!readerIsAwaited.getAsBoolean()) {
@@ -99,7 +108,7 @@ final class ReadingPace implements AutoCloseable {
     return !over;
   }
 
-  /** Stops the checks, so that they do not affect the connection's next request. */
+  /** Stops checking the reading speed, so that the connection's next request is not affected. */
   @Override
   public synchronized void close() {
     over = true;

@@ -15,15 +15,18 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Admits or refuses each request, as the outermost handler. {@code POST} requests, other requests
- * and each of the {@link #PROBES} have their own quota, so that none of them can push out another.
- * Never blocks.
+ * Limits the HTTP requests in progress, as the server's outermost handler. {@code POST} requests,
+ * other requests and each health or metrics route in {@link #PROBES} have their own quota, so that
+ * none of them can crowd out another. Never blocks.
  */
 final class RequestBounds extends Handler.Wrapper {
-  /** The routes that must answer however busy the others are. */
+  /** The paths of the health and metrics routes, which must answer however busy the server is. */
   static final List<String> PROBES = List.of("/healthz", "/readyz", "/metrics");
 
-  /** The quota of each probe once the quota of reads is used up. */
+  /**
+   * The extra requests in progress that each health or metrics route may have once the quota that
+   * it shares with other routes is used up.
+   */
   static final Quota OF_PROBE = new Quota(32, 16);
 
   private final ConnectionBounds connections;
@@ -40,7 +43,7 @@ final class RequestBounds extends Handler.Wrapper {
     this.proxies = proxies;
   }
 
-  /** An admitted request. */
+  /** A request that has been accepted, and counts against a quota of requests in progress. */
   static final class Admitted extends Request.Wrapper {
     private final AddressRange client;
     private final ClientBudget budget;
@@ -52,7 +55,10 @@ final class RequestBounds extends Handler.Wrapper {
       this.budget = budget;
     }
 
-    /** Stops counting the request, because it has ended or counts against another quota. */
+    /**
+     * Releases this request's place in the quota of requests in progress, because it has ended or
+     * now counts against its route's own quota. Further calls do nothing.
+     */
     void leaveQuota() {
       if (isCounted.getAndSet(false)) {
         budget.release(client, 1);
@@ -103,7 +109,10 @@ final class RequestBounds extends Handler.Wrapper {
         : Errors.busy();
   }
 
-  /** Returns the addresses that count as the client of a request. */
+  /**
+   * Returns the address range that identifies a request's client for per-client limits. Behind a
+   * trusted proxy, it is taken from the forwarding headers.
+   */
   static AddressRange clientOf(Request request, TrustedProxies proxies) {
     if (request instanceof Admitted admitted) {
       return admitted.client;

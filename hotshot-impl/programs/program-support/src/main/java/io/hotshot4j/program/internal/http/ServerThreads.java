@@ -5,7 +5,7 @@ import java.util.List;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
-/** The threads of an HTTP server, among which are its selectors. */
+/** The thread pool of an HTTP server, which also runs its selectors. */
 final class ServerThreads extends QueuedThreadPool {
   @SuppressWarnings("ThreadLocalUsage") // Per server; set only during a call.
   private final ThreadLocal<List<Runnable>> kept = new ThreadLocal<>();
@@ -16,9 +16,9 @@ final class ServerThreads extends QueuedThreadPool {
   }
 
   /**
-   * Runs a step that ends a response. Jetty would then wake a thread just to look for the next
-   * request, which this thread does instead. Only for a server whose outermost handler never
-   * blocks.
+   * Runs {@code step}, which ends a response, and then looks for the connection's next request on
+   * the calling thread. Jetty would otherwise wake another thread just for that. Use it only in a
+   * server whose outermost handler never blocks.
    */
   void answerAndReadOn(Runnable step) {
     if (kept.get() != null) {

@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.eclipse.jetty.websocket.api.Session;
 
 /**
- * Limits the streams of each client and of all together. {@link HttpBounds} must know the quota, so
- * that the server has connections for them. Thread-safe.
+ * Limits the open streams, such as WebSockets, per client and in total. The same quota must be
+ * passed to {@link HttpBounds}, so that the server allows enough connections for them. Thread-safe.
  */
 public final class StreamBounds {
   private final int total;
@@ -21,13 +21,16 @@ public final class StreamBounds {
   private int open;
   private boolean isClosed;
 
-  /** Creates limits for all clients together and for each. */
+  /** Creates a limiter with the quota's total and per-client numbers of open streams. */
   public StreamBounds(Quota quota) {
     this.total = quota.total();
     this.perClient = quota.perClient();
   }
 
-  /** Returns the client of a WebSocket, which a trusted proxy may have named. */
+  /**
+   * Returns the address range that identifies a WebSocket's client. Behind a trusted proxy, it is
+   * taken from the forwarding headers.
+   */
   public static AddressRange client(Session session, TrustedProxies proxies) {
     InetSocketAddress peer = (InetSocketAddress) session.getRemoteSocketAddress();
     return AddressRange.ofClient(
@@ -61,7 +64,7 @@ public final class StreamBounds {
     return open;
   }
 
-  /** Releases what {@link #enter} counted. */
+  /** Stops counting one of a client's streams, which {@link #enter} has admitted. */
   public synchronized void leave(AddressRange client) {
     open--;
     byClient.computeIfPresent(client, (key, count) -> count == 1 ? null : count - 1);

@@ -37,17 +37,17 @@ public final class SubmitTokens implements AutoCloseable {
   private volatile List<Submitter> submitters = List.of();
 
   /**
-   * Reads the file.
+   * Loads the tokens from a file, and reloads them whenever it changes.
    *
-   * @throws ProgramException if it cannot be used
+   * @throws ProgramException if the file is unreadable or has an invalid line
    */
   SubmitTokens(Path file) {
     files = new WatchedFiles(List.of(file), new Loader(file));
   }
 
   /**
-   * Parses the file. An invalid line prevents the start, but is skipped on a reload, so that it
-   * cannot block a revocation.
+   * Parses the token file. An invalid line prevents startup, but is skipped on a reload, so that it
+   * cannot block the revocation of another token.
    */
   private final class Loader implements WatchedFiles.Use {
     private final Path file;
@@ -120,7 +120,8 @@ public final class SubmitTokens implements AutoCloseable {
   }
 
   /**
-   * Returns the name that belongs to a request's token, or empty if it has no valid token.
+   * Returns the name that the token file gives for a request's bearer token, or empty if the
+   * request has no valid token.
    *
    * @param authorization the value of the Authorization header
    */
@@ -140,7 +141,10 @@ public final class SubmitTokens implements AutoCloseable {
     return found;
   }
 
-  /** Returns the name that a request may submit under, or refuses it with the status 401. */
+  /**
+   * Returns the name that the token file gives for a request's bearer token, or throws an
+   * {@link ApiError} with the status 401 if the request has no valid token.
+   */
   public String require(Exchange exchange) {
     @Nullable String said = exchange.header("Authorization");
     return submitter(said)
@@ -161,7 +165,7 @@ public final class SubmitTokens implements AutoCloseable {
     return Hashing.sha256().hashString(token, StandardCharsets.UTF_8).asBytes();
   }
 
-  /** Reloads the file now if it has changed. */
+  /** Reloads the token file now if it has changed. */
   public void look() {
     files.look();
   }

@@ -14,12 +14,12 @@ import org.eclipse.jetty.util.thread.Scheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the threads of the routes that may block, on a slow client or on the disk, so that the
- * server always has threads left. Further requests wait without one, and are refused if that takes
- * too long. {@link RequestBounds} limits their number.
+ * Limits the threads that run routes which may block, on a slow client or on the disk, so that the
+ * server always has threads left. Further requests wait without a thread, and are refused if that
+ * takes too long. {@link RequestBounds} limits the number of waiting requests.
  */
 final class ThreadBounds extends Handler.Wrapper {
-  /** The quota of each probe once the other threads are taken. */
+  /** The threads reserved for each health or metrics route, for when all shared ones are taken. */
   static final Quota OF_PROBE = new Quota(2, 2);
 
   private final ClientBudget shared;
@@ -29,7 +29,7 @@ final class ThreadBounds extends Handler.Wrapper {
       RequestBounds.PROBES.stream()
           .collect(Collectors.toMap(path -> path, path -> new ClientBudget(OF_PROBE)));
 
-  /** Guarded by this; in order of arrival. */
+  /** The requests that wait for a thread, in order of arrival. Guarded by this. */
   private final Set<Turn> waiting = new LinkedHashSet<>();
 
   ThreadBounds(Quota threads, Duration timeout, TrustedProxies proxies) {

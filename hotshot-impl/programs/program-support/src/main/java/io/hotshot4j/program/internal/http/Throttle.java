@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Limits how many responses hold a whole payload in memory at once. Other requests wait, and while
- * they do, clients that read slowly are disconnected.
+ * Limits how many HTTP responses hold large data, such as a block's whole payload, in memory at
+ * once. Other requests wait, and while they do, clients that read slowly are disconnected.
  */
 public final class Throttle {
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
@@ -32,7 +32,10 @@ public final class Throttle {
     }
   }
 
-  /** Runs a large read that writes no response, under the same limit. */
+  /**
+   * Runs a memory-intensive read that writes no response, and returns its result. It waits for a
+   * permit and holds it meanwhile, as a large response does.
+   */
   public <T> T call(Supplier<T> read) {
     try {
       acquire();

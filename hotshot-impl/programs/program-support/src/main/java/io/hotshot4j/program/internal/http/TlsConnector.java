@@ -30,9 +30,9 @@ public final class TlsConnector implements AutoCloseable {
   private volatile ExpiryWarnings warnings = new ExpiryWarnings(Instant.EPOCH, Instant.EPOCH);
 
   /**
-   * Reads the files.
+   * Loads the certificate and its key from their files, and reloads them whenever they change.
    *
-   * @throws ProgramException if they cannot be used
+   * @throws ProgramException if the files are unreadable or invalid
    */
   TlsConnector(Access.Tls named) {
     tls.setKeyStorePassword(PASSWORD);

@@ -39,9 +39,10 @@ public record TrustedProxies(List<AddressRange> ranges) {
   }
 
   /**
-   * Returns the address of a request's client. A proxy writes one of the two headers, and passes on
-   * whatever a client puts in the other. So if both are present and name different clients, the
-   * request counts as the proxy's.
+   * Returns the address of a request's client, as named by trusted proxies in {@code Forwarded} or
+   * {@code X-Forwarded-For}. A proxy writes one of the two headers, and passes on whatever a client
+   * puts in the other. So if both are present and name different clients, the request counts as the
+   * proxy's.
    *
    * @param peer the connection's remote address
    * @param forwarded values of {@code Forwarded}, from left to right
@@ -59,7 +60,10 @@ public record TrustedProxies(List<AddressRange> ranges) {
     return xForwardedFor.isEmpty() || first.equals(second) ? first : peer;
   }
 
-  /** The first address from the right that is no trusted proxy. */
+  /**
+   * Returns the first address that is not a trusted proxy, starting with {@code peer} and
+   * continuing from the right of {@code hops}, the value of a forwarding header.
+   */
   private InetAddress client(InetAddress peer, String hops) {
     InetAddress client = peer;
     int end = hops.length();

@@ -47,8 +47,8 @@ final class Upload implements Invocable.Task {
   }
 
   /**
-   * Reads and discards the rest of the body, within limits, and then sends the error. A client that
-   * is disconnected while it still sends would not see the error.
+   * Reads and discards the rest of the request body, up to 32 MiB or 5 seconds, and then sends the
+   * error. A client that is disconnected while it still sends would not see the error.
    */
   void discard(ApiError error) {
     refuse(error);

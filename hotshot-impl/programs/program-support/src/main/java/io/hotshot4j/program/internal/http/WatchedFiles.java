@@ -26,12 +26,12 @@ final class WatchedFiles implements AutoCloseable {
   private static final int MAX_BYTES = 1 << 20;
   private static final long SECONDS_BETWEEN_LOOKS = 5;
 
-  /** Consumes the contents of the files. */
+  /** The callback that receives the contents of the watched files, initially and after a change. */
   interface Use {
     /**
-     * Applies the contents, either completely or not at all.
+     * Puts the watched files' contents into effect, either completely or not at all.
      *
-     * @param contents the contents of the files, in their order
+     * @param contents the text of each file, in the order in which the files were given
      * @throws IllegalArgumentException that says what is wrong with which file
      */
     void take(List<String> contents);

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 
-/** A running HTTP server with the common limits, TLS and rules for other origins. */
+/** A running HTTP server with the limits of {@link HttpBounds}, optional TLS, and CORS headers. */
 public final class WebServer implements AutoCloseable {
   private final Javalin server;
   private final Guards guards;
@@ -30,9 +30,10 @@ public final class WebServer implements AutoCloseable {
   }
 
   /**
-   * Starts to serve.
+   * Starts an HTTP server with the routes that {@code routes} registers.
    *
-   * @param guards closed with the server, or if it cannot start
+   * @param guards the TLS certificate and bearer tokens; closed with the server, or if it cannot
+   *     start
    * @param lasting the quotas that the routes enforce on streams and on requests that wait
    * @throws ProgramException if the address or port cannot be bound
    */
@@ -101,7 +102,7 @@ public final class WebServer implements AutoCloseable {
     }
   }
 
-  /** Registers the expiry of the TLS certificate, if there is one. */
+  /** Registers a gauge for the expiry time of the TLS certificate, if the server uses TLS. */
   public void bindTo(MeterRegistry registry) {
     guards
         .tls()
@@ -113,7 +114,7 @@ public final class WebServer implements AutoCloseable {
                     .register(registry));
   }
 
-  /** Returns the port on which it listens. */
+  /** Returns the port on which the server listens. */
   public int port() {
     return server.port();
   }

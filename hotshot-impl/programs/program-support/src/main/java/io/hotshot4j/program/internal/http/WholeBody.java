@@ -11,7 +11,7 @@ import java.util.zip.GZIPOutputStream;
  * which {@link ProxySafety} would not let a proxy cache it.
  */
 public final class WholeBody {
-  /** Javalin's threshold for compression. */
+  /** The smallest body that is compressed, which is the same as Javalin's threshold. */
   private static final int COMPRESS_FROM_BYTES = 1500;
 
   private WholeBody() {}
@@ -21,7 +21,10 @@ public final class WholeBody {
     return context.protocol().equals("HTTP/1.0");
   }
 
-  /** Writes the body before the handler returns, so that a throttle covers it. */
+  /**
+   * Writes a response body at once instead of after the handler returns, so that the write happens
+   * while the handler still holds its {@link Throttle} permit.
+   */
   public static void write(Context context, byte[] body) throws IOException {
     if (!needsLength(context)) {
       context.outputStream().write(body);

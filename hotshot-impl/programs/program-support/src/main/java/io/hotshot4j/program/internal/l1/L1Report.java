@@ -14,19 +14,23 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's connection to Ethereum, for the status route and the page. Only the position comes from
- * the chain.
+ * The state of a node's connection to Ethereum, as JSON for its status route and web page. Only
+ * {@code position} comes from the chain; the rest is this node's own view.
+ *
+ * <p>The inbox is the L1 contract that holds messages for the network. Members sign its messages in
+ * batches, which blocks then include.
  *
  * @param following whether the node reads an inbox itself; otherwise it has only the position
- * @param position null before the first batch
+ * @param position how far the chain has read the inbox; null before the first batch
  * @param ageSeconds the age of the position's L1 block, by this node's clock
  * @param undelivered messages in the inbox beyond the position, finalized or not
  * @param missingSigners members that have signed none of this member's recent batches
- * @param dropped malformed answers of the provider, malformed frames and invalid signatures
- * @param problem why this node cannot read or sign
- * @param stakeTable null unless the node follows a stake table
- * @param settlement null unless the node follows a light client
- * @param payer null unless the node posts states
+ * @param dropped the number of malformed answers from the L1 provider, malformed frames and invalid
+ *     signatures
+ * @param problem why this node cannot read the inbox or sign a batch
+ * @param stakeTable null unless the node takes the members from a stake table contract
+ * @param settlement null unless the node follows a light client contract
+ * @param payer null unless the node posts states to that light client
  * @param problems everything that is wrong now
  */
 public record L1Report(
@@ -42,10 +46,16 @@ public record L1Report(
     @Nullable Payer payer,
     List<Problem> problems) {
 
-  /** The light client's height in a finalized L1 block, and the age of its newest state. */
+  /**
+   * The block height that the light client contract has in a finalized L1 block, and the age of the
+   * newest state posted to that contract.
+   */
   public record Settled(long finalizedHeight, @Nullable Long ageSeconds) {}
 
-  /** The writer's progress. The balance is a decimal string, because it may exceed 64 bits. */
+  /**
+   * The progress, gas use and account balance of a node that posts decided states to the light
+   * client contract on L1. The balance is a decimal string, because it may exceed 64 bits.
+   */
   public record Payer(long height, long states, long gasLastDay, @Nullable String balanceWei) {}
 
   /** An entry of {@link EthereumStatus#problems}. */
@@ -56,7 +66,10 @@ public record L1Report(
     }
   }
 
-  /** The fields of a {@link StakeStatus}. */
+  /**
+   * The JSON form of a {@link StakeStatus}, which says how far the network's members match the
+   * stakes registered on L1.
+   */
   public record Stakes(
       @Nullable Long seal,
       int seats,
@@ -75,12 +88,15 @@ public record L1Report(
     }
   }
 
-  /** Returns the age of a position's L1 block; 0 if the clock is behind it. */
+  /**
+   * Returns the age of the last L1 block that the chain has read, or 0 if that block's timestamp is
+   * after {@code now}.
+   */
   public static long ageSeconds(L1Position position, Instant now) {
     return Math.max(0, now.getEpochSecond() - position.block().timeSeconds());
   }
 
-  /** Returns the current report of a node. */
+  /** Builds a node's report from how far its chain has read L1 and from its Ethereum status. */
   public static L1Report of(Optional<L1Position> position, EthereumStatus status) {
     Optional<L1Status> follower = status.follower();
     Long stateAge = status.stateAge().map(Duration::toSeconds).orElse(null);

@@ -15,8 +15,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends one request at a time to a server on this machine, over a keep-alive connection. The JDK's
- * clients would take a noticeable share of the CPU from the servers. Not thread-safe.
+ * A minimal HTTP client that sends one request at a time to a server on this machine, over a
+ * keep-alive connection. The JDK's clients would take a noticeable share of the CPU from that
+ * server. Not thread-safe.
  */
 public final class LoopbackClient implements AutoCloseable {
   private static final int TIMEOUT_MILLIS = 60_000;
@@ -35,7 +36,7 @@ public final class LoopbackClient implements AutoCloseable {
     this.credentials = credentials;
   }
 
-  /** Returns the body, or empty if the status is not 200. */
+  /** Sends a GET request and returns the response body, or empty if the status is not 200. */
   public Optional<String> get(String path) throws IOException {
     return ask("GET " + path + " HTTP/1.1\r\n", "");
   }

@@ -9,7 +9,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
 
-/** A random token that keeps other local programs from submitting to a throwaway server. */
+/**
+ * A random bearer token that keeps other local programs from submitting transactions to a temporary
+ * server, such as one that runs only to warm up the JVM.
+ */
 public final class LoopbackToken {
   private final String token = UUID.randomUUID().toString();
 
@@ -20,7 +23,7 @@ public final class LoopbackToken {
     return new Access(Optional.empty(), Optional.of(file));
   }
 
-  /** Returns a client that sends the token. */
+  /** Returns a client for a local port that sends this token with each POST request. */
   public LoopbackClient client(int port) {
     return new LoopbackClient(port, "Authorization: Bearer " + token + "\r\n");
   }

@@ -16,7 +16,10 @@ public record Response(int status, String body) {
   private static final String LENGTH = "\r\ncontent-length:";
   private static final int STATUS_AT = "HTTP/1.1 ".length();
 
-  /** Returns the response in the bytes before a buffer's position, or empty if more must come. */
+  /**
+   * Parses the HTTP response in the bytes before a buffer's position, or returns empty if it is
+   * still incomplete.
+   */
   public static Optional<Response> parse(ByteBuffer received) {
     String text = new String(received.array(), 0, received.position(), ISO_8859_1);
     int headEnd = text.indexOf("\r\n\r\n");

@@ -14,11 +14,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 
-/** Describes changes and committees for operators. */
+/** Formats membership changes and committees as text for operators. */
 public final class ChangeText {
   private ChangeText() {}
 
-  /** Returns everything that an approval covers, and nothing else. */
+  /**
+   * Returns lines that describe everything that a member signs by approving a membership change,
+   * and nothing else.
+   */
   public static List<String> describe(Change change) {
     List<String> lines = new ArrayList<>();
     lines.add("change:   number %d, hash %s".formatted(change.number(), change.hash()));
@@ -37,7 +40,10 @@ public final class ChangeText {
     return lines;
   }
 
-  /** Returns whether the approvals of a change in a file are enough. */
+  /**
+   * Returns a sentence that says how much stake has approved the membership change in a file, and
+   * whether that is a quorum.
+   */
   public static String approvals(Change change, Path file) {
     long missing = change.current().quorum() - change.approvedStake();
     return "the approvals in %s have stake %d of %d: %s"
@@ -48,7 +54,10 @@ public final class ChangeText {
             missing > 0 ? "the change needs " + missing + " more" : "enough to submit it");
   }
 
-  /** Returns a line for each current and each next member. */
+  /**
+   * Returns a line for each member of the current or next committee, which says whether it is
+   * added, kept or removed, or its stake changes.
+   */
   public static List<String> difference(Committee current, Roster next) {
     List<String> lines = new ArrayList<>();
     for (Seat seat : next.seats()) {
@@ -69,7 +78,7 @@ public final class ChangeText {
     return lines;
   }
 
-  /** Returns a member's key, stake and address. */
+  /** Formats a member's public key, stake and Ethereum address as one line. */
   public static String seat(Seat seat) {
     return "%s  stake %d  %s"
         .formatted(
@@ -85,7 +94,10 @@ public final class ChangeText {
     return Instant.ofEpochSecond(millis / 1000).toString();
   }
 
-  /** Returns the advice to append to a refusal with this {@link ChangeException#code}. */
+  /**
+   * Returns the advice to append to the error message of a refused membership change, given its
+   * {@link ChangeException#code}; "" if there is none.
+   */
   public static String advice(String code, ProgramNames names) {
     return switch (code) {
       case "too_few_approvals" -> ". Run " + names.command("members approve") + " with them";

@@ -9,7 +9,10 @@ import io.hotshot4j.program.internal.ProgramException;
 import java.nio.file.Path;
 import java.util.Objects;
 
-/** The library's genesis file, with Ed25519 keys and the {@link EthereumFields}. */
+/**
+ * Reads and formats genesis files whose members have Ed25519 keys and may have Ethereum addresses
+ * ({@link EthereumFields}).
+ */
 public final class GenesisFile {
   private GenesisFile() {}
 

@@ -9,13 +9,13 @@ import java.util.Optional;
 /** The operations of a node that {@link MemberRoutes} uses. */
 public interface MemberGateway {
   /**
-   * Takes a change of members, or returns false if the node has not started.
+   * Submits a membership change to the node, or returns false if the node has not started.
    *
    * @throws io.hotshot4j.node.members.ChangeException if the change is refused
    */
   boolean submitChange(Change change);
 
-  /** Returns the members and the state of their change; empty if the node has not started. */
+  /** Returns the members and any pending membership change; empty if the node has not started. */
   Optional<MembersStatus> membersStatus();
 
   /** Returns the members of an epoch with their addresses, if this node knows them. */

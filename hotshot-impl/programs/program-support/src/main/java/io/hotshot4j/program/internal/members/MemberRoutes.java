@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The routes that the command {@code members} uses. Anyone may submit a change, also without a
- * token: its approvals are the authorization.
+ * The HTTP routes that the {@code members} commands use. Anyone may submit a membership change,
+ * even without a bearer token: the members' signatures on it are the authorization.
  */
 public record MemberRoutes(MemberGateway node, Throttle large) {
   private static final String BINARY = "application/octet-stream";
@@ -41,7 +41,10 @@ public record MemberRoutes(MemberGateway node, Throttle large) {
     Json.write(context, new OfEpoch(epoch, MembersStatus.Entry.of(roster(node, epoch))));
   }
 
-  /** Returns the members of an epoch, or throws the error to answer with. */
+  /**
+   * Returns the members of an epoch, or throws an {@link ApiError} if the node does not know them
+   * or has not started.
+   */
   public static Roster roster(MemberGateway node, long epoch) {
     Optional<Roster> roster = epoch == 0 ? Optional.empty() : node.roster(new Epoch(epoch));
     if (roster.isEmpty()) {

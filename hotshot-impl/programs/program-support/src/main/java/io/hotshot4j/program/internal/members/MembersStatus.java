@@ -19,9 +19,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer of {@code members/status}; the OpenAPI description explains each field. It describes
- * the state after the node's latest applied block, which is the network's only if the node is
- * {@linkplain Node#upToDate up to date}.
+ * The JSON response of {@code members/status}: the current members and any pending membership
+ * change. The OpenAPI description explains each field. It shows the state after the node's latest
+ * applied block, which is the network's only if the node is {@linkplain Node#upToDate up to date}.
  */
 public record MembersStatus(
     String genesis,
@@ -38,9 +38,12 @@ public record MembersStatus(
     @Nullable Due due,
     Node node) {
 
-  /** A member, as {@code keygen --member} prints it. */
+  /**
+   * A member's public key, stake and Ethereum field (its address and proof of ownership), as
+   * {@code keygen --member} prints them.
+   */
   public record Entry(String key, long stake, @Nullable String ethereum) {
-    /** Returns the entries of a roster. */
+    /** Returns an entry for each member of a {@link Roster}. */
     public static List<Entry> of(Roster roster) {
       return roster.seats().stream()
           .map(
@@ -53,7 +56,13 @@ public record MembersStatus(
     }
   }
 
-  /** A change that the node has accepted, and that no decided block has completed yet. */
+  /**
+   * A membership change that was submitted to this node, and that decided blocks have not yet
+   * carried in full.
+   *
+   * @param understood whether a quorum is known to run a release that accepts such changes
+   * @param notUpgraded the keys of the members that may run a release that rejects them
+   */
   public record Held(long number, String hash, boolean understood, List<String> notUpgraded) {
     private static Held of(Change change, ChangeStatus state) {
       return new Held(
@@ -92,9 +101,10 @@ public record MembersStatus(
   }
 
   /**
-   * The node that answers.
+   * The status of the node that sent the response.
    *
-   * @param unreachable null in the answer of release 3
+   * @param unreachable the keys of the current and next members that the node cannot reach; null if
+   *     it runs release 3, which does not report them
    */
   public record Node(
       String key,
@@ -107,9 +117,10 @@ public record MembersStatus(
       @Nullable String keyProblem) {}
 
   /**
-   * Returns the status of a running node.
+   * Returns the membership status of the running node whose key is {@code self}.
    *
-   * @param keyProblem what is known of a wrong Ethereum key
+   * @param keyProblem the description of an Ethereum key that does not match its member's entry, if
+   *     one is known
    */
   public static MembersStatus of(
       PublicKey self, ChangeStatus state, EpochStatus engine, Optional<String> keyProblem) {

@@ -21,11 +21,17 @@ import java.util.function.LongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps a node from pruning the blocks within an age. Its own thread reads their timestamps. */
+/**
+ * Keeps a node from pruning blocks that are younger than a given age. A background thread reads
+ * block timestamps to find the oldest block to keep.
+ */
 public final class AgeRetention implements NodeExtension {
   private static final Logger LOG = LoggerFactory.getLogger(AgeRetention.class);
 
-  /** The searches per retention period. They are rare, as each reads a few thousand blocks. */
+  /**
+   * How many times per retention period the oldest block to keep is searched for. Searches are
+   * rare, because each reads a few thousand blocks.
+   */
   private static final int SEARCHES = 30;
 
   private final Duration age;
@@ -88,8 +94,9 @@ public final class AgeRetention implements NodeExtension {
   }
 
   /**
-   * Recomputes the lowest height to keep. Blocks below the start of the log add no age, so those
-   * that the node is still fetching are kept.
+   * Recomputes the lowest height to keep, by walking back from {@code height} until the retention
+   * age is used up. Blocks that the node does not have add no age, so those that it is still
+   * fetching are kept.
    */
   void update(long height, LongFunction<Optional<Long>> timestamps) {
     keptFrom = RetentionAgeSearch.cutoff(age, 0, height, it -> timestamps.apply(it).orElse(0L));

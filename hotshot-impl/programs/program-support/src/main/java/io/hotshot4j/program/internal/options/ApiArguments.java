@@ -34,7 +34,7 @@ public final class ApiArguments {
 
   @Mixin private AccessArguments access = new AccessArguments();
 
-  /** Returns the settings of an API at an address. */
+  /** Returns the settings of an HTTP API that uses these options and listens on a host and port. */
   public ApiSettings at(Optional<String> host, int port) {
     return new ApiSettings(
         host, port, trustedProxies, pageOrigins, access.get(), Version.current());

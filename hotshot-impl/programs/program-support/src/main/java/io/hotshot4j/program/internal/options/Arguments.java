@@ -18,12 +18,15 @@ public abstract class Arguments {
   @Spec(Spec.Target.MIXEE)
   private @Nullable CommandSpec spec;
 
-  /** Returns the keys in the value of an option. */
+  /** Parses an option's value as a list of public keys, separated by commas or white space. */
   final List<PublicKey> keys(String option, String value) {
     return parse(option, () -> split(value).stream().map(Arguments::key).toList());
   }
 
-  /** Parses a whole key. A shortened key, as in some log lines, would deny nobody. */
+  /**
+   * Parses a public key of exactly 64 hex digits. A shortened key, as in some log lines, is
+   * refused, because in an option such as {@code --deny-keys} it would match nobody.
+   */
   public static PublicKey key(String hex) {
     if (!hex.matches("(0[xX])?\\p{XDigit}{64}")) {
       throw new IllegalArgumentException(

@@ -77,7 +77,10 @@ public final class EpochArguments extends Arguments {
               + " forged. [default: none]")
   private @Nullable Checkpoint checkpoint;
 
-  /** Returns the settings, including those of a joint recovery. */
+  /**
+   * Returns the settings of these options, together with the recovery options in {@code start},
+   * such as {@code --recover-from}.
+   */
   public EpochOptions get(StartArguments start) {
     int least = fastFinality ? SigningDomain.COMMIT_VOTES_VERSION : SigningDomain.PROTOCOL_VERSION;
     refuseIf(protocolVersion < least, "--protocol-version", "2 or higher");

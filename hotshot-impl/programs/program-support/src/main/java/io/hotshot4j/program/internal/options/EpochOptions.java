@@ -12,11 +12,14 @@ import java.util.Optional;
  * A node's settings for changes of members and protocol version.
  *
  * @param protocolVersion the highest version to which this node lets the network move
- * @param commitVotes whether to cast commit votes in version 2; empty for the library's default
- * @param changePatience how long a change waits for all of the next members
+ * @param commitVotes whether to cast the second votes that decide blocks sooner in protocol version
+ *     2; empty for the library's default
+ * @param changePatience how long a change waits for all of the next members to be ready, before a
+ *     quorum of them is enough
  * @param checkpoint a block that the chain must contain
  * @param uncertifiedEnd the epoch that may end even if too few members can sign for L1
- * @param recoverFrom the block from which a joint recovery continues
+ * @param recoverFrom the block from which the members jointly continue the chain after too many of
+ *     them have lost their disks
  * @param absent the members that take no part in that recovery
  * @param isFromBackups whether that recovery gives up all later blocks
  */

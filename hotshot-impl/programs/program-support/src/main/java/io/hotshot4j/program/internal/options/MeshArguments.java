@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 
-/** The options that say how a node reaches the others directly, and which it ignores. */
+/**
+ * The options for a node's direct connections to other nodes (the mesh), and for the public keys
+ * that it ignores.
+ */
 public final class MeshArguments extends Arguments {
   private static final int MAX_OBSERVERS = 1_024;
   private static final int MAX_ADDRESSES = 8;
@@ -65,12 +68,12 @@ public final class MeshArguments extends Arguments {
               + " whose key is denied counts as offline. [default: none]")
   private String deniedKeys = "";
 
-  /** Returns the keys that the node ignores. */
+  /** Returns the public keys in {@code --deny-keys}, which the node ignores on every transport. */
   public List<PublicKey> denied() {
     return keys("--deny-keys", deniedKeys);
   }
 
-  /** Returns the settings of the mesh. */
+  /** Validates these options and returns the settings for direct connections to other nodes. */
   public MeshSettings get() {
     List<PeerAddress> advertised = addresses("--peer-address", peerAddresses);
     if (!advertised.isEmpty() && peerPort == 0) {

@@ -25,7 +25,7 @@ public final class NodeConverters {
     }
   }
 
-  /** The largest committee in which a member broadcasts its votes. */
+  /** Parses the largest committee size at which a member sends its votes to all members. */
   public static final class BroadcastLimit implements ITypeConverter<Integer> {
     @Override
     public Integer convert(String value) {
@@ -34,7 +34,7 @@ public final class NodeConverters {
     }
   }
 
-  /** The last block of an epoch. */
+  /** Parses a {@link Checkpoint}: the height and hash of a block, such as an epoch's last. */
   public static final class ToCheckpoint implements ITypeConverter<Checkpoint> {
     @Override
     public Checkpoint convert(String value) {

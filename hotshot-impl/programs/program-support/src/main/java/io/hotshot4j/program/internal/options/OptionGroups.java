@@ -48,7 +48,10 @@ public final class OptionGroups {
 
   private OptionGroups() {}
 
-  /** Groups the options of a program. Those that a sequencer does not have come first. */
+  /**
+   * Makes a program's {@code --help} list its options under headings. Options that belong to no
+   * heading, because the sequencer program does not have them, come first.
+   */
   public static CommandLine apply(CommandLine program) {
     program.getCommandSpec().usageMessage().abbreviateSynopsis(true);
     program.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, OptionGroups::render);

@@ -8,7 +8,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * The value of {@code --retain}.
+ * The value of {@code --retain}, which says how many blocks a node keeps before it prunes them.
  *
  * @param blocks the number of recent blocks, or {@link NodeOptions#RETAIN_ALL} for any number
  * @param age the age of the oldest block, if that is the limit
@@ -19,7 +19,7 @@ public record Retain(long blocks, Optional<Duration> age) {
           + " 1000000 (at least 1000), or a duration such as 30d or 90min (at least 1h). Older blocks"
           + " are pruned from this node.";
 
-  /** Parses the value. */
+  /** Parses {@code --retain}: {@code all}, a number of blocks or a duration. */
   public static final class Converter implements ITypeConverter<Retain> {
     private static final long MIN_BLOCKS = 1_000;
     private static final Duration MIN_AGE = Duration.ofHours(1);

@@ -81,7 +81,10 @@ public final class StartArguments extends Arguments {
               + " keys on all other members. [default: none]")
   private String recoverWithout = "";
 
-  /** Returns the mode that the options choose, or else the usual one. */
+  /**
+   * Returns the start mode that {@code --first-start}, {@code --rejoin} or {@code --force-rejoin}
+   * selects, or {@code usual} if none of them is set.
+   */
   public StartMode mode(StartMode usual) {
     boolean rejoins = rejoin || forceRejoin;
     if (rejoins && firstStart) {
@@ -95,7 +98,10 @@ public final class StartArguments extends Arguments {
     return usual;
   }
 
-  /** Returns whether the node rejoins without a quorum of other members. */
+  /**
+   * Returns whether {@code --force-rejoin} is set, which lets a member that has lost the record of
+   * its votes sign again without hearing from a quorum of other members.
+   */
   public boolean forcesRejoin() {
     return forceRejoin;
   }

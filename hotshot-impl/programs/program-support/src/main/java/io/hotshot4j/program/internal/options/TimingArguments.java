@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Option;
 
-/** The timing options of {@code cdn-server}, and of a {@code sequencer} that has no CDN server. */
+/**
+ * The options for the timing of proposals and view timeouts. They belong to the relay program
+ * {@code cdn-server}, and to a {@code sequencer} that runs without a relay.
+ */
 public final class TimingArguments {
   public static final List<String> NAMES =
       List.of(
@@ -28,7 +31,7 @@ public final class TimingArguments {
           "--timeout-ratio",
           "--round-start-delay");
 
-  /** The default block spacing, which allows about 1,100 blocks per minute. */
+  /** The default average time between blocks under light load: about 1,100 blocks per minute. */
   private static final Duration DEFAULT_SPACING = Duration.ofMillis(55);
 
   @Option(

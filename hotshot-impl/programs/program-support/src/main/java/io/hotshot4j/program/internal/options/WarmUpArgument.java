@@ -3,7 +3,10 @@ package io.hotshot4j.program.internal.options;
 import io.hotshot4j.program.internal.cli.Converters;
 import picocli.CommandLine.Option;
 
-/** The option that turns a node's warm-up off. */
+/**
+ * The {@code --warm-up} option, which says whether a node uses idle time after it starts to have
+ * the JVM compile its code.
+ */
 public final class WarmUpArgument {
   @Option(
       names = "--warm-up",
@@ -16,7 +19,7 @@ public final class WarmUpArgument {
               + " which lowers latency at light loads: true or false. [default: true]")
   private boolean isOn = true;
 
-  /** Returns the option's value. */
+  /** Returns whether the node should warm up the JVM's JIT compiler after it starts. */
   public boolean isOn() {
     return isOn;
   }

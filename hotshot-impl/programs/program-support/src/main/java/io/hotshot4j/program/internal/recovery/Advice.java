@@ -5,10 +5,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The result of a diagnosis.
+ * The result of a {@link Diagnosis}: the situation that a node is in, which determines the
+ * operator's next recovery step.
  *
  * @param nodes the keys of the nodes that the situation is about
- * @param plan the joint recovery to take part in
+ * @param plan the options with which all members must restart to recover together, if they need to
  */
 record Advice(Situation situation, List<String> nodes, Optional<Plan> plan) {
   static Advice of(Situation situation) {

@@ -11,10 +11,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Formats a diagnosis as advice for the operator.
+ * Formats a {@link Diagnosis} as advice for the operator: the situation, the next recovery step and
+ * what that step loses.
  *
  * @param failures the URLs that gave no report, each with the reason
- * @param possible the external state to assume for a node that reports none
+ * @param possible the kind of state outside the data directory to assume for a node that reports
+ *     none
  */
 record AdviceText(Diagnosis facts, List<String> failures, Steps steps, ExternalState possible) {
   private static final String NOTHING = "nothing.";
@@ -50,7 +52,10 @@ record AdviceText(Diagnosis facts, List<String> failures, Steps steps, ExternalS
     return String.join("\n", lines).strip();
   }
 
-  /** Returns the kinds of external state that may hold blocks which this advice gives up. */
+  /**
+   * Returns the kinds of {@link ExternalState}, such as a query database, that may hold blocks
+   * which the advised recovery step discards.
+   */
   private List<ExternalState> externalStates(Advice advice) {
     Stream<NodeReport> affected =
         switch (advice.situation()) {
@@ -223,8 +228,11 @@ record AdviceText(Diagnosis facts, List<String> failures, Steps steps, ExternalS
   }
 
   /**
-   * Returns the step that releases held nodes. For a node that is held by its file of signed
-   * states, it advises no restore, which would only bring that file back.
+   * Returns the advice for nodes that refuse to sign after a recovery until their chain is known to
+   * contain L1's latest state. For a node that waits because of its file {@code signed-states}, it
+   * advises no restore, which would only bring that file back.
+   *
+   * @param held the keys of those nodes
    */
   private String release(List<String> held) {
     List<NodeReport> marked =

@@ -17,8 +17,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Chooses the next step, as a pure function of these facts. It never chooses a forced rejoin,
- * because a joint recovery covers the same cases and loses no more.
+ * Chooses a node's next recovery step, as a pure function of its data directory and the nodes'
+ * reports. It never advises {@code --force-rejoin}, because a joint recovery of all members
+ * ({@code --recover-from} or {@code --recover-from-backups}) covers the same cases and loses no
+ * more.
  *
  * @param answers the reports of the nodes that have answered
  * @param absent the members that the operator has declared unable to take part
@@ -49,7 +51,10 @@ record Diagnosis(
     return ofChain().or(() -> Optional.of(Situation.COPIED).filter(any -> isCopy && hasRecord()));
   }
 
-  /** Returns a situation if active members with a third of the stake have left this chain. */
+  /**
+   * Returns {@code OTHER_CHAIN} or {@code MISSED_RECOVERY} if voting members with a third of the
+   * stake have left the chain in this node's data directory; otherwise empty.
+   */
   private Optional<Situation> ofChain() {
     if (directory.height() == 0) {
       return Optional.empty();
@@ -68,7 +73,7 @@ record Diagnosis(
         .filter(any -> !isConfirmed && stake(recovered) >= third());
   }
 
-  /** Returns whether a node and the directory have different blocks at one height. */
+  /** Returns whether a node and the local data directory have different blocks at one height. */
   private boolean differs(NodeReport node) {
     return directory.conflicts().contains(node.key())
         || directory.stored().filter(node::contradicts).isPresent();
@@ -102,7 +107,7 @@ record Diagnosis(
     return unknown().isEmpty() ? jointly() : Advice.about(Situation.UNREACHABLE, unknown());
   }
 
-  /** Returns the situation of a node that needs nothing from the other operators. */
+  /** Returns the local node's situation when it needs no action from other nodes' operators. */
   private Situation alone() {
     if (!runs()) {
       boolean hasState =
@@ -117,8 +122,9 @@ record Diagnosis(
   }
 
   /**
-   * Plans a joint recovery. It applies once every member has answered or is declared absent, and
-   * those with intact safety records are not a quorum.
+   * Returns the advice for a recovery in which all members restart from the same block. It applies
+   * once every member has answered or is declared absent, and those that still have an intact
+   * record of their votes are not a quorum.
    */
   private Advice jointly() {
     if (stake(any -> true) < committee().quorum()) {
@@ -173,7 +179,10 @@ record Diagnosis(
     return own().filter(it -> it.safety() != Safety.LOST).isPresent();
   }
 
-  /** Returns one report for each key. Of two, it takes the one with the better safety record. */
+  /**
+   * Returns one report for each node's key, including the local node's stored state if it is
+   * stopped. Of two answers with the same key, it takes the one with the better {@link Safety}.
+   */
   List<NodeReport> nodes() {
     Map<String, NodeReport> byKey = new LinkedHashMap<>();
     answers.forEach(
@@ -202,7 +211,7 @@ record Diagnosis(
     return members().stream().anyMatch(it -> it.key().equals(key));
   }
 
-  /** Returns the other members that have not answered. */
+  /** Returns the keys of the members, other than the local node, that have sent no report. */
   List<String> silent() {
     List<String> known = keys(any -> true);
     return members().stream()

@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * The contents of a data directory.
+ * The findings of the {@code recover} command about a node's data directory.
  *
  * @param key the node's key, unless it is missing
  * @param stored the state on the disk, if there is a genesis and a key
@@ -48,9 +48,9 @@ record Directory(
   }
 
   /**
-   * Reads a directory without changing it, and verifies its chain unless the node runs.
+   * Reads a data directory without changing it, and verifies its chain unless its node is running.
    *
-   * @param keys finds the key, given the one that is known to use the storage
+   * @param keys finds the node's public key, given the key that the storage names, if any
    */
   static Directory read(NodeHome home, ChainTools tools, UnaryOperator<Optional<PublicKey>> keys) {
     try {
@@ -142,7 +142,10 @@ record Directory(
         Set.of());
   }
 
-  /** Returns a copy that lists the lower nodes whose last block differs from this chain's. */
+  /**
+   * Returns a copy whose {@code conflicts} are the nodes that are behind this directory's chain and
+   * whose last block differs from its block at that height.
+   */
   Directory comparedWith(NodeHome home, List<NodeReport> answers) {
     List<NodeReport> lower = answers.stream().filter(it -> it.height() < height()).toList();
     if (lower.isEmpty()) {

@@ -15,18 +15,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's own account of its state. Blocks are written as {@code HEIGHT:LEAF}. The constructors
- * check each value that may become part of a command.
+ * A node's report of its own state, from which the {@code recover} command chooses the next step.
+ * Blocks are written as {@code HEIGHT:LEAF}, their height and hash. The constructors check each
+ * value that may become part of a shell command.
  *
- * @param members those of the latest epoch that the node knows
+ * @param members the members of the latest epoch that the node knows
  * @param checkpoint the last block of the epoch before that
  * @param decided the last decided block
  * @param highQcView the highest certified view, or that of a stopped node's last block; 0 from an
  *     earlier release
  * @param externalState null if the node is stopped, or runs an earlier release
  * @param asked the block at the requested height, if the node has it
- * @param plan the joint recovery with which the node was started
- * @param detail the explanation of its readiness
+ * @param plan the recovery options with which the node was started, if any
+ * @param detail the node's explanation of why it is ready or not
  */
 public record NodeReport(
     String genesis,
@@ -64,10 +65,16 @@ public record NodeReport(
     detail = detail.replaceAll("\\p{Cc}", " ");
   }
 
-  /** The state of a safety record. */
+  /**
+   * The state of a member's safety record: its durable record of what it has signed, which keeps it
+   * from voting twice.
+   */
   public enum Safety {
     INTACT,
-    /** The member waits for the network to pass its signing floor. It may be a survivor. */
+    /**
+     * The member is rejoining, and waits for the network to pass the view up to which it must not
+     * sign. In a recovery it may still count as having kept its record.
+     */
     WAITING,
     LOST;
 
@@ -76,21 +83,30 @@ public record NodeReport(
     }
   }
 
-  /** The node's readiness. */
+  /**
+   * A node's readiness. {@code HELD} means that it signs nothing after a recovery until its chain
+   * contains L1's latest state.
+   */
   public enum State {
     READY,
     HELD,
     NOT_READY
   }
 
-  /** A member. */
+  /** A committee member's public key, in hex, and its stake. */
   public record Seat(String key, @JsonFormat(shape = JsonFormat.Shape.STRING) long stake) {
     public Seat {
       requireKey(key);
     }
   }
 
-  /** The options of a joint recovery. */
+  /**
+   * The options with which all members restart to recover a chain together.
+   *
+   * @param fromBackups whether the recovery gives up all later blocks
+   * @param block the block to continue from, as {@code HEIGHT:LEAF}
+   * @param absent the keys of the members that take no part
+   */
   public record Plan(boolean fromBackups, String block, List<String> absent) {
     public Plan {
       Checkpoint.parse(block);
@@ -152,13 +168,16 @@ public record NodeReport(
     return state == State.READY || (safety == Safety.INTACT && state != State.HELD);
   }
 
-  /** Returns whether this node knows of a recovery that the other has missed. */
+  /**
+   * Returns whether this node's highest certified view is so far ahead of the other's that it must
+   * have been through a forced rejoin or a recovery from backups which the other has missed.
+   */
   boolean hasJumpedFrom(NodeReport other) {
     long blocks = Math.max(0, height() - other.height());
     return other.highQcView > 0 && highQcView - other.highQcView > JUMP + VIEWS_PER_BLOCK * blocks;
   }
 
-  /** Returns whether this node has another block at the height of the other's last one. */
+  /** Returns whether this node has a different block at the other node's last decided height. */
   boolean contradicts(NodeReport other) {
     return Stream.of(decided, asked)
         .anyMatch(

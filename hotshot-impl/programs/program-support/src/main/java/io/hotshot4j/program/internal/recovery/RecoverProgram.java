@@ -36,7 +36,10 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
 
-/** Collects the facts about a node and its network, and prints the next step. */
+/**
+ * The command {@code recover}, which inspects a node's data directory, asks the network's nodes for
+ * their state, and prints the next recovery step.
+ */
 @Command(
     name = "${bundle:program} recover",
     description =
@@ -97,10 +100,12 @@ public final class RecoverProgram extends ChainProgram {
   }
 
   /**
-   * Creates the command of one program.
+   * Creates the {@code recover} command for one kind of node program.
    *
-   * @param run the words that start a node, up to its directory
-   * @param possible the external state to assume for a node that reports none
+   * @param run the arguments that start a node and precede its data directory, such as
+   *     {@code --existing-network --storage}
+   * @param possible the kind of state outside the data directory to assume for a node that reports
+   *     none
    */
   public RecoverProgram(Function<Path, ChainTools> tools, String run, ExternalState possible) {
     super(tools);
@@ -144,8 +149,8 @@ public final class RecoverProgram extends ChainProgram {
   }
 
   /**
-   * Returns a command prefix that runs as the home's owner if this process is root, or else "". The
-   * node's service could not open files that root has created.
+   * Returns a shell command prefix that runs as the owner of the data directory if this process is
+   * root, or else "". The node's service could not open files that root has created.
    */
   private static String asOwner(Path home) {
     try {
@@ -160,8 +165,8 @@ public final class RecoverProgram extends ChainProgram {
   }
 
   /**
-   * Parses the URLs here, because with a converter picocli would report a bad optional parameter
-   * only as unmatched.
+   * Parses the URL arguments. They have no picocli converter, because picocli would then report a
+   * bad optional parameter only as unmatched.
    */
   private List<URI> parseUrls() {
     try {

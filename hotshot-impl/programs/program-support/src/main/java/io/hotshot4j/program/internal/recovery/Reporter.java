@@ -20,11 +20,14 @@ import java.util.List;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Reports on a running node that has this key and these options. */
+/** Builds the {@link NodeReport} that a running node serves to the {@code recover} command. */
 public record Reporter(PublicKey key, EpochOptions options, ExternalState externalState) {
   static final String PATH = "/v0/status/recovery";
 
-  /** Adds the route, which reads the block at the requested height. */
+  /**
+   * Registers the HTTP route that serves a node's {@link NodeReport}. It is throttled, because a
+   * report reads the block at the requested height.
+   */
   public static void serve(RoutesConfig routes, Throttle large, LongFunction<NodeReport> reports) {
     routes.get(
         PATH,
@@ -32,7 +35,10 @@ public record Reporter(PublicKey key, EpochOptions options, ExternalState extern
             it -> Json.write(it, reports.apply(Parameters.query(it, "height", View.MAX_VALUE)))));
   }
 
-  /** Returns the report, with the readiness that the program shows at {@code /readyz}. */
+  /**
+   * Returns the node's current report, including its block at {@code askedHeight}. {@code isReady}
+   * and {@code detail} are what the program shows at {@code /readyz}.
+   */
   public NodeReport report(HotShotNode engine, boolean isReady, String detail, long askedHeight) {
     boolean isHeld = engine.readiness().reason() == NodeReadiness.Reason.HELD;
     NodeStatus status = engine.status();

@@ -1,6 +1,9 @@
 package io.hotshot4j.program.internal.recovery;
 
-/** The situations that need different steps. {@link AdviceText} explains each one. */
+/**
+ * The situations that the {@code recover} command distinguishes, each with its own next step.
+ * {@link AdviceText} explains each one.
+ */
 enum Situation {
   UNFINISHED_RESTORE,
   DAMAGED_RECORD,

@@ -4,12 +4,13 @@ import io.hotshot4j.program.internal.recovery.NodeReport.Plan;
 import java.nio.file.Path;
 
 /**
- * The shell commands of a recovery. None deletes a file.
+ * Builds the shell commands that {@code recover} prints for the operator. None deletes a file.
  *
- * @param run the words that start a node, up to its directory
- * @param home an absolute path
- * @param key an absolute path
- * @param asOwner the words that run a command as the owner of the home, or none if it is this user
+ * @param run the arguments that start a node and precede its data directory
+ * @param home the absolute path of the data directory
+ * @param key the absolute path of the key file
+ * @param asOwner the prefix that runs a command as the owner of {@code home}, or "" if none is
+ *     needed
  */
 record Steps(String program, String run, Path home, Path key, String asOwner) {
   String start(String options) {
@@ -28,9 +29,9 @@ record Steps(String program, String run, Path home, Path key, String asOwner) {
   }
 
   /**
-   * Returns the command that moves everything but the key and the genesis to a new hidden
-   * directory, which the node ignores. That is inside the home, because a service's user may not
-   * write beside it.
+   * Returns the shell command that moves everything in the data directory but the key and the
+   * genesis to a new hidden subdirectory, which the node ignores. It is a subdirectory because a
+   * service's user may not be able to write elsewhere.
    */
   String clear() {
     return aside("");
@@ -44,14 +45,14 @@ record Steps(String program, String run, Path home, Path key, String asOwner) {
     return aside(" && %s restore \"$BACKUP\" %s".formatted(program, quote(home)));
   }
 
-  /** Renames a file of the home, so that the node ignores it. */
+  /** Returns the command that renames a file in the data directory, so that the node ignores it. */
   String hide(String name) {
     return line("mv %1$s/%2$s %1$s/.old.%2$s".formatted(quote(home), name));
   }
 
   /**
-   * Returns a command that moves the home's files aside, runs {@code meanwhile} and copies the key
-   * back. If root runs it, it then gives the new files to the owner of the home.
+   * Returns a shell command that moves the data directory's files aside, runs {@code meanwhile} and
+   * copies the key back. If root runs it, it then gives the new files to the directory's owner.
    */
   private String aside(String meanwhile) {
     String keyBack =

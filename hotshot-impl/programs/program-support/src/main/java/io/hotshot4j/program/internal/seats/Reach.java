@@ -11,9 +11,10 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The addresses that a URL from a stake table may lead to. Anyone may have registered it, and must
- * not be able to point this program at services that only its machine or network can reach. Each
- * constant includes those before it. The mesh's rule for announced addresses applies to all.
+ * The IP addresses at which this program may call a URL that a staker has registered on L1. Anyone
+ * may have registered it, and must not be able to point this program at services that only its
+ * machine or network can reach. Each constant includes those before it. All are also subject to
+ * {@link LocalAddresses#mayDial}, the rule for addresses that peers announce.
  */
 public enum Reach {
   PUBLIC,
@@ -32,9 +33,10 @@ public enum Reach {
   }
 
   /**
-   * Returns the URL to call for a registered one. An HTTP URL gets the address that was checked in
-   * place of its host, because a second lookup might give another. An HTTPS URL keeps its host: a
-   * server without a certificate for that name never gets a request.
+   * Checks that a URL which a staker has registered leads only to allowed addresses, and returns
+   * the URL to call. An HTTP URL gets the address that was checked in place of its host, because a
+   * second lookup might give another. An HTTPS URL keeps its host: a server without a certificate
+   * for that name never gets a request.
    *
    * @throws IOException if the URL must not be called, with the reason
    */

@@ -5,7 +5,10 @@ import java.util.Locale;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 
-/** The option that limits where the URLs of a stake table may lead. */
+/**
+ * The {@code --stake-urls} option, which limits the IP addresses at which this program calls the
+ * URLs that stakers have registered on L1.
+ */
 public final class ReachArgument {
   @Option(
       names = "--stake-urls",
@@ -18,7 +21,7 @@ public final class ReachArgument {
               + " register a seat chooses a URL. [default: public]")
   private Reach reach = Reach.PUBLIC;
 
-  /** Returns the option's value. */
+  /** Returns the kinds of IP address at which stakers' URLs may be called. */
   public Reach get() {
     return reach;
   }

@@ -4,14 +4,15 @@ import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import java.time.Duration;
 
 /**
- * Where to find the URLs of members.
+ * The settings for reading members' API URLs from the stake table, the L1 contract in which they
+ * register.
  *
  * @param table the stake table's address
  * @param reach the addresses that the URLs may lead to
  * @param interval the time between polls, which is kept between a second and a minute
  */
 public record TableSettings(EthereumAddress table, Reach reach, Duration interval) {
-  /** Limits the interval. */
+  /** Clamps the polling interval to between a second and a minute. */
   public TableSettings {
     interval = Duration.ofMillis(Math.max(1_000, Math.min(60_000, interval.toMillis())));
   }

@@ -29,18 +29,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Supplies the API URLs in a stake table that {@link Reach} allows and that respond, so that an
- * offline member delays no request. Redirects are never followed. Thread-safe.
+ * Supplies the API URLs that members have registered in the stake table contract on L1. It includes
+ * only those that {@link Reach} allows and that respond, so that an offline member delays no
+ * request. Redirects are never followed. Thread-safe.
  */
 public final class TableUrls implements Supplier<List<URI>>, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TableUrls.class);
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final int MAX_PROBE_BYTES = 1024;
 
-  /** Returns the registered URLs, a bounded number of them. */
+  /** A source of the API URLs that members have registered on L1. Their number must be bounded. */
   @FunctionalInterface
   public interface Source {
-    /** Reads the table. */
+    /** Returns the URLs that are now registered in the stake table contract. */
     List<String> read() throws IOException;
   }
 
@@ -83,15 +84,18 @@ public final class TableUrls implements Supplier<List<URI>>, AutoCloseable {
   }
 
   /**
-   * Returns the URLs that answered in the last poll. Each poll rotates them, so that no seat stays
-   * the first. Does not block.
+   * Returns the URLs that answered in the last poll. Each poll rotates them, so that no member is
+   * always first. Does not block.
    */
   @Override
   public List<URI> get() {
     return answering;
   }
 
-  /** Reads the table, and probes all of its URLs at once. While L1 is down, it keeps the list. */
+  /**
+   * Reads the registered URLs from L1, and checks in parallel which of them respond. If L1 cannot
+   * be read, it checks the URLs that it read last.
+   */
   public synchronized void poll() throws InterruptedException {
     try {
       registered = source.read();

@@ -21,10 +21,16 @@ public final class Urls {
   private static final Pattern VALUE =
       Pattern.compile("(?<=(?:^|\\s)').*?(?='(?:[;,:)]?(?:\\s|$)))|(?!')\\S+");
 
-  /** Matches a URL without a scheme, which only a password or a parameter gives away. */
+  /**
+   * Matches text that has no scheme, but looks like a URL because it contains
+   * {@code user:password@} or a query parameter.
+   */
   private static final Pattern BARE = Pattern.compile("^[^\\s:]*:.*@|^[^\\s?]*\\?[^\\s=]*=");
 
-  /** Matches a query with only a user name, which is no secret and which messages advise. */
+  /**
+   * Matches a query with only a user name, such as {@code ?user=name}. It is not hidden, because it
+   * is no secret and error messages recommend that form.
+   */
   private static final Pattern USER = Pattern.compile("\\?user=\\w*[,;:.]?");
 
   private Urls() {}
@@ -71,7 +77,9 @@ public final class Urls {
         : start + place.substring(0, end + 1) + HIDDEN;
   }
 
-  /** Returns the length of the text if it contains none of the characters. */
+  /**
+   * Returns the index of the first of the characters in the text, or its length if there is none.
+   */
   private static int indexOfAny(String text, String characters) {
     int index = 0;
     while (index < text.length() && characters.indexOf(text.charAt(index)) < 0) {

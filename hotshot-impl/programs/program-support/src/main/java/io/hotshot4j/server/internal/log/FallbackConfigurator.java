@@ -7,9 +7,9 @@ import ch.qos.logback.classic.spi.ConfiguratorRank;
 import ch.qos.logback.classic.util.DefaultJoranConfigurator;
 
 /**
- * Logs only errors, to standard error, if the host has not configured Logback, whose own default
- * writes DEBUG lines to standard output. The host's configurator or configuration file takes
- * precedence.
+ * Configures Logback to log only errors, to standard error, if the embedding application has no
+ * configurator or configuration file of its own. Logback's default would write DEBUG lines to
+ * standard output.
  */
 @ConfiguratorRank(ConfiguratorRank.FALLBACK)
 public final class FallbackConfigurator extends DefaultJoranConfigurator {

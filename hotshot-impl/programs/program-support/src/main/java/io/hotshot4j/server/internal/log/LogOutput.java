@@ -30,19 +30,22 @@ import org.slf4j.LoggerFactory;
 public final class LogOutput {
   private static final org.slf4j.Logger LOG = LoggerFactory.getLogger(LogOutput.class);
 
-  /** The interval between size checks. Zero rotates a full file at once, not a minute later. */
+  /**
+   * The interval between checks of the log file's size. Zero rotates a full file at once, not a
+   * minute later.
+   */
   private static final Duration BETWEEN_LOOKS = Duration.buildByMilliseconds(0);
 
-  /** The longest wait for each step of a program's last output. */
+  /** The longest wait for each task that writes output before the process ends. */
   private static final long LAST_LINES_NANOS = 3_000_000_000L;
 
   private LogOutput() {}
 
   /** The format of log lines. */
   public enum Format {
-    /** For people. */
+    /** Plain text, for people to read. */
     TEXT,
-    /** For machines: one object a line. */
+    /** One JSON object per line, for programs to read. */
     JSON
   }
 
@@ -99,7 +102,7 @@ public final class LogOutput {
     return output;
   }
 
-  /** Writes the lines that are waiting, but gives up after 3 s. Call it before the process ends. */
+  /** Writes the queued log lines, but gives up after 3 s. Call it before the process ends. */
   public static void flush() {
     if (first() instanceof LogQueue queue) {
       inTime(queue::drain);
@@ -133,7 +136,8 @@ public final class LogOutput {
   }
 
   /**
-   * Keeps a warm-up's HTTP server and database out of the log. Returns whether that is possible.
+   * Suppresses the log lines of the temporary nodes that warm up the JVM, including those of their
+   * HTTP server and database. Returns false if it cannot, because Logback is not in use.
    */
   public static boolean hideWarmUp() {
     if (!(LoggerFactory.getILoggerFactory() instanceof LoggerContext context)) {

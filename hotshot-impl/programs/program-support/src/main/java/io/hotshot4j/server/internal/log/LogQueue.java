@@ -41,7 +41,10 @@ final class LogQueue extends UnsynchronizedAppenderBase<ILoggingEvent> {
   private final Queue<ILoggingEvent> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
   private final AtomicLong dropped = new AtomicLong();
 
-  /** Keeps the lines in order. It is fair, so that a busy writer does not starve a flush. */
+  /**
+   * Held while a queued line is taken and written, which keeps the lines in order. It is fair, so
+   * that the busy writer thread does not starve a flush.
+   */
   private final Lock writing = new ReentrantLock(true);
 
   private final ExecutorService writer =
@@ -82,7 +85,7 @@ final class LogQueue extends UnsynchronizedAppenderBase<ILoggingEvent> {
     writer.execute(this::drain);
   }
 
-  /** Writes the lines that are waiting now. Blocks while the log does. */
+  /** Writes the log lines that are queued now. Blocks while the log's output is stalled. */
   void drain() {
     // The extra round waits for a line that another thread is writing.
     for (int left = waiting.size(); left >= 0; left--) {

@@ -12,10 +12,13 @@ import java.util.Optional;
 final class ReopeningAppender extends RollingFileAppender<ILoggingEvent> {
   private volatile boolean followsName;
 
-  /** The identity of the open file. */
+  /** The file key, such as the inode, of the open log file, to detect that it has been moved. */
   private volatile Optional<Object> opened = Optional.empty();
 
-  /** From now on, checks before each line whether the file has been moved. */
+  /**
+   * Makes this appender check before each further line whether the log file has been moved, and if
+   * so reopen the configured path.
+   */
   void followName() {
     followsName = true;
   }

@@ -7,7 +7,10 @@ import ch.qos.logback.core.spi.FilterReply;
 import io.hotshot4j.support.internal.warmup.WarmUpThreadDetector;
 import org.slf4j.Marker;
 
-/** Drops the lines that the program and its libraries log for throwaway nodes. */
+/**
+ * A Logback filter that drops all lines logged by the threads of the temporary nodes that a program
+ * runs to warm up the JVM.
+ */
 final class WarmUpLines extends TurboFilter {
   @Override
   public FilterReply decide(
