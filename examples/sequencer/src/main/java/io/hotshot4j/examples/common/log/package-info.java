@@ -1,4 +1,4 @@
-/** An earlier name of the log encoder. Any thread may call it. */
+/** Keeps the Logback encoder available under its former class name. Thread-safe. */
 @NullMarked
 package io.hotshot4j.examples.common.log;
 

@@ -11,7 +11,10 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Lets a node without {@code --port} keep its URL across restarts. */
+/**
+ * Stores the HTTP API's port in the data directory, so that a node without {@code --port} keeps its
+ * URL across restarts.
+ */
 final class ApiPort {
   private static final Logger LOG = LoggerFactory.getLogger(ApiPort.class);
   static final String FILE = ".api-port";
@@ -28,7 +31,9 @@ final class ApiPort {
     }
   }
 
-  /** Stores the port. A failure, such as a full disk, does not stop the node. */
+  /**
+   * Writes the port to the data directory. A failure, such as a full disk, does not stop the node.
+   */
   static void store(Path storage, int port) {
     try {
       Files.writeString(storage.resolve(FILE), port + "\n");

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options of {@code cdn-server}. */
+/** The command-line options of {@code cdn-server}, the message relay between nodes. */
 final class CdnServerArguments {
-  /** Options and their environment variables. */
+  /** Maps each command-line option to the environment variable that can also set it. */
   static final Map<String, String> VARIABLES =
       ServiceArguments.variables("ESPRESSO_CDN_SERVER_", new CdnServerArguments(), Map.of());
 
@@ -111,9 +111,10 @@ final class CdnServerArguments {
   @Nullable Integer metricsPort;
 
   /**
-   * Returns the checkpoint, if one is given.
+   * Returns the value of {@code --checkpoint}, if set: the trusted hash of a block that ended an
+   * epoch.
    *
-   * @throws ProgramException if it is not a hash, or there is no genesis
+   * @throws ProgramException if it is not a hash, or {@code --genesis} is missing
    */
   Optional<Hash> checkpoint() {
     if (checkpoint == null) {
@@ -134,7 +135,8 @@ final class CdnServerArguments {
   }
 
   /**
-   * Returns the availability that {@code --da-committee} selects, or empty without that option.
+   * Returns the data availability (DA) mode that {@code --da-committee} selects, or empty without
+   * that option.
    *
    * @throws ProgramException if the committee is larger than the network
    */

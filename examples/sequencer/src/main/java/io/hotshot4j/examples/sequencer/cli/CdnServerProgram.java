@@ -26,7 +26,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Runs the CDN server until it is told to stop. */
+/** Runs the CDN server, which relays messages between nodes, until the process is stopped. */
 @Command(
     name = "cdn-server",
     sortOptions = false,

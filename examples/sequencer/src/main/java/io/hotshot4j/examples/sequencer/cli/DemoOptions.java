@@ -34,7 +34,7 @@ public final class DemoOptions {
               + " but a resumed network keeps its version]")
   @Nullable Boolean fastFinality;
 
-  /** Returns the first port, if the user has chosen one. */
+  /** Returns the first of the demo's consecutive TCP ports, if {@code --port} is set. */
   public Optional<Integer> port() {
     return Optional.ofNullable(port);
   }

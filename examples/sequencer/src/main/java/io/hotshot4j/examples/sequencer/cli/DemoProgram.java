@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Starts, shows and stops the demo. */
+/** The {@code demo} command, which starts, shows and stops a network of local processes. */
 @Command(
     name = "demo",
     description =

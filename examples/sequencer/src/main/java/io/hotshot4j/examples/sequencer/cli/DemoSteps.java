@@ -12,7 +12,7 @@ public final class DemoSteps {
 
   /** An action on a demo. */
   public interface Step {
-    /** Runs the action, given the launchers' directory and the data directory. */
+    /** Runs the action, given the directory of the launch scripts and the data directory. */
     void run(Demo demo, Path bin, Path state);
   }
 

@@ -17,7 +17,8 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 
 /**
- * Offers the sequencer's options and commands under the name of another {@link NodeProgram}.
+ * Builds the command line of another {@link NodeProgram}, such as the EVM node, from the
+ * sequencer's options and subcommands.
  *
  * @param name the program's name
  * @param variables the environment variables of its own options
@@ -57,7 +58,7 @@ public record DerivedProgram(
   }
 
   /**
-   * Checks a parsed command line.
+   * Checks that a parsed command line sets none of the options in {@code refused}.
    *
    * @throws ParameterException if a refused option is set in any way
    */
@@ -74,10 +75,11 @@ public record DerivedProgram(
   }
 
   /**
-   * Runs {@code members} or a command for a data directory, if the first argument names one.
+   * Runs the subcommand that the first argument names, such as {@code members}, {@code inspect} or
+   * {@code backup}.
    *
    * @param streams may redirect the command's output
-   * @return its exit code
+   * @return the exit code, or empty if the argument names no subcommand
    */
   public Optional<Integer> runCommand(
       List<String> arguments, Map<String, String> environment, UnaryOperator<CommandLine> streams) {

@@ -4,7 +4,9 @@ import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.program.internal.cli.Converters;
 import picocli.CommandLine.ITypeConverter;
 
-/** Parses a protocol version that a genesis may name. */
+/**
+ * Parses {@code --protocol-version}, accepting only the versions that a new network may start with.
+ */
 public final class GenesisVersion implements ITypeConverter<Integer> {
   @Override
   public Integer convert(String value) {

@@ -3,7 +3,7 @@ package io.hotshot4j.examples.sequencer.cli;
 import io.hotshot4j.program.internal.cli.ProgramNames;
 import io.hotshot4j.program.internal.commands.KeyProgram;
 
-/** The entry point of {@code keygen}. */
+/** The entry point of {@code keygen}, the command-line tool for node keys. */
 public final class KeygenProgram {
   private KeygenProgram() {}
 

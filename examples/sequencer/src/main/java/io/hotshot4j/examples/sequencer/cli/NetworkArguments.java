@@ -87,7 +87,7 @@ final class NetworkArguments extends Arguments {
   @Mixin private TimingArguments timing = new TimingArguments();
 
   /**
-   * Returns the settings.
+   * Returns the transport settings that the command-line options describe.
    *
    * @throws ParameterException if a value is invalid, or options are missing or contradict each
    *     other

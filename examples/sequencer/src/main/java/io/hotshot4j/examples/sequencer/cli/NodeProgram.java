@@ -56,8 +56,8 @@ public abstract class NodeProgram extends Program {
   }
 
   /**
-   * Refuses likely misspellings of the variables for the key and the data directory. Like all
-   * unknown variables they would be ignored, and the node would generate a new key.
+   * Refuses likely misspellings of the environment variables for the key and the data directory.
+   * Like all unknown variables they would be ignored, and the node would generate a new key.
    */
   private void refuseMisspeltVariables(SequencerSettings settings) {
     if (settings.key().isPresent()
@@ -110,20 +110,22 @@ public abstract class NodeProgram extends Program {
         l1());
   }
 
-  /** Returns the value of {@code --warm-up}. */
+  /** Returns whether the node warms up the JVM with a sample workload ({@code --warm-up}). */
   protected final boolean warmsUp() {
     return arguments.warmUp.isOn();
   }
 
-  /** Returns the URLs from {@code --l1-provider}, which each program declares itself. */
+  /** Returns the L1 JSON-RPC URLs from {@code --l1-provider}, which each subclass declares. */
   protected abstract List<URI> l1Providers();
 
-  /** Returns the address from {@code --l1-inbox}. */
+  /**
+   * Returns the address of the L1 contract whose messages the chain includes ({@code --l1-inbox}).
+   */
   protected Optional<String> l1Inbox() {
     return Optional.ofNullable(arguments.l1Inbox).map(String::strip);
   }
 
-  /** Returns the address from {@code --stake-table}. */
+  /** Returns the address of the L1 contract that lists the validators ({@code --stake-table}). */
   protected final Optional<EthereumAddress> stakeTable() {
     return Optional.ofNullable(arguments.stakeTable);
   }

@@ -14,12 +14,15 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A numbered data directory for a node that has neither {@code --port} nor {@code --storage}. Nodes
- * that start together get different directories, and a restarted node gets that of a stopped one,
- * with its key. The operating system releases the lock if the process is killed.
+ * A numbered, locked data directory for a node that has neither {@code --port} nor {@code
+ * --storage}. Nodes that start together get different directories, and a restarted node gets that
+ * of a stopped one, with its key. The operating system releases the lock if the process is killed.
  */
 record NodeSlot(Path directory, DirectoryLock lock) implements AutoCloseable {
-  /** Returns the parent of the directories of a CDN server's nodes. Each network has its own. */
+  /**
+   * Returns the directory under {@code root} that holds the numbered data directories of the nodes
+   * that use this CDN server. Each network has its own.
+   */
   static Path network(Path root, CdnAddress server) {
     String host = server.host().toLowerCase(Locale.ROOT);
     boolean isLocal = List.of("127.0.0.1", "::1").contains(host);
@@ -27,7 +30,9 @@ record NodeSlot(Path directory, DirectoryLock lock) implements AutoCloseable {
     return root.resolve("cdn-" + name + "-" + server.port());
   }
 
-  /** Reserves the first directory of a network that no running node uses. */
+  /**
+   * Locks and returns the lowest-numbered data directory under {@code network} that is not in use.
+   */
   static NodeSlot claim(Path network) {
     try {
       Directories.createForState(network);

@@ -116,8 +116,8 @@ final class ResubmitProgram extends StateProgram {
   }
 
   /**
-   * Fails unless the node is ready. A lagging node would report decided transactions as undecided,
-   * and they would be decided twice.
+   * Throws unless the node at {@code --url} reports that it is ready. A lagging node would report
+   * decided transactions as undecided, and they would be decided twice.
    */
   private void requireReady(MembersNode member) {
     if (!member.isReady()) {

@@ -11,9 +11,9 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine;
 
 /**
- * Runs a CDN server and two members in this process until a transaction is decided. The build
- * archives the classes that this loads, so that the programs start sooner. A single member would
- * load none of those for the mesh and its TLS.
+ * Runs a CDN server and two members in this process until a transaction is decided. The build puts
+ * the classes that this run loads into a class data sharing archive, so that the programs start
+ * sooner. A single member would not load the classes for peer-to-peer connections and their TLS.
  */
 public final class SampleProgram {
   private static final long LONGEST_NANOS = TimeUnit.SECONDS.toNanos(30);

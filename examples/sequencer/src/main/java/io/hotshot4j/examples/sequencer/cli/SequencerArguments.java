@@ -28,12 +28,12 @@ final class SequencerArguments {
   /** The environment variable that holds the password for {@code --query-db}. */
   static final String QUERY_DB_PASSWORD_VARIABLE = "ESPRESSO_SEQUENCER_QUERY_DB_PASSWORD";
 
-  /** The help of {@code --storage}, without its closing bracket. */
+  /** The help text of {@code --storage}, without the closing bracket so that it can be extended. */
   static final String STORAGE_HELP =
       "Directory for the node's state, or 'memory' to store nothing on disk. [default:"
           + " .state/sequencer-PORT";
 
-  /** Options and their environment variables. */
+  /** Maps each command-line option to the environment variable that can also set it. */
   static final Map<String, String> VARIABLES =
       ServiceArguments.variables(
           "ESPRESSO_SEQUENCER_",
@@ -201,7 +201,7 @@ final class SequencerArguments {
               + " member. Requires --l1-inbox. [default: none]")
   @Nullable EthereumAddress stakeTable;
 
-  /** Where the state is kept; absent if in memory. */
+  /** Returns the node's data directory, or empty if the state is kept only in memory. */
   Optional<Path> storageDirectory() {
     return Programs.storageDirectory(storage, "sequencer-" + port);
   }

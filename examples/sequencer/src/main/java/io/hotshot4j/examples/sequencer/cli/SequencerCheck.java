@@ -14,7 +14,10 @@ import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
 
-/** Verifies a sequencer's chain, query database and accepted transactions. */
+/**
+ * The {@code check} subcommand, which verifies the chain, the query database and the file of
+ * pending transactions in a sequencer's data directory.
+ */
 @Command(
     name = "${bundle:program} check",
     description =
@@ -59,8 +62,9 @@ final class SequencerCheck extends CheckProgram {
   }
 
   /**
-   * Fails if {@code accepted.log} is damaged and the node is stopped. A running node checks the
-   * file itself, and its writes in progress would look like damage.
+   * Throws if {@code accepted.log}, the file of pending transactions, is damaged and the node is
+   * stopped. A running node checks the file itself, and its writes in progress would look like
+   * damage.
    */
   private static void checkAcceptedLog(NodeHome home, String chain) {
     Path file = home.path().resolve("accepted.log");

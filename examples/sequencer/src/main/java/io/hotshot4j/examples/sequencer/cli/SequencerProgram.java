@@ -152,8 +152,9 @@ public final class SequencerProgram extends NodeProgram {
   }
 
   /**
-   * Returns the parent of the numbered data directories. Refuses a node that is not interchangeable
-   * with others, because it would get whichever directory is free.
+   * Returns the directory in which a node without {@code --port} and {@code --storage} picks a
+   * {@link NodeSlot}. Throws if the node needs a fixed data directory, as one with its own key
+   * does, because it would get whichever is free.
    */
   private Path networkDirectory(SequencerSettings settings) {
     if (settings.network().cdn().isEmpty()

@@ -5,7 +5,7 @@ import io.hotshot4j.program.internal.commands.StakesProgram;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** The entry point of {@code stake}. */
+/** The entry point of {@code stake}, the command-line tool for the validator registry on L1. */
 public final class StakeProgram {
   private StakeProgram() {}
 

@@ -77,7 +77,8 @@ final class StatePrograms {
 
   /**
    * Returns the kind of state that the program may keep outside its data directory. A {@link
-   * DerivedProgram} executes its blocks, and so cannot use a database server.
+   * DerivedProgram} executes its blocks in an execution client, and cannot use a query database
+   * server.
    */
   private static ExternalState externalState(ProgramNames names) {
     return names.equals(ProgramNames.SEQUENCER)

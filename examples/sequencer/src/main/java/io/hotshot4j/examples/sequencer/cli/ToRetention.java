@@ -5,7 +5,7 @@ import io.hotshot4j.program.internal.options.Retain;
 import io.hotshot4j.query.Retention;
 import picocli.CommandLine.ITypeConverter;
 
-/** Parses the value of {@code --retain}. */
+/** Parses {@code --retain}, which limits the stored blocks by number or by age. */
 final class ToRetention implements ITypeConverter<Retention> {
   @Override
   public Retention convert(String value) {

@@ -38,7 +38,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Verifies a downloaded API response. */
+/** The {@code verify} command, which checks the proof in a downloaded HTTP API response. */
 @Command(
     name = "verify",
     exitCodeOnExecutionException = 2,
@@ -57,7 +57,7 @@ import picocli.CommandLine.Parameters;
 public final class VerifyProgram extends Program {
   private static final int MAX_LENGTH = 64 << 20;
 
-  /** Options and their environment variables. */
+  /** Maps each command-line option to the environment variable that can also set it. */
   static final Map<String, String> VARIABLES =
       Map.of(
           "--genesis",
@@ -216,9 +216,10 @@ public final class VerifyProgram extends Program {
   }
 
   /**
-   * Gives the verifier the epoch ends from {@code --ends} and {@code --url}. Ends after the
-   * document's epoch began are included, because they show whether its committee was still in
-   * charge. A failing source only causes a warning, because the others may be enough.
+   * Gives the verifier the proofs of committee changes ({@link EpochEnd}) from {@code --ends} and
+   * {@code --url}. That includes changes after the verified block's epoch began, because they show
+   * whether its committee was still in charge. A failing source only causes a warning, because the
+   * others may be enough.
    */
   private void learnEpochs(FinalityVerifier finality) {
     List<String> problems = new ArrayList<>();

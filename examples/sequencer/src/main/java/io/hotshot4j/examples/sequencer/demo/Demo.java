@@ -39,13 +39,16 @@ public final class Demo {
   private volatile boolean stopping;
   private Optional<Boolean> fastFinality = Optional.of(false);
 
-  /** Whether this run may stop the listed processes. Until then, they belong to another run. */
+  /**
+   * Whether this run of the demo may stop the processes in the process list file. While false, they
+   * belong to another run.
+   */
   private volatile boolean ownsProcesses;
 
   /**
    * Creates a demo.
    *
-   * @param bin the directory of the launchers
+   * @param bin the directory of the launch scripts
    * @param state the directory for the demo's state and logs
    * @param out the destination of progress messages
    */
@@ -55,12 +58,19 @@ public final class Demo {
     this.out = out;
   }
 
-  /** Turns fast finality on or off. Empty turns it on, but raises no resumed network's version. */
+  /**
+   * Sets whether the members use fast finality, which decides a block through extra commit votes.
+   * Empty turns it on, but does not raise the protocol version of an existing network.
+   */
   public void useFastFinality(Optional<Boolean> choice) {
     fastFinality = choice;
   }
 
-  /** Returns the members' option for fast finality. Commit votes have no effect in version 1. */
+  /**
+   * Returns the command-line option that sets fast finality on a member. For an existing network
+   * where the user made no choice, that is {@code --commit-votes}, which has no effect in protocol
+   * version 1.
+   */
   public String finalityOption(boolean isNewNetwork) {
     return isNewNetwork || fastFinality.isPresent()
         ? "--fast-finality=" + fastFinality.orElse(true)
@@ -177,7 +187,7 @@ public final class Demo {
     }
   }
 
-  /** Waits until the demo is stopped, and fails if a process exits before. */
+  /** Waits until the demo is stopped, and fails if one of its processes exits first. */
   public void watch() {
     List<Started> processes = files.started();
     say("press Ctrl-C to stop the demo");
@@ -208,7 +218,9 @@ public final class Demo {
     }
   }
 
-  /** Stops the processes that any run of the demo has started, and prints the result. */
+  /**
+   * Stops the processes that this or any other run of the demo has started, and prints the result.
+   */
   public void down() {
     ownsProcesses = true;
     int stopped = stop();
@@ -284,7 +296,10 @@ public final class Demo {
     }
   }
 
-  /** Removes a process that has exited from the list, so that it can be started again. */
+  /**
+   * Removes a process that has exited from the demo's process list, so that it can be started
+   * again.
+   */
   public synchronized void remove(String name) {
     files.remove(name);
   }
@@ -294,7 +309,7 @@ public final class Demo {
     return files.log(name);
   }
 
-  /** Fails with the end of its log if a process has exited. */
+  /** Throws if a demo process has exited, quoting the last lines of that process's log. */
   public void requireAlive() {
     requireAlive(files.started());
   }
@@ -395,8 +410,8 @@ public final class Demo {
   }
 
   /**
-   * Returns why a node is not ready, without the advice to operators after the semicolon: the demo
-   * starts every process itself.
+   * Extracts from a {@code /readyz} response why the node is not ready. Omits the advice to
+   * operators after the semicolon, because the demo starts every process itself.
    */
   private static String waiting(NodeClient.Answer answer) {
     String cause = answer.body().path("message").asText().split(";", 2)[0];

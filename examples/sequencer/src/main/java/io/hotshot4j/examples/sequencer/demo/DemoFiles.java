@@ -16,7 +16,7 @@ record DemoFiles(Path state) {
     return state.resolve(demo + "-sequencer-" + number);
   }
 
-  /** Where a process writes its log. */
+  /** Returns the log file of the named process. */
   Path log(String name) {
     return directory().resolve(name + ".log");
   }
@@ -59,7 +59,7 @@ record DemoFiles(Path state) {
     }
   }
 
-  /** The last lines of a log. */
+  /** Returns the last lines of the named process's log. */
   String tail(String name, int lines) {
     try {
       List<String> all = Files.readAllLines(log(name));

@@ -16,7 +16,9 @@ import java.util.Optional;
 record Started(String name, long pid, long startMillis, int port, long startTicks) {
   private static final long TOLERANCE_MILLIS = 1_000;
 
-  /** The index of the start time among the fields after the name in {@code /proc/PID/stat}. */
+  /**
+   * The index of a process's start time among the fields after the name in {@code /proc/PID/stat}.
+   */
   private static final int TICKS = 19;
 
   static Started of(String name, Process process, int port) {
@@ -24,7 +26,7 @@ record Started(String name, long pid, long startMillis, int port, long startTick
     return new Started(name, process.pid(), startOf(handle), port, ticksOf(process.pid()));
   }
 
-  /** The process, if it still runs. */
+  /** Returns a handle to the process, or empty if it has exited. */
   Optional<ProcessHandle> handle() {
     return ProcessHandle.of(pid).filter(ProcessHandle::isAlive).filter(this::isSame);
   }
@@ -40,7 +42,10 @@ record Started(String name, long pid, long startMillis, int port, long startTick
     return name + " " + pid + " " + startMillis + " " + port + " " + startTicks;
   }
 
-  /** Parses a line of the process list. Lines of older versions lack the ticks after the port. */
+  /**
+   * Parses a line in the format of {@link #toLine}. Older versions did not write {@code
+   * startTicks}.
+   */
   static Started parse(String line) {
     String[] words = line.trim().split(" ");
     try {
@@ -60,8 +65,9 @@ record Started(String name, long pid, long startMillis, int port, long startTick
   }
 
   /**
-   * Returns a process's start time in ticks since boot, or 0 if unknown. Fields are counted from
-   * the last parenthesis, because the process name may contain spaces and parentheses.
+   * Returns a process's start time in kernel clock ticks since boot, or 0 if unknown. The fields of
+   * {@code /proc/PID/stat} are counted from the last parenthesis, because the process name may
+   * contain spaces and parentheses.
    */
   private static long ticksOf(long pid) {
     try {

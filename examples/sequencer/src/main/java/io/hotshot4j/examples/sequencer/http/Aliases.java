@@ -10,13 +10,13 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Serves {@code /v1/node/...} and {@code /node/...} as {@code /v0/node/...}, and likewise for each
- * module. Clients of later Espresso versions use those paths, and this server has only one version
- * of each route. Paths under {@link EspressoRoutes#PREFIX} get the same aliases, and lead to our
- * own route where Espresso's format is the same.
+ * Rewrites {@code /v1/node/...} and {@code /node/...} to {@code /v0/node/...}, and likewise for
+ * each of {@link #MODULES}. Clients of later versions of the Espresso sequencer use those paths,
+ * and this server has only one version of each route. Paths under {@link EspressoRoutes#PREFIX} get
+ * the same aliases, and lead to the native route where Espresso's format is the same.
  */
 final class Aliases extends Handler.Wrapper {
-  /** The API's modules. */
+  /** The names of the API's route groups, which follow the version in a path. */
   static final List<String> MODULES =
       List.of(
           "availability",
@@ -32,8 +32,8 @@ final class Aliases extends Handler.Wrapper {
       Pattern.compile("(?:/v1)?(/(?:" + String.join("|", MODULES) + ")(?:/.*)?)");
 
   /**
-   * Matches the paths of Espresso's clients. The Rust client asks for {@code /healthcheck} at the
-   * root, whatever its base URL.
+   * Matches the paths that clients of the Espresso sequencer request. Espresso's Rust client asks
+   * for {@code /healthcheck} at the root, whatever its base URL.
    */
   private static final Pattern ESPRESSO =
       Pattern.compile("(?:" + EspressoRoutes.PREFIX + "(?:/v[01])?|(?=/healthcheck$))(/.*)");
@@ -50,7 +50,9 @@ final class Aliases extends Handler.Wrapper {
               "/node/(?:transactions|payloads)/.*",
               "/block-state/.*"));
 
-  /** The path under which the route for a request is registered. */
+  /**
+   * Returns the registered route path that a request path is an alias of, or else the same path.
+   */
   private static String resolve(String path) {
     Matcher alias = ALIAS.matcher(path);
     if (alias.matches()) {

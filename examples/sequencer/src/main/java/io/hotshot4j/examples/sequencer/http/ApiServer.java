@@ -27,7 +27,8 @@ public final class ApiServer implements AutoCloseable {
   private static final int LARGE_ANSWERS = 8;
 
   /**
-   * The quotas of long-lived connections: streams, viewers of the live page, and waiting requests.
+   * The quotas of long-lived connections: streams, viewers of the status web page, and submissions
+   * that wait for a decision.
    */
   static final List<Quota> LASTING =
       List.of(
@@ -56,7 +57,7 @@ public final class ApiServer implements AutoCloseable {
    * @param settings the address to listen on and the access rules
    * @param chain reads the decided blocks
    * @param node the node, running or not
-   * @param execution the additions of a node that executes blocks
+   * @param execution the extra routes of a node that executes blocks; empty for a sequencer
    * @throws ProgramException if the address or port cannot be bound, or a file cannot be used
    */
   public static ApiServer start(
@@ -126,24 +127,24 @@ public final class ApiServer implements AutoCloseable {
     server.getDescendant(ReaderTimeout.class).setHandler(new Aliases());
   }
 
-  /** Registers the expiry of the TLS certificate, if there is one. */
+  /** Registers a metric for the expiry time of the TLS certificate, if there is one. */
   public void bindTo(MeterRegistry registry) {
     server.bindTo(registry);
   }
 
-  /** Returns the TLS certificate and the submit tokens. */
+  /** Returns the TLS certificate and the bearer tokens that authorize submissions. */
   Guards guards() {
     return guards;
   }
 
-  /** The port it listens on. */
+  /** Returns the port that the server listens on. */
   public int port() {
     return server.port();
   }
 
   /**
-   * Returns each route as method, space and path. Like the API's description, it omits HEAD, the
-   * web page and Espresso's routes.
+   * Returns each route as "METHOD path". Like the OpenAPI description, it omits HEAD, the status
+   * web page and the Espresso-compatible routes.
    */
   List<String> routes() {
     return server.routes().stream()

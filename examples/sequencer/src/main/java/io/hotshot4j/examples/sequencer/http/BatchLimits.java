@@ -27,7 +27,7 @@ final class BatchLimits {
     return read;
   }
 
-  /** Returns the error with the index of the transaction that caused it. */
+  /** Returns a copy of the error whose message names the offending transaction's index. */
   static ApiError at(int index, ApiError error) {
     ApiError.ErrorBody body = error.body();
     return ApiError.of(

@@ -29,7 +29,10 @@ final class Binary {
     return new Preferences(context, "Accept").prefersBinary();
   }
 
-  /** Sends a binary response now, not after the handler, so that a throttle covers the write. */
+  /**
+   * Writes a binary response body before returning, so that the write counts against any
+   * concurrency limit around the calling handler.
+   */
   static void write(Context context, Bytes bytes) throws IOException {
     context.res().setCharacterEncoding(null);
     context.contentType(TYPE);

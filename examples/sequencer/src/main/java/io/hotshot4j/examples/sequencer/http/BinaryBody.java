@@ -9,11 +9,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Reads binary submissions from heap buffers; every fault is an {@link ApiError}. */
+/** Parses binary transaction submissions in heap buffers. Bad input throws an {@link ApiError}. */
 final class BinaryBody {
   private BinaryBody() {}
 
-  /** Reads a namespace and a payload. */
+  /** Parses a body that is one transaction: an 8-byte namespace, then the payload. */
   static Transaction single(ByteBuffer body) {
     if (body.remaining() < NamespacedTransaction.PREFIX_LENGTH) {
       throw ApiError.badRequest(
@@ -51,8 +51,9 @@ final class BinaryBody {
   }
 
   /**
-   * Reads the next transaction, and copies it unless it fills the array. A slice would keep the
-   * whole body in memory, while the pool counts only the transaction's length.
+   * Reads the next transaction, copying its bytes unless they fill the buffer's whole array. A
+   * slice would keep the whole body in memory, while the mempool counts only the transaction's
+   * length.
    */
   private static Transaction next(ByteBuffer body, int length) {
     byte[] all = body.array();

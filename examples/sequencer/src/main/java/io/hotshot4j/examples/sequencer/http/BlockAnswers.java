@@ -10,7 +10,7 @@ import io.hotshot4j.query.NamespaceReader;
 import java.util.List;
 import java.util.Optional;
 
-/** Builds the JSON forms of a block, which are the same in responses and in streams. */
+/** Builds the JSON and binary forms of a block, for both HTTP responses and WebSocket streams. */
 record BlockAnswers(Chain chain) {
   Shapes.LeafAnswer leaf(ArchivedBlock block) {
     return Shapes.LeafAnswer.of(block, chain.epochs());
@@ -33,7 +33,10 @@ record BlockAnswers(Chain chain) {
     return Shapes.BlockSummary.of(block.block(), indexed(block).table(), chain.epochs());
   }
 
-  /** Returns a block with its namespace table, or throws an API error if its payload is missing. */
+  /**
+   * Returns a block with the index of the namespaces in its payload, or throws an API error if its
+   * payload is missing.
+   */
   NamespaceReader.Indexed indexed(ArchivedBlock block) {
     long height = block.height();
     chain.requirePayloads(height, height + 1);
@@ -54,18 +57,18 @@ record BlockAnswers(Chain chain) {
   }
 
   /**
-   * One namespace's part of a block.
+   * The transactions that one namespace (a rollup's ID) has in a block.
    *
    * @param block the block
-   * @param proof proves that the transactions are complete; empty for a void block
+   * @param proof proves that the transactions are complete; empty if the payload is invalid
    * @param transactions the namespace's transactions
    */
   record OfNamespace(
       ArchivedBlock block, Optional<NamespaceProof> proof, List<Transaction> transactions) {}
 
   /**
-   * Returns a namespace's part of a block from the stored namespace table. Reads the payload only
-   * if the namespace has transactions in it.
+   * Returns a namespace's transactions in a block, with a proof built from the stored namespace
+   * index. Reads the payload only if the namespace has transactions in it.
    */
   OfNamespace namespace(ArchivedBlock block, long namespace) {
     NamespaceReader.Indexed indexed = indexed(block);

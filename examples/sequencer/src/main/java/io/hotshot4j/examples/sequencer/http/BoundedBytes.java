@@ -32,8 +32,8 @@ final class BoundedBytes extends ByteArrayOutputStream {
   }
 
   /**
-   * Returns the transaction. Copies the buffer only if it has spare capacity, which the pool would
-   * hold without counting it.
+   * Returns the collected bytes as a transaction in this namespace. Copies the buffer only if it
+   * has spare capacity, which the mempool would hold without counting it.
    */
   Transaction toTransaction(long namespace) {
     ByteBuffer.wrap(buf).putLong(namespace);

@@ -45,7 +45,7 @@ final class Chain {
     return reader;
   }
 
-  /** The block at a height. */
+  /** Returns the decided block at a height, or throws an API error if it is pruned or unknown. */
   ArchivedBlock block(long height) {
     requireKept(height);
     return at(height, reader::blockAt);
@@ -61,7 +61,7 @@ final class Chain {
         .orElseThrow(() -> unknown(height));
   }
 
-  /** Refuses a height above the latest block. */
+  /** Throws an API error if no block is decided at this height yet. */
   void requireDecided(long height) {
     if (height > reader.height()) {
       lookups.awaitBlock(height);
@@ -72,8 +72,8 @@ final class Chain {
   }
 
   /**
-   * Returns the block at a height, or empty while the block or its required payload may still
-   * arrive. Throws an API error if it never will.
+   * Returns the block at a height, or empty while this node may still receive it or, if {@code
+   * withPayload} is set, its payload. Throws an API error if the node never will.
    */
   Optional<ArchivedBlock> arrived(long height, boolean withPayload) {
     requireKept(height);
@@ -87,15 +87,15 @@ final class Chain {
     return block;
   }
 
-  /** Leaf and header at a height. */
+  /** Returns the leaf and header at a height, or throws an API error if they are missing. */
   Block header(long height) {
     return at(height, reader::headerAt);
   }
 
   /**
-   * Writes the objects for the path's range of heights, whose end is exclusive. Clients infer
-   * heights from positions, so a range that is too long or incomplete is refused before the
-   * response begins.
+   * Responds with a JSON array of {@code answer} for each height from the path parameter {@code
+   * from} to {@code until}, exclusive. Clients infer heights from positions, so a range that is too
+   * long or incomplete is refused before the response begins.
    */
   void writeRange(Context context, int limit, boolean needsPayloads, LongFunction<?> answer)
       throws IOException {
@@ -117,7 +117,7 @@ final class Chain {
     Json.writeRange(context, from, until, answer);
   }
 
-  /** Refuses an index beyond the transactions of a block. */
+  /** Throws an API error unless {@code index} is below the block's transaction count. */
   static void requireIndex(long height, int index, int count) {
     if (index >= count) {
       throw ApiError.notFound(
@@ -137,7 +137,10 @@ final class Chain {
     return block.encodedPayload().get().orElseThrow(() -> missing(block.height()));
   }
 
-  /** Returns the tree for proofs about a block whose payload is stored. */
+  /**
+   * Returns the Merkle tree over a block's payload, from which proofs are built. Throws an API
+   * error if the payload is missing or invalid.
+   */
   NamespaceTree provable(ArchivedBlock block) {
     return trees
         .of(
@@ -152,7 +155,7 @@ final class Chain {
                         .formatted(block.height())));
   }
 
-  /** Refuses a range in which a payload is missing, before its answer begins. */
+  /** Throws an API error if a payload in the range is missing. Call it before responding. */
   void requirePayloads(long from, long until) {
     reader
         .firstMissing(from, until)
@@ -162,7 +165,7 @@ final class Chain {
             });
   }
 
-  /** Refuses a range of heights that contains pruned blocks. {@code until} is exclusive. */
+  /** Throws an API error if a block in the range is pruned. {@code until} is exclusive. */
   void requireKept(long from, long until) {
     if (from < until) {
       requireKept(Math.min(Math.max(from, 1), until - 1));
@@ -183,7 +186,10 @@ final class Chain {
     }
   }
 
-  /** Refuses a block below the part of the block tree that this node has. */
+  /**
+   * Throws an API error if this node cannot prove the block at this height to be an ancestor of
+   * later ones, because its Merkle tree of blocks starts higher.
+   */
   void requireProvable(long height) {
     long oldest = reader.oldest();
     long from = Math.max(reader.provableFrom(), oldest > 1 ? oldest - 1 : 0);
@@ -215,7 +221,9 @@ final class Chain {
         .orElseThrow(() -> unknownHash("block", context));
   }
 
-  /** Returns the height of the first block with the payload hash that the path gives. */
+  /**
+   * Returns the height of the first block whose payload hash is the path parameter {@code hash}.
+   */
   long heightOfPayload(Context context) {
     return heightOfPayload(context, Parameters.hash(context));
   }
@@ -227,7 +235,7 @@ final class Chain {
         .orElseThrow(() -> unknownHash("payload", context));
   }
 
-  /** The error for a transaction hash that is not in the chain. */
+  /** Returns the API error for a transaction hash that is not in the chain. */
   ApiError unknownTransaction(String hash) {
     return ApiError.notFound(
         "unknown_transaction",

@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The routes that give clients the network's identity and a transaction's status. */
+/** The HTTP routes that return the network's genesis and a transaction's status. */
 record ClientInfoRoutes(ChainReader chain, NodeGateway node) {
 
   void register(RoutesConfig routes, String base) {

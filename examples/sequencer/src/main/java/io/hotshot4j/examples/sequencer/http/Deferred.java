@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
 
-/** Continues a request on the server's threads, after a wait that holds none of them. */
+/** Lets an HTTP request wait without holding a thread, then continue on the server's pool. */
 record Deferred(Context context, Executor threads) {
   private static final long LONGEST_PAUSE_MILLIS = 100;
 
@@ -26,7 +26,9 @@ record Deferred(Context context, Executor threads) {
             .getThreadPool());
   }
 
-  /** Completes once the block at a height is stored, or the time is over. */
+  /**
+   * Returns a future that completes once the block at a height is stored, or after {@code most}.
+   */
   CompletableFuture<?> arrival(Chain chain, long height, Duration most) {
     return most.isZero() || chain.reader().height() >= height
         ? CompletableFuture.completedFuture(null)

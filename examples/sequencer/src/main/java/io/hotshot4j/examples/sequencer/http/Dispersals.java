@@ -28,13 +28,19 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
-/** The routes for payload shares. Serves the stored share, or recomputes it from the payload. */
+/**
+ * The HTTP routes for the erasure-coded shares of a payload (verifiable information dispersal,
+ * VID). They serve this node's stored share, or recompute it from the payload.
+ */
 final class Dispersals {
   private final Chain chain;
   private final NodeGateway node;
   private final Throttle large;
 
-  /** The most recently used VID scheme, cached because it is costly to build. Guarded by this. */
+  /**
+   * The erasure coding scheme of the most recently requested epoch, cached because it is costly to
+   * build. Guarded by this.
+   */
   private @Nullable Scheme scheme;
 
   private record Scheme(Epoch epoch, VidScheme vid) {}
@@ -55,7 +61,10 @@ final class Dispersals {
     routes.get(base + "/node/vid/share/{height}", large.around(this::share));
   }
 
-  /** The JSON form of {@code VidCommon}, the data that all shares have in common. */
+  /**
+   * The JSON form of {@code VidCommon}, the data that all erasure-coded shares of a payload have in
+   * common.
+   */
   record CommonBody(int payloadLength, String sharesRoot, List<RangeBody> nsTable) {
     static CommonBody of(VidCommon common) {
       return new CommonBody(
@@ -76,7 +85,7 @@ final class Dispersals {
     }
   }
 
-  /** All shares of one member, and their Merkle path. */
+  /** The JSON form of one member's erasure-coded shares of a payload, with their Merkle path. */
   record ShareBody(int member, byte[] data, List<String> path) {
     static ShareBody of(VidShare share) {
       return new ShareBody(
@@ -123,7 +132,7 @@ final class Dispersals {
     }
   }
 
-  /** This node's share and the common data, either stored or recomputed. */
+  /** This node's erasure-coded share of a payload, and the data common to all shares. */
   private record Kept(VidCommon common, VidShare share) {
     static Kept of(Dispersal dispersal, int member) {
       return new Kept(dispersal.common(), dispersal.share(member));
@@ -142,7 +151,7 @@ final class Dispersals {
     }
   }
 
-  /** This node's index in the committee of the block's epoch. */
+  /** Returns this node's index in the committee of the block's epoch, or throws an API error. */
   private int member(ArchivedBlock block) {
     Membership membership = membership(block);
     return node.key()

@@ -13,23 +13,27 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ends the wait for a transaction that the pool remembers as decided, but whose block is pruned. No
- * later block will have it.
+ * Finishes requests that wait for a transaction that the mempool reported as a duplicate. If it was
+ * decided in a block that is now pruned, no later block will contain it, so the request would
+ * otherwise time out.
  *
- * @param timer runs nothing that blocks
- * @param lookups may read the database
+ * @param timer schedules the checks, and must not block
+ * @param lookups runs the checks, which read the database
  */
 record Duplicates(
     ChainReader chain, NodeGateway node, ScheduledExecutorService timer, Executor lookups) {
   /**
-   * The pause between checks. It covers the moment after the pool sees a block decided and before
-   * the node's status has its height.
+   * The pause between checks of whether a duplicate transaction is decided. It covers the delay
+   * between the mempool seeing a block decided and the node's status showing its height.
    */
   private static final long PAUSE_MILLIS = 250;
 
   private static final long UNKNOWN = Long.MAX_VALUE;
 
-  /** Completes the wait for a duplicate, unless that is still pending. */
+  /**
+   * Schedules checks that complete {@code result} if the duplicate transaction is already decided.
+   * Does nothing if no block has been pruned, or the transaction is still pending.
+   */
   void resolve(Hash hash, CompletableFuture<Waiters.Decided> result) {
     if (chain.oldest() > 1) {
       later(hash, result, UNKNOWN);

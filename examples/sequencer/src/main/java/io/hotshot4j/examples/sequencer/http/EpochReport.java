@@ -13,10 +13,10 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's epoch, for the status route and the live page.
+ * The JSON form of a node's current epoch, for {@code status/epoch} and the status web page.
  *
  * @param supported whether this release implements the protocol version
- * @param checkpoint the end of the previous epoch; null in the first
+ * @param checkpoint the height and hash of the previous epoch's last block; null in the first
  * @param formerMember whether the node was a member of an earlier epoch, and is none now
  * @param mayLeave whether the network no longer needs the node
  */

@@ -18,11 +18,14 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The routes for each epoch's members, the list of epoch ends and the node's current epoch. */
+/**
+ * The HTTP routes for each epoch's members, the proofs of past epoch changes ({@link EpochEnd}) and
+ * the node's current epoch.
+ */
 record EpochRoutes(Chain chain, NodeGateway node, Throttle large) {
   private static final int PAGE_ENDS = 64;
 
-  /** The size limit of a page of epoch ends. The end that reaches the limit is still included. */
+  /** The size limit of one {@code epoch-ends} response. The entry that reaches it is included. */
   private static final int PAGE_BYTES = 1 << 20;
 
   void register(RoutesConfig routes, String base) {
@@ -35,10 +38,13 @@ record EpochRoutes(Chain chain, NodeGateway node, Throttle large) {
         c -> Json.write(c, EpochReport.of(node, node.epochStatus().orElseThrow(node::notStarted))));
   }
 
-  /** One member: {@code {"stake_table_entry": {"stake_key": "0x..", "stake_amount": 1}}}. */
+  /**
+   * A committee member in JSON: {@code {"stake_table_entry": {"stake_key": "0x..", "stake_amount":
+   * 1}}}.
+   */
   record MemberBody(StakeEntry stakeTableEntry) {}
 
-  /** A public key and its weight. */
+  /** A committee member's public key and stake. */
   record StakeEntry(String stakeKey, long stakeAmount) {}
 
   private static void stakeTable(Context context, Membership membership) throws IOException {
@@ -63,7 +69,10 @@ record EpochRoutes(Chain chain, NodeGateway node, Throttle large) {
                         .formatted(epoch, known.latest().epoch())));
   }
 
-  /** Returns the membership at the path's height, even if that block is pruned. */
+  /**
+   * Returns the membership in effect at the path parameter {@code height}, even if that block is
+   * pruned.
+   */
   private Membership atHeight(Context context) {
     long height = Parameters.height(context, "height");
     chain.requireDecided(height);

@@ -15,12 +15,15 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Reads blocks in the shapes of {@link EspressoShapes}, for requests and for streams. */
+/** Converts stored blocks to the Espresso sequencer's JSON formats ({@link EspressoShapes}). */
 record EspressoAnswers(Chain chain, BlockAnswers own, NodeGateway node) {
-  /** A window is cut once its namespace tables take this much memory. */
+  /**
+   * The size limit for the namespace tables (indexes of each payload's namespaces) in a response
+   * that lists the headers of a time span. The list is cut off once it is reached.
+   */
   private static final int WINDOW_TABLE_BYTES = 1 << 20;
 
-  /** The number of blocks, including genesis. */
+  /** Returns the length of the chain in blocks, counting the genesis block. */
   long blockCount() {
     long latest = chain.reader().height();
     return latest == 0 && chain.reader().headerAt(0).isEmpty() ? 0 : latest + 1;
@@ -36,8 +39,8 @@ record EspressoAnswers(Chain chain, BlockAnswers own, NodeGateway node) {
   }
 
   /**
-   * Returns a block's namespace table in Espresso's format. Reads the payload only if the block has
-   * several namespaces, or one that exceeds 32 bits.
+   * Returns the list of a block's namespaces and their end offsets, in Espresso's encoding. Reads
+   * the payload only if the block has several namespaces, or one that exceeds 32 bits.
    */
   private byte[] table(ArchivedBlock block) {
     int count = block.block().header().transactionCount();
@@ -90,7 +93,7 @@ record EspressoAnswers(Chain chain, BlockAnswers own, NodeGateway node) {
     return EspressoShapes.TransactionAnswer.of(block.block(), all.get(index), index, index - first);
   }
 
-  /** Every transaction of a block. */
+  /** Returns every transaction of a block, in Espresso's JSON format. */
   Stream<EspressoShapes.TransactionAnswer> each(ArchivedBlock block) {
     List<Transaction> all = transactions(block);
     List<Stream<EspressoShapes.TransactionAnswer>> runs = new ArrayList<>();
@@ -102,7 +105,7 @@ record EspressoAnswers(Chain chain, BlockAnswers own, NodeGateway node) {
     return runs.stream().flatMap(run -> run);
   }
 
-  /** Every transaction of a namespace; the payload is read only if there are some. */
+  /** Returns a block's transactions in one namespace. Reads the payload only if there are any. */
   Stream<EspressoShapes.TransactionAnswer> each(ArchivedBlock block, long namespace) {
     NamespaceReader.Indexed indexed = own.indexed(block);
     return indexed.table().flatMap(table -> table.run(namespace)).stream()

@@ -15,15 +15,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Espresso's binary formats. All numbers in them are little-endian. */
+/**
+ * Encodes and decodes the binary formats of the Espresso sequencer's API. All numbers in them are
+ * little-endian.
+ */
 final class EspressoEncoding {
-  /** A binary submission has a version, a namespace and a length before the payload. */
+  /** The length of the version, namespace and length fields before a submission's payload. */
   private static final int SUBMISSION_HEAD = Integer.BYTES + 2 * Long.BYTES;
 
-  /** Version 0.1: major and minor number, 16 bits each. */
+  /** Espresso's format version 0.1, as a little-endian int: 16 bits each for major and minor. */
   private static final int VERSION = 1 << 16;
 
-  /** The names of the type and of its first field, each followed by the bytes C0 7F. */
+  /**
+   * The bytes that Espresso hashes before a transaction's fields: the names of the type and of its
+   * first field, each followed by C0 7F.
+   */
   private static final byte[] HASH_PREFIX =
       "Transaction\300\177namespace\300\177".getBytes(ISO_8859_1);
 
@@ -38,7 +44,7 @@ final class EspressoEncoding {
     return Keccak.hash(Bytes.wrap(input.array()));
   }
 
-  /** A transaction without its namespace. */
+  /** Returns a transaction's bytes without the namespace prefix. */
   static Bytes payload(Transaction transaction) {
     Bytes bytes = transaction.bytes();
     int start = Math.min(NamespacedTransaction.PREFIX_LENGTH, bytes.length());
@@ -61,7 +67,7 @@ final class EspressoEncoding {
         && length == body.remaining() - SUBMISSION_HEAD;
   }
 
-  /** Reads the body of a binary submission; every fault of it is an {@link ApiError}. */
+  /** Parses a transaction submitted in Espresso's binary format, or throws an {@link ApiError}. */
   static Transaction readSubmission(Bytes body, int maxPayloadBytes) {
     int length = body.length() - SUBMISSION_HEAD;
     if (length > maxPayloadBytes) {
@@ -82,7 +88,7 @@ final class EspressoEncoding {
             + " 8-byte little-endian numbers, and exactly that payload; or send JSON");
   }
 
-  /** The binary answer to a submission. */
+  /** Encodes the binary response to a submission: the format version and the transaction hash. */
   static byte[] submissionAnswer(Hash hash) {
     byte[] tagged = TaggedBase64.TX.binary(hash);
     return buffer(Integer.BYTES + Long.BYTES + tagged.length)
@@ -92,12 +98,12 @@ final class EspressoEncoding {
         .array();
   }
 
-  /** Whether a namespace fits the 32 bits that a namespace table has for it. */
+  /** Returns whether a namespace ID fits the 32 bits that Espresso's namespace table allows. */
   static boolean fitsTable(long namespace) {
     return namespace >>> Integer.SIZE == 0;
   }
 
-  /** Groups a block's transactions by the namespaces that fit a table, in their order. */
+  /** Groups transactions by namespace, keeping their order. Omits namespaces above 32 bits. */
   static Map<Long, List<Transaction>> byNamespace(List<Transaction> transactions) {
     return transactions.stream()
         .filter(each -> fitsTable(NamespacedTransaction.namespaceOf(each)))
@@ -106,7 +112,10 @@ final class EspressoEncoding {
                 NamespacedTransaction::namespaceOf, LinkedHashMap::new, Collectors.toList()));
   }
 
-  /** Encodes a namespace table: the count, then each namespace with its payload end offset. */
+  /**
+   * Encodes Espresso's namespace table, the index of a payload: the number of namespaces, then each
+   * namespace with the offset at which its data ends.
+   */
   static byte[] table(Map<Long, List<Transaction>> namespaces) {
     ByteBuffer table = buffer(Integer.BYTES * (1 + 2 * namespaces.size()));
     table.putInt(namespaces.size());
@@ -118,7 +127,10 @@ final class EspressoEncoding {
     return table.array();
   }
 
-  /** The table of a block with a single namespace, which follows from the header's numbers. */
+  /**
+   * Encodes Espresso's namespace table (the index of a payload) for a block with one namespace. It
+   * needs only the header's transaction count and payload length, not the payload.
+   */
   static byte[] table(long namespace, int transactions, int payloadLength) {
     // Both layouts have a count and 4 bytes for each transaction, but ours repeats the namespace.
     int end = payloadLength - transactions * NamespacedTransaction.PREFIX_LENGTH;
@@ -148,7 +160,10 @@ final class EspressoEncoding {
         + namespace.stream().mapToInt(each -> Integer.BYTES + payload(each).length()).sum();
   }
 
-  /** The commitment of a Merkle tree: its root, its height and the number of its leaves. */
+  /**
+   * Encodes Espresso's commitment to a Merkle tree: its root, its height and the number of its
+   * leaves.
+   */
   static byte[] tree(Hash root, int height, long leaves) {
     return buffer(Hash.LENGTH + 2 * Long.BYTES)
         .put(root.toByteArray())

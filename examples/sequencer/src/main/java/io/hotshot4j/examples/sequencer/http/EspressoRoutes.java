@@ -25,8 +25,8 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
- * The routes whose format or meaning differs for Espresso's clients. {@link Aliases} serves those
- * that are the same as ours.
+ * The HTTP routes for clients of the Espresso sequencer, where its format or meaning differs from
+ * the native API. {@link Aliases} maps its other paths to the native routes.
  */
 final class EspressoRoutes {
   static final String PREFIX = "/espresso";
@@ -56,8 +56,8 @@ final class EspressoRoutes {
   }
 
   /**
-   * Registers the routes. They respond in JSON whatever the request accepts, because the Rust
-   * client goes by the response's content type.
+   * Registers the routes. They respond in JSON whatever the request accepts, because Espresso's
+   * Rust client decodes by the response's content type.
    */
   void register(RoutesConfig routes, Streams streams) {
     routes.get(
@@ -147,8 +147,8 @@ final class EspressoRoutes {
   }
 
   /**
-   * Returns a handler that finds a transaction by its hash. The look-up may wait for the index, so
-   * it runs outside the throttle.
+   * Returns a handler that finds a transaction by its Espresso hash. The look-up may wait for the
+   * hash index, so it runs outside the limit on concurrent large responses.
    */
   private Handler byHash(BiFunction<ArchivedBlock, Integer, ?> answer) {
     return context -> {

@@ -15,8 +15,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JSON objects that Espresso's clients decode. Each depends only on the chain, never on the
- * node, because some clients compare the answers of several nodes.
+ * The JSON objects that clients of the Espresso sequencer decode. Each depends only on the chain,
+ * never on the node, because some clients compare the answers of several nodes.
  */
 final class EspressoShapes {
   private static final String NO_ACCOUNT = "0x" + "00".repeat(20);
@@ -56,7 +56,7 @@ final class EspressoShapes {
     }
   }
 
-  /** A header of version 0.1, the only one without a version field. */
+  /** A block header in Espresso's format version 0.1, the only one without a version field. */
   record Header(
       Map<String, Map<String, ChainConfig>> chainConfig,
       long height,
@@ -90,9 +90,9 @@ final class EspressoShapes {
   }
 
   /**
-   * The headers of a span of time.
+   * The block headers of a span of time.
    *
-   * @param window the headers, or the first ones of them
+   * @param window the headers, cut off if there are too many
    * @param prev the header before the first, if this node has one
    * @param next the first header after the span; null unless the window is complete
    */
@@ -174,8 +174,8 @@ final class EspressoShapes {
     }
 
     /**
-     * Returns the response for a single block, with a proof if there are transactions. The Go SDK
-     * requires that proof, although it does not read it.
+     * Returns the response with one block's transactions in a namespace, and a proof if there are
+     * any. Espresso's Go SDK requires that proof, although it does not read it.
      */
     static NamespaceAnswer of(BlockAnswers.OfNamespace found) {
       return new NamespaceAnswer(
@@ -190,7 +190,10 @@ final class EspressoShapes {
 
   record Common(int payloadLength, String vidCommitment) {}
 
-  /** The Go SDK fetches this with every block that has transactions, and does not read it. */
+  /**
+   * The response of {@code vid/common}, which describes a payload's erasure coding. Espresso's Go
+   * SDK fetches it for every block that has transactions, and does not read it.
+   */
   record CommonAnswer(long height, String blockHash, String payloadHash, Common common) {
     static CommonAnswer of(Block block) {
       return new CommonAnswer(

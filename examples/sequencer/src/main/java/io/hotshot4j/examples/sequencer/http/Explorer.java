@@ -26,7 +26,7 @@ final class Explorer {
   private static final int IN_SUMMARY = 10;
   private static final int IN_HISTOGRAMS = 50;
 
-  /** The limit up to which the summary counts namespaces, since anyone can create them for free. */
+  /** The most namespaces that the explorer's summary counts. Anyone can create them for free. */
   private static final int MAX_NAMESPACES = 10_000;
 
   private final Chain chain;
@@ -44,7 +44,7 @@ final class Explorer {
     this.large = large;
   }
 
-  /** Fixed paths come first: the first match wins. */
+  /** Registers the routes. Fixed paths come first, because the first match wins. */
   void register(RoutesConfig routes, String base) {
     String path = base + "/explorer";
     routes.get(path + "/blocks/latest/{limit}", c -> blocks(c, chain.reader().height()));
@@ -59,7 +59,7 @@ final class Explorer {
     routes.get(path + "/search/{query}", large.around(this::search));
   }
 
-  /** A line of a list of blocks. */
+  /** One block in the explorer's JSON list of blocks. */
   record BlockLine(
       long height,
       String hash,
@@ -81,7 +81,7 @@ final class Explorer {
     }
   }
 
-  /** A line of a list of transactions. */
+  /** One transaction in the explorer's JSON list of transactions. */
   record TransactionLine(
       String hash,
       long height,
@@ -107,17 +107,19 @@ final class Explorer {
     }
   }
 
-  /** The position at which the next page of a list starts. */
+  /** The position at which the next page of a transaction list starts. */
   record Next(long height, int offset) {}
 
   record Blocks(List<BlockLine> blockSummaries) {}
 
   record Transactions(List<TransactionLine> transactionSummaries, @Nullable Next next) {}
 
-  /** The chain's totals. */
+  /** The chain's total numbers of blocks, transactions and rollups (namespaces). */
   record Overview(long blocks, long transactions, long rollups) {}
 
-  /** Parallel lists with one element per block, oldest first. */
+  /**
+   * The data for the explorer's charts: parallel lists with one element per block, oldest first.
+   */
   record Histograms(
       List<Long> blockHeights,
       List<Double> blockTime,
@@ -151,7 +153,7 @@ final class Explorer {
 
   record ExplorerSummary(Summary explorerSummary) {}
 
-  /** A namespace that has transactions. */
+  /** A namespace found by a search, and the latest height at which it has transactions. */
   record NamespaceLine(BigInteger namespace, String namespaceText, long latestHeight) {}
 
   record Results(
@@ -311,7 +313,7 @@ final class Explorer {
     return new Results(blocks, transactions, List.of());
   }
 
-  /** The block at a height, if it is kept. */
+  /** Returns a list of the one block at a height, or an empty list if it is not stored. */
   private List<BlockLine> at(Optional<Long> height) {
     return height.stream()
         .flatMap(at -> blocks(at, 1).stream().filter(line -> line.height() == at))

@@ -25,7 +25,7 @@ record HeaderWindow(Chain chain, BlockAnswers answers) {
   record Limits(int windowLimit) {}
 
   /**
-   * The headers with timestamps before the requested end.
+   * The JSON response with the block headers of a requested span of time.
    *
    * @param window at most 500 headers
    * @param prev the header before the first; null if there is none, or it is pruned
@@ -35,20 +35,22 @@ record HeaderWindow(Chain chain, BlockAnswers answers) {
       List<Shapes.Header> window, Shapes.@Nullable Header prev, Shapes.@Nullable Header next) {}
 
   /**
-   * The heights of a window.
+   * The range of block heights that a requested span of time covers.
    *
    * @param first the height at which it starts
    * @param end the first height after it, which may not be decided yet
    * @param latest the height of the latest block
    */
   record Span(long first, long end, long latest) {
-    /** The first height that one answer leaves out. */
+    /** Returns the exclusive end height of one response, which holds at most 500 headers. */
     long limit() {
       return Math.min(end, first + MAX_HEADERS);
     }
   }
 
-  /** Returns the span from the height {@code first} to the end time that the path gives. */
+  /**
+   * Returns the heights from {@code first} up to the Unix time in the path parameter {@code end}.
+   */
   Span span(Context context, long first) {
     long end = Parameters.height(context, "end");
     chain.requireDecided(first - 1);
@@ -73,7 +75,10 @@ record HeaderWindow(Chain chain, BlockAnswers answers) {
     return answers.header(chain.header(height));
   }
 
-  /** Like {@link #firstFrom}, but refused if blocks of that time may have been pruned. */
+  /**
+   * Returns the lowest height whose timestamp is at or after a Unix time in seconds. Throws an API
+   * error if blocks of that time may have been pruned.
+   */
   long firstKept(long second) {
     long first = firstFrom(second);
     if (first > 1 && first == chain.reader().oldest()) {

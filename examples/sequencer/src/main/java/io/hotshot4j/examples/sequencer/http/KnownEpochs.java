@@ -16,9 +16,9 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The epochs of all blocks that the API serves. The engine's history alone is not enough: the
- * database also answers while the engine is stopped, and a shared one may be ahead of it.
- * Thread-safe.
+ * Looks up the epoch and committee of any block that the API serves, in the consensus engine and
+ * the query database. The engine alone is not enough: the database also answers while the engine is
+ * stopped, and one shared with other nodes may be ahead of it. Thread-safe.
  */
 final class KnownEpochs {
   private static final int PAGE = 64;
@@ -26,7 +26,9 @@ final class KnownEpochs {
   private final ChainReader database;
   private final NodeGateway node;
 
-  /** Null until the genesis is known. Written under this. */
+  /**
+   * The epochs loaded so far; null until the genesis is known. Written under this object's lock.
+   */
   private volatile @Nullable Epochs epochs;
 
   KnownEpochs(ChainReader database, NodeGateway node) {
@@ -45,17 +47,22 @@ final class KnownEpochs {
         .or(() -> load(epoch).flatMap(known -> known.membership(epoch)));
   }
 
-  /** Returns the node's epoch or, while the engine is stopped, the latest one in the database. */
+  /**
+   * Returns the current epoch's membership or, while consensus is stopped, the latest stored one.
+   */
   Membership current() {
     return node.epochStatus().map(EpochStatus::membership).orElseGet(() -> all().latest());
   }
 
-  /** Returns every epoch that the engine or the database knows. */
+  /** Returns every epoch that the consensus engine or the query database knows. */
   EpochHistory all() {
     return through(new Epoch(View.MAX_VALUE));
   }
 
-  /** Returns every epoch that the engine knows. Asks the database only if that lacks this one. */
+  /**
+   * Returns the known epochs. Reads the query database only if {@code epoch} is later than all that
+   * are cached or known to the consensus engine.
+   */
   EpochHistory through(Epoch epoch) {
     return load(epoch).orElseThrow(node::notStarted);
   }
@@ -81,8 +88,8 @@ final class KnownEpochs {
   }
 
   /**
-   * Adds the source's new epoch ends to {@code known}. Reads without the lock, so that a slow
-   * database does not block other requests.
+   * Adds to {@code known} the later epochs that the source has. Reads without the lock, so that a
+   * slow database does not block other requests.
    */
   private void copy(BiFunction<Epoch, Integer, List<EpochEnd>> source, Epochs known) {
     List<EpochEnd> page;

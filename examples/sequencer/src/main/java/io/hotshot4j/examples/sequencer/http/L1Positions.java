@@ -8,17 +8,21 @@ import io.hotshot4j.program.internal.http.ApiError;
 import io.hotshot4j.query.ChainReader;
 import java.util.Optional;
 
-/** Reads the L1 position of stored blocks. It depends only on the chain, so it never changes. */
+/**
+ * Reads the {@link L1Position} of stored blocks: how far the chain had consumed L1 messages at
+ * each. It depends only on the chain, so it never changes.
+ */
 record L1Positions(ChainReader reader) {
-  /** Returns the position that a header itself names. */
+  /** Returns the L1 block and message index recorded in this block's own header, if any. */
   static Optional<L1Position> namedBy(Block block) {
     return ChainFormat.l1Position(block.header());
   }
 
   /**
-   * Returns the L1 position after a block, which it may inherit from an earlier one.
+   * Returns how far the chain has consumed L1 messages after a block. If the block's header does
+   * not record that, it comes from the nearest ancestor that does.
    *
-   * @throws ApiError if the earlier block is pruned, on a chain that follows L1
+   * @throws ApiError if that ancestor is pruned, on a chain that follows L1
    */
   Optional<L1Position> after(Block block) {
     try {
@@ -58,9 +62,9 @@ record L1Positions(ChainReader reader) {
   }
 
   /**
-   * Returns the earliest stored block with the same state as this one. It searches in doubling
-   * steps, because an idle EVM chain keeps its state for any number of blocks, and no state ever
-   * recurs.
+   * Returns the earliest stored block with the same state commitment as {@code block}. It searches
+   * in doubling steps, because an idle EVM chain keeps its state for any number of blocks, and no
+   * state ever recurs.
    */
   private Block firstWithState(Block block) {
     Block first = block;

@@ -31,7 +31,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.eclipse.jetty.websocket.api.Callback;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the live page at {@code /}, and sends its viewers updates over a WebSocket. */
+/**
+ * Serves the node's status web page at {@code /}, and sends its viewers updates over a WebSocket.
+ */
 final class LivePage implements AutoCloseable {
   private static final long PERIOD_MILLIS = 500;
   static final int MAX_WATCHERS = 100;
@@ -41,7 +43,7 @@ final class LivePage implements AutoCloseable {
 
   private static final int TRY_AGAIN_LATER = 1013;
 
-  /** The Content-Security-Policy: nothing loads from elsewhere, and no page may frame this one. */
+  /** The Content-Security-Policy: nothing loads from elsewhere, and no site may frame the page. */
   private static final String POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src 'self'"
           + " data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";

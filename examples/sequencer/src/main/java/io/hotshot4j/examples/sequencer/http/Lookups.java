@@ -12,9 +12,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 
 /**
- * Makes sure that "not found" holds for all data that the node retains. If the query database
- * cannot tell yet, the response has status 503 instead. Only a look-up that finds nothing does
- * extra work.
+ * Runs look-ups in the query database so that "not found" holds for all data that the node retains.
+ * If the database is incomplete or behind, the request fails with status 503 instead. Only a
+ * look-up that finds nothing does extra work.
  */
 public record Lookups(ChainReader chain, NodeGateway node) {
   /** How long a request waits for the database to store a newly decided block or payload. */
@@ -25,12 +25,18 @@ public record Lookups(ChainReader chain, NodeGateway node) {
   /** The number of latest blocks whose payloads may be in transit, and so are worth waiting for. */
   private static final int RECENT_BLOCKS = 16;
 
-  /** Looks something up in the headers. An empty result is certain. */
+  /**
+   * Runs a look-up in the block headers. Throws an API error (503) instead of returning empty if
+   * the database may lack decided blocks.
+   */
   public <T> Optional<T> inBlocks(Supplier<Optional<T>> lookUp) {
     return lookUp.get().or(() -> again(lookUp, lackOfBlocks(decided())));
   }
 
-  /** Looks something up in the payloads. An empty result is certain. */
+  /**
+   * Runs a look-up in the payloads. Throws an API error (503) instead of returning empty if the
+   * database may lack decided blocks, or payloads that the node is still fetching.
+   */
   <T> Optional<T> inPayloads(Supplier<Optional<T>> lookUp) {
     return lookUp
         .get()
@@ -41,14 +47,18 @@ public record Lookups(ChainReader chain, NodeGateway node) {
             });
   }
 
-  /** Returns the place of a transaction. An empty result is certain. */
+  /**
+   * Returns a transaction's block height and index, or empty if it is not found. Throws an API
+   * error (503) if the database is too incomplete to tell.
+   */
   Optional<TransactionPlace> transaction(Hash hash) {
     return inPayloads(() -> chain.transaction(hash));
   }
 
   /**
-   * Repeats a look-up, and refuses the request if it finds nothing while data is missing. The
-   * caller must determine {@code lack} first, or the data could arrive in between.
+   * Repeats a look-up, and throws an API error if it finds nothing while {@code lack} describes
+   * missing data. The caller must determine {@code lack} first, or the data could arrive in
+   * between.
    */
   private static <T> Optional<T> again(Supplier<Optional<T>> lookUp, Optional<String> lack) {
     Optional<T> found = lookUp.get();
@@ -71,7 +81,7 @@ public record Lookups(ChainReader chain, NodeGateway node) {
     }
   }
 
-  /** Refuses while the database may lack older blocks that the node retains. */
+  /** Throws an API error while the query database may lack older blocks that the node retains. */
   void requireComplete() {
     refuse(chain.incompleteness());
   }
@@ -97,7 +107,7 @@ public record Lookups(ChainReader chain, NodeGateway node) {
 
   /**
    * Waits briefly for recent payloads, and describes the first one that is still missing. Returns
-   * empty on a node without retrieval, which is not expected to have them all.
+   * empty on a node that does not fetch missing payloads, and so is not expected to have them all.
    */
   private Optional<String> lackOfPayloads(long decided) {
     if (!node.retrieves()) {

@@ -24,17 +24,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Serves one namespace's transactions in a range of blocks, proven by one certificate. A client
- * that is up to date can wait for the next block, which takes no thread.
+ * Serves the transactions of one namespace (a rollup's ID) in a range of blocks, with one finality
+ * proof for the whole range. A client that is up to date can long-poll for the next block, which
+ * holds no thread.
  */
 final class NamespaceRange {
   /** The size limit of a response. The block that reaches the limit is still included. */
   static final int ENOUGH_BYTES = 1 << 20;
 
-  /** The limit on the bytes read for one response, however few of them it contains. */
+  /** The most bytes read from storage for one response, however few of them are sent. */
   private static final int ENOUGH_READ = 32 << 20;
 
-  /** The longest wait that a client may request. It is below the timeouts of proxies. */
+  /**
+   * The longest time that a client may long-poll for the next block. It is below the timeouts of
+   * proxies.
+   */
   private static final int MAX_WAIT_MILLIS = 10_000;
 
   private final Chain chain;
@@ -54,7 +58,7 @@ final class NamespaceRange {
     routes.get(base + "/availability/block/{from}/{until}/namespace/{namespace}", this::range);
   }
 
-  /** A namespace in the blocks from one height until another, which is excluded. */
+  /** The requested namespace and range of block heights; {@code until} is exclusive. */
   record Span(long from, long until, long namespace) {
     static Span of(Context context) {
       long from = Parameters.height(context, "from");
@@ -84,7 +88,11 @@ final class NamespaceRange {
     }
   }
 
-  /** Reads stored blocks. A void one gets the proof for an empty payload. */
+  /**
+   * Returns the proof of a namespace's transactions in the range, as far as the blocks are stored
+   * and fit one response. A block with an invalid payload (a void block) is proven as empty instead
+   * of ending the range.
+   */
   RangeProof throughVoidBlocks(Span span) {
     List<RangeProof.Content> blocks = readStored(span, true);
     if (blocks.isEmpty()) {
@@ -183,7 +191,10 @@ final class NamespaceRange {
     return block.block().header().payloadLength();
   }
 
-  /** Adds the leaves up to the first one with a commit proof of its own, and that proof. */
+  /**
+   * Builds the range's proof from the blocks, the later leaves up to the first that has a commit
+   * proof of its own, and that commit proof.
+   */
   private RangeProof finish(List<RangeProof.Content> blocks) {
     Leaf last = blocks.get(blocks.size() - 1).block().leaf();
     List<Leaf> above = new ArrayList<>();

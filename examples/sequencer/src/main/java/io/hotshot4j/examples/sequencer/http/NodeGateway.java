@@ -34,8 +34,9 @@ import java.util.concurrent.CompletableFuture;
 /** The API's view of the node, from before the network starts until after the node has stopped. */
 public interface NodeGateway extends MemberGateway {
   /**
-   * Submits transactions without blocking. Before the network starts, they wait in a separate pool.
-   * Accepted and duplicate transactions survive a kill, if the node has storage.
+   * Submits transactions without blocking. Before the network starts, they wait in a separate
+   * mempool. Accepted and duplicate transactions survive a kill of the process, if the node has
+   * storage.
    *
    * @return a result for each, in order. The future fails with an {@link IllegalStateException} if
    *     the node no longer accepts transactions, or with an {@link ApiError}; some may have been
@@ -43,13 +44,13 @@ public interface NodeGateway extends MemberGateway {
    */
   CompletableFuture<List<SubmitResult>> submit(List<Transaction> transactions);
 
-  /** Whether queries are so far behind consensus that submitters must wait. */
+  /** Returns whether the query database lags consensus so far that submissions are refused. */
   boolean isBacklogged();
 
-  /** Counts accepted transactions under the name of the submitter's token. */
+  /** Adds accepted transactions to the metric for the bearer token with this name. */
   void submittedBy(String name, int count);
 
-  /** Whether a transaction waits here to be decided. */
+  /** Returns whether this node holds the transaction and has not seen it decided. */
   boolean isPending(Hash transaction);
 
   /** Returns the node's status, or empty before the network has started. */
@@ -64,12 +65,15 @@ public interface NodeGateway extends MemberGateway {
   /** Returns the running node's epoch and any pending change. */
   Optional<EpochStatus> epochStatus();
 
-  /** The running node's epoch, otherwise the first one if the genesis is known. */
+  /**
+   * Returns the current epoch's membership or, while consensus is not running, that of the genesis
+   * if it is known.
+   */
   default Optional<Membership> currentEpoch() {
     return epochStatus().map(EpochStatus::membership).or(() -> genesis().map(Membership::of));
   }
 
-  /** Whether the network no longer needs this node. */
+  /** Returns whether this node can be shut down because the network no longer needs it. */
   default boolean mayLeave() {
     return epochStatus().filter(EpochStatus::mayLeave).isPresent();
   }
@@ -77,51 +81,70 @@ public interface NodeGateway extends MemberGateway {
   /** This node's public key, once known. */
   Optional<PublicKey> key();
 
-  /** This member's own share of the payload of the decided block at a height, if it has one. */
+  /** Returns this member's erasure-coded share of the payload at a height, if it has one. */
   Optional<PayloadShare> share(long height);
 
   /** Returns whether this node fetches the decided payloads that it does not already store. */
   boolean retrieves();
 
-  /** Returns the signatures for contracts that this node has on the end of an epoch. */
+  /**
+   * Returns the members' Ethereum signatures that this node has collected on an epoch's last block.
+   * L1 contracts need them to accept the next committee.
+   */
   Optional<EndSignatures> endSignatures(Epoch epoch);
 
   /**
-   * Returns the tree that members sign, if the node has started in a network with a DA committee.
+   * Returns the Merkle tree of decided blocks whose root members sign for contracts. Empty unless
+   * the node is running in a network with a data availability (DA) committee.
    */
   default Optional<SettlementTree> settlementTree() {
     return Optional.empty();
   }
 
-  /** Returns false while the block tree may be forged, because no header commits to it. */
+  /**
+   * Returns whether this node may sign the root of its Merkle tree of decided blocks. False while
+   * the tree may be forged: no header commits to it, and the members have not confirmed it.
+   */
   default boolean trustsBlockTree() {
     return true;
   }
 
-  /** Returns false while the node is held after a forced rejoin, or cannot tell yet. */
+  /**
+   * Returns whether this node may sign finalized states for L1 contracts. False while signing is
+   * suspended after {@code --force-rejoin}, or the node cannot tell yet.
+   */
   default boolean maySignStates() {
     return true;
   }
 
-  /** Durably records that a signature on a state is about to leave this node. */
+  /**
+   * Durably records that this node has signed a finalized state for L1 contracts. Call it before
+   * the signature is sent.
+   */
   default void recordSignedState() throws IOException {}
 
-  /** Returns the follower of a node that has {@code --l1-inbox}. */
+  /** Returns the component that reads messages from L1, if the node has {@code --l1-inbox}. */
   default Optional<L1Follower> l1Follower() {
     return Optional.empty();
   }
 
-  /** Returns the status of a node that has {@code --l1-provider}. */
+  /** Returns the status of the connection to L1, if the node has {@code --l1-provider}. */
   default Optional<EthereumStatus> ethereumStatus() {
     return Optional.empty();
   }
 
-  /** Returns the decided L1 position, with or without a follower; empty before the first batch. */
+  /**
+   * Returns how far the decided chain has consumed L1 messages, even if this node does not read L1
+   * itself. Empty until the chain includes its first batch of them.
+   */
   default Optional<L1Position> l1Position() {
     return Optional.empty();
   }
 
-  /** Returns the report for the command {@code recover}, if the engine runs. */
+  /**
+   * Returns the summary of this node's state that {@code sequencer recover} requests, or empty if
+   * consensus is not running.
+   */
   default Optional<NodeReport> recoveryReport(long askedHeight) {
     return Optional.empty();
   }
@@ -129,12 +152,12 @@ public interface NodeGateway extends MemberGateway {
   /** Returns the key with which this node signs for contracts, whether or not it is a member. */
   EthereumKey ethereumKey();
 
-  /** How frames reach another node. */
+  /** Returns the network path by which this node's messages reach a peer. */
   default MemberPath pathTo(PublicKey peer) {
     return MemberPath.NONE;
   }
 
-  /** How frames reach each member of an epoch, in the order of the committee. */
+  /** Returns the network path to each member of an epoch, in committee order. */
   default List<MemberPath> paths(Membership epoch) {
     Optional<PublicKey> self = key();
     return epoch.committee().members().stream()
@@ -172,7 +195,7 @@ public interface NodeGateway extends MemberGateway {
    */
   record Readiness(boolean ready, String detail) {}
 
-  /** Returns the node's status, which is blank if it has no connection to Ethereum. */
+  /** Returns the status of the connection to L1, with all fields empty if there is none. */
   default EthereumStatus ethereumStatusOrBlank() {
     return ethereumStatus()
         .orElseGet(
@@ -187,7 +210,7 @@ public interface NodeGateway extends MemberGateway {
                     Optional.empty()));
   }
 
-  /** Returns the report for the status route and the page. */
+  /** Returns the node's L1 status, as {@code status/l1} and the status web page show it. */
   default L1Report l1Report() {
     return L1Report.of(l1Position(), ethereumStatusOrBlank());
   }

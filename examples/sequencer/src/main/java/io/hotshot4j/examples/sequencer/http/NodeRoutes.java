@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The routes for the chain's totals and the node's status. */
+/** The HTTP routes for the chain's transaction and byte totals, and the node's status. */
 final class NodeRoutes {
   private final Chain blocks;
   private final ChainReader chain;
@@ -51,7 +51,7 @@ final class NodeRoutes {
    * @param missingBlocks the number of decided blocks that it lacks, or lacks the payload of
    * @param missingLeaves the number of decided blocks that it lacks
    * @param missingPayloads the lowest heights that it holds without their payload
-   * @param missingVidCommon always 0, because the database stores no shares
+   * @param missingVidCommon always 0, because the database stores no erasure-coded shares
    * @param missingVidShares always 0, for the same reason
    * @param prunedHeight the highest pruned height; null if nothing is pruned
    */
@@ -89,7 +89,10 @@ final class NodeRoutes {
     return height;
   }
 
-  /** Returns the totals up to a height. Refuses a height whose totals have been pruned. */
+  /**
+   * Returns the chain's transaction and byte totals up to a height. Throws an API error if they
+   * have been pruned.
+   */
   private Totals upTo(long height) {
     blocks.lookups().requireComplete();
     if (height > 0) {

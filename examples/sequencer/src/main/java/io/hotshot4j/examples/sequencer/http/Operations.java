@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** The routes for operators and orchestrators. */
+/** The HTTP routes for health checks, metrics, L1 status, version and the OpenAPI description. */
 record Operations(NodeGateway node, String version, Optional<String> addedRoutes) {
   void register(RoutesConfig routes, String base) {
     routes.get("/healthz", c -> Json.write(c, Map.of("status", "alive")));
@@ -67,7 +67,7 @@ record Operations(NodeGateway node, String version, Optional<String> addedRoutes
     }
   }
 
-  /** Returns the indices of the other members, by the path that reaches them. */
+  /** Returns the other members' committee indices, grouped by the network path to them. */
   private Map<String, List<Integer>> paths() {
     List<MemberPath> members = node.currentEpoch().map(node::paths).orElse(List.of());
     Map<String, List<Integer>> paths = new LinkedHashMap<>();
@@ -80,8 +80,8 @@ record Operations(NodeGateway node, String version, Optional<String> addedRoutes
   }
 
   /**
-   * Formats the paths to the members for the "not ready" message. They cannot have their own field,
-   * because all errors have the same fields.
+   * Formats the network paths to the members for the "not ready" message. They cannot have their
+   * own field, because all errors have the same fields.
    */
   private String pathsInWords() {
     List<String> used =

@@ -8,15 +8,18 @@ import io.hotshot4j.program.internal.http.ApiError;
 import io.javalin.http.Context;
 
 /**
- * Tells the client library of release 2 to upgrade, where it would otherwise report a correct
- * response as malformed or false. That client shows a node's error message, and is recognized by
- * its request for a binary response with the JDK's default user agent. Use this only on routes that
- * are not cached.
+ * Responds with an "upgrade required" error to the client library of hotshot4j release 2, where it
+ * would otherwise report a correct response as malformed or false. That client shows a node's error
+ * message, and is recognized by its request for a binary response with the JDK's default user
+ * agent. Use this only on routes that are not cached.
  */
 final class OutdatedClients {
   private OutdatedClients() {}
 
-  /** Returns whether the sender of a request can verify a block, if it can read the genesis. */
+  /**
+   * Returns whether the requesting client can verify this block, assuming it can read the genesis.
+   * An outdated client can verify only blocks before the last one of the first epoch.
+   */
   static boolean canVerify(Context context, Block block) {
     return (block.leaf().epoch().equals(Epoch.FIRST) && block.header().end().isEmpty())
         || !isOutdated(context);

@@ -11,8 +11,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the JSON that programs usually send, several times faster than a general parser: two fields
- * and no escapes. For anything else it returns null, and {@link SubmitBody} reads or refuses it.
+ * Parses submitted transactions in their usual JSON form, several times faster than a general
+ * parser: two fields and no escapes. For anything else it returns null, and {@link SubmitBody}
+ * reads or refuses it.
  */
 final class PlainJson {
   private static final String NAMESPACE = "\"namespace\"";
@@ -25,7 +26,7 @@ final class PlainJson {
   private long namespace;
   private ByteBuffer payload = ByteBuffer.allocate(0);
 
-  /** Reads a heap buffer, and leaves its position unchanged. */
+  /** Creates a parser over a heap buffer, whose position it leaves unchanged. */
   PlainJson(ByteBuffer body) {
     text = body.array();
     at = body.arrayOffset() + body.position();

@@ -33,7 +33,7 @@ final class ProofShapes {
     }
   }
 
-  /** A leaf of the tree over the namespaces, and its siblings. */
+  /** One namespace's leaf in a payload's Merkle tree of namespaces, with its Merkle path. */
   record Entry(
       BigInteger namespace,
       String namespaceText,
@@ -109,7 +109,9 @@ final class ProofShapes {
     }
   }
 
-  /** One block of a range. */
+  /**
+   * One block in a range response: its transactions in the requested namespace, and their proof.
+   */
   record RangeBlock(
       Shapes.LeafBody leaf,
       Shapes.Header header,
@@ -134,7 +136,7 @@ final class ProofShapes {
     }
   }
 
-  /** The Merkle path that proves that a block's leaf is in the block tree of a later block. */
+  /** The Merkle path that proves a block to be an ancestor of a later block. */
   record OfBlock(List<String> path) {}
 
   record BlockStateAnswer(OfBlock proof, Shapes.LeafAnswer block, Shapes.LeafAnswer below) {

@@ -22,7 +22,8 @@ import java.util.Optional;
  *
  * @param lasting marks immutable responses as cacheable
  * @param large limits concurrent responses that read a whole payload
- * @param headersHaveRoots false if only finalized states have the root of the block tree
+ * @param headersHaveRoots whether each header contains the Merkle root of all earlier blocks; if
+ *     not, only the states signed for contracts do
  */
 record Proofs(
     Chain chain,
@@ -63,7 +64,10 @@ record Proofs(
     transaction(context, chain.block(height), index);
   }
 
-  /** Serves a transaction by hash. The look-up may wait, so it runs outside the throttle. */
+  /**
+   * Serves a transaction by hash. The look-up may wait, so it runs outside the limit on concurrent
+   * large responses.
+   */
   private void transactionByHash(Context context) throws Exception {
     Hash hash = Parameters.hash(context);
     TransactionPlace place =

@@ -9,13 +9,15 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Caches the namespace trees of recently requested blocks. Each submitter fetches its own
+ * Caches the payload Merkle trees of recently requested blocks. Each submitter fetches its own
  * transaction, and would otherwise make the node read and hash the whole block again. Thread-safe.
  */
 final class RecentTrees {
   static final long CAPACITY_BYTES = 8 << 20;
 
-  /** The heap bytes that a tree needs besides the payload, and again for each transaction. */
+  /**
+   * The estimated heap overhead in bytes, counted once per cached tree and once per transaction.
+   */
   private static final int OVERHEAD = 256;
 
   private final Cache<Hash, NamespaceTree> trees =
@@ -30,9 +32,11 @@ final class RecentTrees {
   }
 
   /**
-   * Returns the tree of a block, or empty if the payload has another commitment.
+   * Returns the Merkle tree over a block's payload, building it if it is not cached. Returns empty
+   * if its root is not {@code commitment}.
    *
-   * @param leaf identifies the block, because a void block may copy the commitment of a good one
+   * @param leaf the cache key, because a block with an invalid payload may copy a valid block's
+   *     commitment
    */
   Optional<NamespaceTree> of(Hash leaf, Hash commitment, Supplier<Payload> payload) {
     NamespaceTree tree = trees.getIfPresent(leaf);

@@ -24,7 +24,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 
-/** The routes that prove which blocks are void, in a network with a DA committee. */
+/**
+ * The HTTP routes that prove whether blocks are void, in a network with a data availability (DA)
+ * committee. A block is void, and counts as empty, if its erasure-coded shares reconstruct no valid
+ * payload.
+ */
 record SettledRoutes(
     Chain chain, SettlementLookups verdicts, NamespaceRange ranges, Throttle large) {
   void register(RoutesConfig routes, String base) {
@@ -45,7 +49,7 @@ record SettledRoutes(
       String certificate,
       List<List<String>> paths) {}
 
-  /** A request with its query parameters. */
+  /** A request that may wait, with its time limit and the latest epoch that the client knows. */
   private record Query(Deferred request, Duration timeout, long deadline, long epoch) {
     static Query of(Context context) {
       Duration wait = NamespaceRange.waitOf(context);
@@ -57,7 +61,10 @@ record SettledRoutes(
     }
   }
 
-  /** Waits for the block at a height, then for a condition on it, and then continues. */
+  /**
+   * Runs {@code then} once the block at a height is stored and {@code condition} holds for that
+   * height. The wait holds no thread.
+   */
   private void after(
       Context context,
       long height,
@@ -152,7 +159,8 @@ record SettledRoutes(
   }
 
   /**
-   * Serves one namespace in a range of blocks. No payload is read before the certificate is
+   * Serves one namespace's transactions in a range of blocks, with a {@link TreeCertificate} where
+   * needed to prove which payloads are valid. No payload is read before that certificate is
    * available, so a waiting request holds none in memory.
    */
   private void range(Context context) {
@@ -183,7 +191,10 @@ record SettledRoutes(
     return block.table().map(table -> table.run(namespace).isPresent()).orElse(true);
   }
 
-  /** The blocks that can be proven now, and the last of them that needs a certificate. */
+  /**
+   * The part of a requested range that can be proven now, and the height of its last block whose
+   * proof needs a {@link TreeCertificate}.
+   */
   private record Extent(NamespaceRange.Span span, OptionalLong lastToCertify) {}
 
   private Extent extent(NamespaceRange.Span asked) {

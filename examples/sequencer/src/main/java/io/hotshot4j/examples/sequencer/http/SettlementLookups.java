@@ -21,11 +21,15 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongPredicate;
 
-/** Waits for the node's settlement tree and its certificates, and explains what the node lacks. */
+/**
+ * Reads the node's {@link SettlementTree}, the Merkle tree of decided blocks that members sign in a
+ * network with a data availability (DA) committee. Waits for missing entries and signatures, or
+ * throws an API error that says what the node lacks.
+ */
 record SettlementLookups(Chain chain, NodeGateway node) {
   /**
-   * The minimum time to wait until it is known whether a stored block is void. L1 writers time out
-   * after 5 s.
+   * The minimum time that a request waits for the node to learn whether a stored block's payload is
+   * valid. Programs that post states to L1 time out after 5 s.
    */
   private static final Duration MIN_WAIT = Duration.ofSeconds(3);
 
@@ -34,7 +38,7 @@ record SettlementLookups(Chain chain, NodeGateway node) {
     return System.nanoTime() + Math.max(wait.toNanos(), MIN_WAIT.toNanos());
   }
 
-  /** Refuses a network without a DA committee. */
+  /** Throws an API error unless the network has a data availability (DA) committee. */
   void requireCommittee() {
     if (!node.genesis().orElseThrow(node::notStarted).availability().isDispersed()) {
       throw ApiError.notFound(
@@ -43,7 +47,10 @@ record SettlementLookups(Chain chain, NodeGateway node) {
     }
   }
 
-  /** Refuses an epoch of a network with a DA committee before protocol version 3. */
+  /**
+   * Throws an API error if the epoch has no {@link SettlementTree}, which needs a data availability
+   * committee and protocol version 3.
+   */
   void requireVersion(Membership epoch) {
     if (epoch.hasSettlementTree()) {
       return;
@@ -73,7 +80,10 @@ record SettlementLookups(Chain chain, NodeGateway node) {
                     "not_running", "this node has no settlement tree now; see its /readyz"));
   }
 
-  /** Returns whether the tree has a decided height. Refuses one that it will never have. */
+  /**
+   * Returns whether the {@link SettlementTree} contains the decided block at a height, after
+   * letting it catch up. Throws an API error if it never will.
+   */
   boolean has(long height) {
     requireVersion(epochAt(height));
     SettlementTree tree = tree();
@@ -88,14 +98,16 @@ record SettlementLookups(Chain chain, NodeGateway node) {
     return false;
   }
 
-  /** Returns whether the tree has a height now. */
+  /** Returns whether the {@link SettlementTree} contains the block at a height now. */
   boolean covers(long height) {
     return node.settlementTree()
         .filter(tree -> tree.first().orElse(Long.MAX_VALUE) <= height && height < tree.size())
         .isPresent();
   }
 
-  /** Returns whether a decided block's payload is stored. Refuses one that never will be. */
+  /**
+   * Returns whether a decided block's payload is stored. Throws an API error if it never will be.
+   */
   boolean hasPayload(long height) {
     if (chain.reader().firstMissing(height, height + 1).isEmpty()) {
       return true;
@@ -113,7 +125,10 @@ record SettlementLookups(Chain chain, NodeGateway node) {
     }
   }
 
-  /** Completes once a condition on the block at a height holds. */
+  /**
+   * Returns a future that completes once {@code holds} is true for the height, or fails with an API
+   * error at the deadline.
+   */
   CompletableFuture<?> await(Deferred request, long height, long deadline, LongPredicate holds) {
     return request.poll(
         () -> CompletableFuture.completedFuture(Optional.of(height).filter(holds::test)),
@@ -122,8 +137,8 @@ record SettlementLookups(Chain chain, NodeGateway node) {
   }
 
   /**
-   * Completes with a certificate at or above a height that the tree has. Its signers are of the
-   * latest epoch that this node or the client knows.
+   * Returns a future for the members' signatures on the {@link SettlementTree} at or above a height
+   * that it contains. The signers belong to the latest epoch that this node or the client knows.
    */
   CompletableFuture<TreeCertificate> certificate(
       Deferred request, long height, long clientEpoch, long deadline) {
@@ -167,7 +182,8 @@ record SettlementLookups(Chain chain, NodeGateway node) {
   }
 
   /**
-   * Returns the path of a block in the state at a height, which is empty for that state's block.
+   * Returns the Merkle path of the block at {@code height} in the {@link SettlementTree} as of
+   * height {@code state}. It is empty if the two heights are equal.
    */
   BlockProof path(long height, long state) {
     return new BlockProof(
@@ -175,8 +191,8 @@ record SettlementLookups(Chain chain, NodeGateway node) {
   }
 
   /**
-   * Returns the proof that these blocks are in the certified tree. A void block must be given as
-   * its stand-in.
+   * Returns the proof that these blocks are in the Merkle tree that the certificate signs. For a
+   * block with an invalid payload, pass the empty replacement that {@link #settled} returns.
    */
   SettlementProof prove(List<Block> forms, TreeCertificate certificate) {
     var certified =

@@ -41,7 +41,10 @@ final class Shapes {
   }
 
   record ProposerBody(int index, String key) {
-    /** Null for the genesis block, and while the node does not know the genesis. */
+    /**
+     * Returns a block's proposer, or null for the genesis block and while the node does not know
+     * the block's epoch.
+     */
     static @Nullable ProposerBody of(Block block, KnownEpochs epochs) {
       return epochs
           .membership(block.leaf().epoch())
@@ -62,8 +65,8 @@ final class Shapes {
   }
 
   /**
-   * The next epoch, as an ending block names it. The header's commitment covers {@code encoded},
-   * from which the other fields are derived.
+   * The next epoch's members and protocol version, as the last block of an epoch names them. The
+   * header's commitment covers {@code encoded}, from which the other fields are derived.
    */
   record NextEpochBody(int protocolVersion, List<Seat> members, String encoded) {
     static NextEpochBody of(NextEpoch next) {
@@ -141,7 +144,10 @@ final class Shapes {
 
   record BlockSummary(
       Header header, String hash, int size, int numTransactions, List<TableEntry> namespaces) {
-    /** Summarizes a block. One without a table is void, and counts as empty. */
+    /**
+     * Summarizes a block. An empty {@code table} means that its payload is invalid, so the block
+     * counts as empty.
+     */
     static BlockSummary of(Block block, Optional<NamespaceTable> table, KnownEpochs epochs) {
       return new BlockSummary(
           Header.of(block, epochs),
@@ -192,7 +198,10 @@ final class Shapes {
     }
   }
 
-  /** A commit proof. It has either a child with its certificate, or a commit certificate. */
+  /**
+   * The JSON form of a {@link CommitProof}, which shows that a block is final. It has either a
+   * child leaf with its quorum certificate, or a certificate of commit votes.
+   */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Finality(
       List<LeafBody> path,

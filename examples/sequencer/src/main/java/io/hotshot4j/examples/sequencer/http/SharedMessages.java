@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Caches stream messages within a memory limit. Each is built once for all readers that need it at
- * about the same time.
+ * Caches the encoded messages of WebSocket block streams within a memory limit. Each is built once
+ * for all readers that need it at about the same time.
  *
- * <p>Threads: one.
+ * <p>Not thread-safe.
  */
 final class SharedMessages {
-  /** The minimum size counted for a height, because one without messages takes memory too. */
+  /** The minimum size charged for a cache entry, because an empty one takes memory too. */
   private static final int MIN_BYTES = 128;
 
   private final long maxBytes;
@@ -28,7 +28,7 @@ final class SharedMessages {
   /** The messages that no reader is using, least recently used first. */
   private final Map<Key, Message> unused = new LinkedHashMap<>();
 
-  /** The keys that were requested and not found since new data last arrived. */
+  /** The keys whose messages were not available when requested. Cleared when new data arrives. */
   private final Set<Key> absent = new HashSet<>();
 
   private long bytes;
@@ -48,7 +48,7 @@ final class SharedMessages {
 
   private record Key(String feed, boolean isBinary, long height) {}
 
-  /** The messages of one height, and how many readers are being sent them. */
+  /** A cache entry: a stream's messages for one block, and the number of clients using them. */
   static final class Message {
     private final Key key;
     private final List<Bytes> content;
@@ -71,8 +71,8 @@ final class SharedMessages {
   }
 
   /**
-   * Returns the messages of a height, which the caller must give back. Returns empty if they are
-   * not available yet, or would have to be built while the cache {@link #isFull}.
+   * Returns a stream's messages for a block height; release them with {@link #giveBack}. Returns
+   * empty if they are not available yet, or would have to be built while the cache {@link #isFull}.
    */
   Optional<Message> take(StreamFeed feed, long height) {
     Key key = new Key(feed.name(), feed.isBinary(), height);
@@ -129,7 +129,7 @@ final class SharedMessages {
     absent.clear();
   }
 
-  /** Returns the total size of the messages. */
+  /** Returns the total size of the cached messages. */
   long bytes() {
     return bytes;
   }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Serves this member's signature that a block is final, for contracts on other chains. The node
  * signs only blocks that it has decided, and each height has one, so anyone may ask at any time.
- * Also serves each epoch's committee and its stored signatures on the epoch's end.
+ * Also serves each epoch's committee and its stored signatures on the epoch's last block.
  */
 record StateSignatures(Chain chain, SettlementLookups verdicts, NodeGateway node) {
   void register(RoutesConfig routes, String base) {
@@ -156,7 +156,7 @@ record StateSignatures(Chain chain, SettlementLookups verdicts, NodeGateway node
 
   /**
    * Returns an epoch's members. Those of the first epoch come from the genesis if necessary, so
-   * they are known even while the node waits for its CDN server.
+   * they are known even before consensus has started.
    */
   private Roster roster(Genesis genesis, Epoch epoch) {
     return node.roster(epoch)

@@ -3,7 +3,7 @@ package io.hotshot4j.examples.sequencer.http;
 import io.hotshot4j.api.types.Bytes;
 import org.eclipse.jetty.util.Callback;
 
-/** The connection to the reader of a stream. No method waits for the reader. */
+/** The connection to a client that reads a block stream. No method waits for the client. */
 interface StreamConnection {
   /**
    * Sends a message.
@@ -13,7 +13,7 @@ interface StreamConnection {
    */
   void send(Bytes message, boolean isBinary, boolean isLast, Callback done);
 
-  /** Returns whether the reader needs pings; false if the connection detects a dead peer itself. */
+  /** Returns whether the client needs pings; false if the connection detects a dead peer itself. */
   default boolean takesPings() {
     return true;
   }
@@ -21,7 +21,7 @@ interface StreamConnection {
   /** Sends a ping, whose reply increases {@link #heard}. */
   void ping();
 
-  /** Returns the total number of bytes received from the reader. */
+  /** Returns the total number of bytes received from the client. */
   long heard();
 
   /**

@@ -10,7 +10,7 @@ import io.hotshot4j.program.internal.http.ApiError;
  * @param reason the close reason, truncated to fit
  */
 record StreamEnd(int code, String reason) {
-  /** The node is closing. */
+  /** The close code and reason that clients get when the node shuts down. */
   static final StreamEnd GOING_AWAY = new StreamEnd(1001, "the node is shutting down");
 
   private static final int PRIVATE_CODES = 4000;

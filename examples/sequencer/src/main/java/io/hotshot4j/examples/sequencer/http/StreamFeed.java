@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /**
- * The content of a stream: the messages of each height.
+ * The source of a WebSocket block stream, which produces the messages for each block height.
  *
  * @param name identifies the content; streams with the same name share their messages
  * @param isBinary whether the messages are binary instead of JSON

@@ -18,39 +18,49 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves all streams in turn. A reader gets a small batch, and its next turn when it has read that.
- * Slow readers fall behind without blocking the node. Stalled readers are disconnected.
+ * Sends blocks to the clients (readers) of all WebSocket streams, round-robin. A reader gets a
+ * small batch, and the next one when it has read that. Slow readers fall behind without blocking
+ * the node. Stalled readers are disconnected.
  *
- * <p>Threads: any; the work is done on one.
+ * <p>Any thread may report readers and new data; the work runs on the scheduler's one thread.
  */
 final class StreamHub {
   private static final Logger LOG = LoggerFactory.getLogger(StreamHub.class);
 
-  /** The limits of a reader's turn. The message that reaches either one is still sent. */
+  /**
+   * The byte and message limits of one batch sent to a client. The message that reaches either one
+   * is still sent.
+   */
   static final int TURN_BYTES = 64 << 10;
 
   static final int TURN_MESSAGES = 32;
 
-  /** The rate at which a reader must read, after the first seconds. */
+  /** The rate at which a client must read a batch, after the grace period {@code SEND_TIMEOUT}. */
   private static final long MIN_BYTES_PER_SECOND = 64 << 10;
 
   private static final long SEND_TIMEOUT = TimeUnit.SECONDS.toNanos(10);
 
-  /** The stricter rate and timeout that apply while other readers wait for memory. */
+  /**
+   * The stricter read rate, in bytes per second, and grace period that apply while other clients
+   * wait for space in the message cache.
+   */
   private static final long PACE_WHEN_FULL = 1 << 20;
 
   private static final long SEND_TIMEOUT_WHEN_FULL = TimeUnit.SECONDS.toNanos(3);
 
-  /** A reader that has had nothing to read for this long is pinged. */
+  /** The idle time, in nanoseconds, after which a client is pinged. */
   private static final long QUIET = TimeUnit.SECONDS.toNanos(20);
 
   /**
-   * The pause after a round as a multiple of its duration. Rounds thus take at most a fifth of the
-   * time, so that many readers do not slow down the node.
+   * The pause after a pass over all clients, as a multiple of the pass's duration. Passes thus take
+   * at most a fifth of the time, so that many clients do not slow down the node.
    */
   private static final int PAUSE_FACTOR = 4;
 
-  /** The longest pause. A very long round has mostly waited for the database, which uses no CPU. */
+  /**
+   * The longest pause between passes over all clients, in nanoseconds. A very long pass has mostly
+   * waited for the database, which uses no CPU.
+   */
   private static final long LONGEST_PAUSE = TimeUnit.SECONDS.toNanos(2);
 
   private final LongSupplier height;
@@ -61,8 +71,8 @@ final class StreamHub {
   private final Set<StreamReader> readers = new LinkedHashSet<>();
 
   /**
-   * Whether new blocks trigger a round. Set before a new reader reads the height, so that it misses
-   * no block.
+   * Whether any client may be connected; if not, new blocks are ignored. Set before the chain
+   * height is read for a new client, so that it misses no block.
    */
   private volatile boolean mayHaveReaders;
 
@@ -71,7 +81,7 @@ final class StreamHub {
 
   private long nextRound;
 
-  /** Whether a reader is waiting for memory to be released. */
+  /** Whether a client is waiting for space in the message cache. */
   private boolean isHungry;
 
   /**
@@ -86,7 +96,7 @@ final class StreamHub {
     this.nextRound = turns.nanoTime();
   }
 
-  /** Serves one more reader until it leaves. */
+  /** Starts streaming to a new client, until it disconnects. */
   void open(StreamReader reader) {
     turns.run(
         () -> {
@@ -105,7 +115,10 @@ final class StreamHub {
     turns.run(() -> forget(reader));
   }
 
-  /** Schedules a round because new data has arrived. Calls before that round starts are merged. */
+  /**
+   * Schedules a pass over all clients because new data has arrived. Calls made before that pass
+   * starts are merged into it.
+   */
   void announce() {
     if (mayHaveReaders && isRoundDue.compareAndSet(false, true)) {
       turns.run(
@@ -203,7 +216,7 @@ final class StreamHub {
     sendSome(reader, new Unsent(batch));
   }
 
-  /** Iterates over the messages of some heights without copying them. */
+  /** Iterates over the unsent messages of a batch without copying them. */
   private static final class Unsent {
     private final Iterator<SharedMessages.Message> heights;
     private Iterator<Bytes> messages = Collections.emptyIterator();
@@ -221,8 +234,8 @@ final class StreamHub {
   }
 
   /**
-   * Sends the next few messages, and continues once they are written. One height may have thousands
-   * of messages, which must not all queue in the connection.
+   * Sends the next few messages of a batch, and continues once they are written. One block may have
+   * thousands of messages, which must not all queue in the connection.
    */
   private void sendSome(StreamReader reader, Unsent unsent) {
     if (!unsent.hasNext()) {
@@ -271,8 +284,8 @@ final class StreamHub {
   }
 
   /**
-   * Disconnects stalled readers, pings idle ones and serves those that waited for memory. Call it
-   * every second.
+   * Disconnects stalled readers, pings idle ones and serves those that waited for cache space. Call
+   * it every second.
    */
   void look() {
     boolean isShort = isHungry;
@@ -329,7 +342,7 @@ final class StreamHub {
     readers.clear();
   }
 
-  /** Returns the number of readers. Call it only on the hub's thread. */
+  /** Returns the number of readers. Call it only on the {@link StreamScheduler}'s thread. */
   int size() {
     return readers.size();
   }

@@ -3,15 +3,15 @@ package io.hotshot4j.examples.sequencer.http;
 import java.util.List;
 
 /**
- * The reader of a stream, and its position.
+ * A client of a WebSocket block stream, and its position in the chain.
  *
- * <p>Threads: that of {@link StreamHub}.
+ * <p>Used only on the thread of {@link StreamHub}.
  */
 final class StreamReader {
   final StreamFeed feed;
   final StreamConnection line;
 
-  /** The height of the next message. */
+  /** The height of the next block to send. */
   long next;
 
   /** The messages that are being sent. */
@@ -20,7 +20,10 @@ final class StreamReader {
   /** The time at which the current send or idle period began. */
   long sinceNanos;
 
-  /** The amount received from the reader when it was pinged; negative if it was not. */
+  /**
+   * The total bytes received from the client as of the last ping; negative if it has not been
+   * pinged since the last send.
+   */
   long heardBefore = -1;
 
   boolean isGone;

@@ -8,7 +8,10 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A real thread for streams. It drops tasks that are submitted after it is closed. */
+/**
+ * A {@link StreamScheduler} backed by one thread and the system clock. It drops tasks that are
+ * submitted after it is closed.
+ */
 final class StreamThread implements StreamScheduler, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(StreamThread.class);
 

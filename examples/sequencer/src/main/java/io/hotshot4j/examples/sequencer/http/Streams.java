@@ -26,7 +26,10 @@ import org.jspecify.annotations.Nullable;
 final class Streams implements AutoCloseable {
   static final Quota QUOTA = new Quota(768, 240);
 
-  /** The memory limit for messages: a dozen of the largest blocks, or less on a small heap. */
+  /**
+   * The size limit of the cache of stream messages: a dozen of the largest blocks, or less on a
+   * small heap.
+   */
   private static final long MAX_MEMORY = Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 8);
 
   private static final long UNUSED_MEMORY = 4 << 20;
@@ -101,7 +104,7 @@ final class Streams implements AutoCloseable {
     return Bytes.wrap(Json.bytes(answer));
   }
 
-  /** Makes one message. */
+  /** Encodes a block as one stream message, in binary or JSON. */
   private interface Content {
     Bytes of(ArchivedBlock block, boolean isBinary);
   }
@@ -133,7 +136,7 @@ final class Streams implements AutoCloseable {
   }
 
   /**
-   * Adds a stream that starts at the path's {@code height}.
+   * Registers a WebSocket route that streams blocks from the path parameter {@code height} on.
    *
    * @param pings whether its clients accept pings
    */
@@ -175,7 +178,7 @@ final class Streams implements AutoCloseable {
     }
   }
 
-  /** Releases a closed stream. It may be called twice for the same one. */
+  /** Releases the resources of a closed WebSocket. Calling it twice is harmless. */
   private void left(WsContext context) {
     @Nullable AddressRange client = context.attribute(CLIENT);
     @Nullable StreamReader reader = context.attribute(READER);

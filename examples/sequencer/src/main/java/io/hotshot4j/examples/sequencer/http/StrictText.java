@@ -7,20 +7,23 @@ import java.io.Reader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses control characters inside JSON strings, and data after base64 padding. The JSON parser
- * lets both pass in base64 values: it treats control characters as white space, and continues after
- * padding.
+ * A reader of JSON text that rejects control characters inside JSON strings, and data after base64
+ * padding. The JSON parser lets both pass in base64 values: it treats control characters as white
+ * space, and continues after padding.
  */
 final class StrictText extends FilterReader {
   private boolean inString;
   private boolean escaped;
 
-  /** The hex digits that remain of a Unicode escape, whose value so far is {@code number}. */
+  /**
+   * The number of hex digits left in the current Unicode escape, whose value so far is {@code
+   * number}.
+   */
   private int digits;
 
   private int number;
 
-  /** Whether the string has padding, which ends base64. */
+  /** Whether the current JSON string has had a {@code =}, the padding that ends base64. */
   private boolean padded;
 
   private @Nullable ApiError fault;
@@ -37,7 +40,7 @@ final class StrictText extends FilterReader {
 
   /**
    * Reads and checks characters. An error is thrown only when the parser reaches its position, so
-   * that it is attributed to the right transaction.
+   * that it is attributed to the right transaction of a batch.
    */
   @Override
   public int read(char[] target, int offset, int length) throws IOException {

@@ -9,7 +9,7 @@ import java.util.List;
 
 /** The response bodies of the submit routes. None of their strings needs escaping. */
 final class SubmitAnswers {
-  /** An upper limit on the length of one result in JSON. */
+  /** An upper limit on the JSON length of one transaction's result in a batch response. */
   private static final int RESULT_BYTES = 104;
 
   private SubmitAnswers() {}

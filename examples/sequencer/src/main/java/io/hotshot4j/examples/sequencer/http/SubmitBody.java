@@ -30,10 +30,12 @@ import org.jspecify.annotations.Nullable;
  * they saved them. Otherwise parsing is strict: UTF-8, and no duplicate or unknown fields.
  */
 final class SubmitBody {
-  /** {@code {"namespace": 1, "payload": "<base64>"}}. */
+  /** The parser for the current format: {@code {"namespace": 1, "payload": "<base64>"}}. */
   static final SubmitBody CURRENT = new SubmitBody(false);
 
-  /** Also accepts the form of 2023: {@code {"vm": 1, "payload": [bytes]}}. */
+  /**
+   * The parser that also accepts the legacy format of 2023: {@code {"vm": 1, "payload": [bytes]}}.
+   */
   static final SubmitBody LEGACY = new SubmitBody(true);
 
   private static final int MAX_DEPTH = 32;
@@ -60,24 +62,24 @@ final class SubmitBody {
     this.legacy = legacy;
   }
 
-  /** Reads one transaction from a heap buffer; every fault is an {@link ApiError}. */
+  /** Parses one transaction from a heap buffer. Invalid input throws an {@link ApiError}. */
   Transaction read(ByteBuffer body, int maxPayloadBytes) {
     Transaction plain = new PlainJson(body).single(maxPayloadBytes);
     return plain != null ? plain : parse(body, maxPayloadBytes);
   }
 
-  /** Reads one transaction with the general parser. */
+  /** Parses one transaction with Jackson, bypassing the {@link PlainJson} fast path. */
   Transaction parse(ByteBuffer body, int maxPayloadBytes) {
     return parse(body, "object", parser -> object(parser, maxPayloadBytes));
   }
 
-  /** Reads an array of transactions, of any size: the pool reports those that are too large. */
+  /** Parses a JSON array of transactions. Oversized ones pass, because the mempool reports them. */
   List<Transaction> batch(ByteBuffer body) {
     List<Transaction> plain = new PlainJson(body).batch();
     return plain != null ? plain : parseBatch(body);
   }
 
-  /** Reads an array of transactions with the general parser. */
+  /** Parses an array of transactions with Jackson, bypassing the {@link PlainJson} fast path. */
   List<Transaction> parseBatch(ByteBuffer body) {
     return parse(body, "array", this::array);
   }

@@ -33,7 +33,10 @@ import java.util.function.Function;
 import org.eclipse.jetty.util.component.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
-/** The routes that take transactions. They run on the server's selector, so nothing may block. */
+/**
+ * The HTTP routes for submitting transactions. They run on Jetty's selector thread, so nothing may
+ * block.
+ */
 final class SubmitRoutes {
   static final int MAX_TRANSACTION = PoolLimits.MAX_TRANSACTION_BYTES;
   static final int MAX_PAYLOAD = MAX_TRANSACTION - NamespacedTransaction.PREFIX_LENGTH;
@@ -41,13 +44,19 @@ final class SubmitRoutes {
   /** The size limit of a JSON body: the longest payload in base64, plus the rest of the object. */
   private static final int MAX_JSON = 2 << 20;
 
-  /** The size limit of a legacy JSON body, whose array takes up to five characters per byte. */
+  /**
+   * The size limit of a JSON body in the legacy format, whose payload is an array of numbers with
+   * up to five characters per byte.
+   */
   private static final int MAX_LEGACY_JSON = 6 << 20;
 
   private static final String BINARY = "application/octet-stream";
   private static final String JSON = "application/json";
 
-  /** Generic content types count as JSON, because curl sends one without -H. */
+  /**
+   * The content types that are parsed as JSON. Generic ones are included, because curl sends one
+   * without -H.
+   */
   private static final Set<String> JSON_TYPES =
       Set.of("", JSON, "text/plain", "application/x-www-form-urlencoded");
 
@@ -67,7 +76,7 @@ final class SubmitRoutes {
           "namespace %d is reserved for messages from L1: use another; no transaction of this request was accepted"
               .formatted(L1Entry.NAMESPACE));
 
-  /** Fails a future without the cost of capturing a stack trace for each refusal. */
+  /** An exception without a stack trace, which makes rejecting a submission cheap. */
   private static final class Refusal extends CompletionException {
     private static final long serialVersionUID = 1L;
 
@@ -81,7 +90,7 @@ final class SubmitRoutes {
     }
   }
 
-  /** A request that may submit, with the name of its token. */
+  /** A request that passed the header checks, with the name of its bearer token, if any. */
   private record Admitted(Exchange exchange, Optional<String> submitter, boolean isBinary) {}
 
   private final NodeGateway node;
@@ -92,8 +101,8 @@ final class SubmitRoutes {
   private final List<String> paths = new ArrayList<>();
 
   /**
-   * Creates the routes. They require a token if any are configured, and reject every request if
-   * {@code refusal} is present.
+   * Creates the routes. They require a bearer token if any are configured, and reject every request
+   * if {@code refusal} is present.
    */
   SubmitRoutes(
       NodeGateway node,

@@ -16,7 +16,7 @@ import java.util.Base64;
 enum TaggedBase64 {
   TX,
   BLOCK,
-  /** A payload commitment. */
+  /** The tag of a block's payload commitment. */
   HASH,
   BUILDER_COMMITMENT,
   MERKLE_COMM;
@@ -33,7 +33,10 @@ enum TaggedBase64 {
     return name() + "~" + Base64.getUrlEncoder().withoutPadding().encodeToString(checked);
   }
 
-  /** The binary form: tag and value, each after a 64-bit little-endian length, and the checksum. */
+  /**
+   * Encodes a hash in Espresso's binary form: tag and value, each after a 64-bit little-endian
+   * length, and the checksum.
+   */
   byte[] binary(Hash hash) {
     byte[] tag = name().getBytes(US_ASCII);
     byte[] value = hash.toByteArray();
@@ -47,7 +50,7 @@ enum TaggedBase64 {
         .array();
   }
 
-  /** Reads a hash with this tag; anything else is an {@link ApiError}. */
+  /** Parses a hash with this tag, or throws an {@link ApiError}. */
   Hash parse(String text) {
     // 44 characters are exactly a hash and its checksum.
     if (text.matches(name() + "~[A-Za-z0-9_-]{44}")) {
@@ -62,7 +65,7 @@ enum TaggedBase64 {
             .formatted(ApiError.echo(text), name()));
   }
 
-  /** CRC-8 of tag and value, XOR the length of the value. */
+  /** Returns the CRC-8 of the tag and the value, XORed with the length of the value. */
   private byte checksum(byte[] value) {
     return (byte) (crc(crc(0, name().getBytes(US_ASCII)), value) ^ value.length);
   }

@@ -32,7 +32,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The requests that wait until their transaction can be queried, without a thread. Thread-safe. */
+/**
+ * Holds {@code submit/wait} requests until their transaction is decided and in the query database,
+ * without using a thread for each. Thread-safe.
+ */
 final class Waiters implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Waiters.class);
 
@@ -47,7 +50,7 @@ final class Waiters implements AutoCloseable {
   private static final Pattern QUERY = Pattern.compile("timeout=([0-9]{1,9}(?:\\.[0-9]{1,3})?)");
 
   /**
-   * Where a transaction is.
+   * The response for a decided transaction: its hash and its place in the chain.
    *
    * @param index its position in the block
    */
@@ -57,12 +60,18 @@ final class Waiters implements AutoCloseable {
   private final ClientBudget places;
   private final Duplicates duplicates;
 
-  /** Looks transactions up, which may take long if the database is on a server. */
+  /**
+   * The threads that look transactions up in the query database, which may take long if the
+   * database is on a server.
+   */
   private final ThreadPoolExecutor lookups =
       new ThreadPoolExecutor(
           2, 2, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), named("submit-lookup"));
 
-  /** Completes requests, so that the database's writer does not write to sockets. */
+  /**
+   * The thread that completes waiting requests, so that the database's writer does not write to
+   * sockets.
+   */
   private final ScheduledThreadPoolExecutor answers =
       new ScheduledThreadPoolExecutor(1, named("submit-wait"));
 
@@ -103,7 +112,7 @@ final class Waiters implements AutoCloseable {
 
   /**
    * Submits a transaction and completes once it is decided. One that the database already has is
-   * not submitted, because the pool may no longer remember it. The future fails with an {@link
+   * not submitted, because the mempool may no longer remember it. The future fails with an {@link
    * ApiError}, or with the submission's failure.
    */
   synchronized CompletableFuture<Decided> await(
@@ -217,7 +226,7 @@ final class Waiters implements AutoCloseable {
             + " may still be decided: ask another");
   }
 
-  /** Refuses the requests that still wait. */
+  /** Fails the requests that still wait, and stops the threads. */
   @Override
   public void close() {
     ListMultimap<Hash, CompletableFuture<Decided>> left;

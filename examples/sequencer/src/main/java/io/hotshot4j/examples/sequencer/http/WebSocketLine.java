@@ -57,7 +57,7 @@ final class WebSocketLine implements StreamConnection {
     session.sendFrame(new Frame(code, message.asReadOnlyBuffer()), done, !isLast);
   }
 
-  /** Replaces pings with TCP keepalive, if the platform has it. Call it before the line is used. */
+  /** Replaces pings with TCP keepalive, if the platform has it. Call it before the first send. */
   void useKeepalive() {
     EndPoint end = session.getConnection().getEndPoint();
     while (end instanceof EndPoint.Wrapper tls) {

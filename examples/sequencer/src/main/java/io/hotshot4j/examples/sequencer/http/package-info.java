@@ -1,7 +1,7 @@
 /**
  * The HTTP API under {@code /v0}. Handlers run on the server's threads; they read the query
- * database and call the node's gateway, and never wait for consensus. Every failure is a JSON
- * object {@code {status, code, message}}; it reveals no internals.
+ * database and call the node through {@code NodeGateway}, and never wait for consensus. Every
+ * failure is a JSON object {@code {status, code, message}}; it reveals no internals.
  */
 @NullMarked
 package io.hotshot4j.examples.sequencer.http;

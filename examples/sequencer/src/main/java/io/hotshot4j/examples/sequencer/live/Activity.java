@@ -24,8 +24,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts decided blocks, and each member's votes, led views and timeouts. Keeps only a few minutes
- * of history, however long the node runs.
+ * Collects statistics for the status web page: decided blocks, and each member's votes, views as
+ * leader and timeouts. Keeps only a few minutes of history, however long the node runs.
  */
 public final class Activity {
   private static final int SECONDS = 120;
@@ -44,7 +44,10 @@ public final class Activity {
   private final Map<View, PublicKey> leaders = new LinkedHashMap<>();
   private final Set<PeerId> present = new HashSet<>();
 
-  /** The counts of each member. Keyed by public key, because an index changes with the epoch. */
+  /**
+   * Each member's statistics as leader, and whether it has equivocated. Keyed by public key,
+   * because an index changes with the epoch.
+   */
   private final Map<PublicKey, Tally> tallies = new HashMap<>();
 
   private static final class Tally {
@@ -62,7 +65,7 @@ public final class Activity {
     this.clock = clock;
   }
 
-  /** Sets the first committee. Later calls have no effect. */
+  /** Sets the committee of the first epoch. Later calls have no effect. */
   public synchronized void learn(Committee members) {
     if (committee == null) {
       committee = members;
@@ -139,7 +142,7 @@ public final class Activity {
 
   // ---------------------------------------------------------------- the node's events
 
-  /** Counts an event. */
+  /** Updates the statistics from a consensus event, such as a new view or a timeout. */
   public synchronized void onNext(NodeEvent event) {
     if (event instanceof NodeEvent.ViewEntered entered) {
       tally(entered.leader()).led++;
@@ -165,7 +168,7 @@ public final class Activity {
 
   // ---------------------------------------------------------------- results
 
-  /** Returns the totals of each recent second in which a block was decided, oldest first. */
+  /** Returns the block totals for each recent second in which a block was decided, oldest first. */
   public synchronized List<Second> seconds() {
     return List.copyOf(seconds);
   }

@@ -2,17 +2,17 @@ package io.hotshot4j.examples.sequencer.live;
 
 import java.util.Locale;
 
-/** The path by which this node's frames reach a member. */
+/** The network path by which this node's messages reach a member. */
 public enum MemberPath {
   /** The member is this node. */
   SELF,
-  /** A connection of the mesh. */
+  /** A direct peer-to-peer connection to the member. */
   DIRECT,
-  /** Another member of the mesh, which passes the frames on. */
+  /** A peer-to-peer connection to another member, which forwards the messages. */
   RELAYED,
-  /** The CDN server. */
+  /** The CDN server, a central relay, forwards the messages. */
   CDN,
-  /** A NATS cluster. */
+  /** A NATS cluster forwards the messages. */
   NATS,
   /** The member is unreachable. */
   NONE;

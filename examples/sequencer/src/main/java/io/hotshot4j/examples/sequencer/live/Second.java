@@ -10,7 +10,10 @@ package io.hotshot4j.examples.sequencer.live;
  * @param slowestMillis longest time from a proposal with transactions to its decision; 0 if none
  */
 public record Second(long second, int blocks, long transactions, long bytes, long slowestMillis) {
-  /** The age above which a block has arrived by catch-up, so that its latency is not counted. */
+  /**
+   * The latency above which a block is assumed to have been fetched during catch-up, and is left
+   * out of {@code slowestMillis}.
+   */
   private static final long CATCH_UP_MILLIS = 60_000;
 
   Second plus(RecentBlock block) {

@@ -11,11 +11,14 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 
-/** Reports which peers another transport can reach. */
+/** Wraps a transport and tells a listener when a peer becomes reachable or unreachable. */
 public final class WatchedTransport extends ForwardingTransport {
   private final BiConsumer<PeerId, Boolean> watcher;
 
-  /** Wraps a transport. The watcher receives the same reports as the engine, and must not block. */
+  /**
+   * Wraps a transport. The watcher is called with each change in a peer's reachability, and must
+   * not block.
+   */
   public WatchedTransport(Transport transport, BiConsumer<PeerId, Boolean> watcher) {
     super(transport);
     this.watcher = watcher;

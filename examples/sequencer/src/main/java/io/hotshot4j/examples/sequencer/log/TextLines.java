@@ -1,7 +1,8 @@
 package io.hotshot4j.examples.sequencer.log;
 
 /**
- * An earlier name of the encoder, for operators' {@code logback.xml} files.
+ * The Logback encoder under its former class name, which operators' {@code logback.xml} files may
+ * still use.
  *
  * @deprecated use {@link io.hotshot4j.server.internal.log.TextLines}
  */

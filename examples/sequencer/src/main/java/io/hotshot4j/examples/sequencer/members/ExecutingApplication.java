@@ -19,16 +19,17 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
 /**
- * The application of a node that executes blocks. The executor validates payloads and state
- * commitments, and the sequencer's application only archives the decided blocks.
+ * Combines the two applications of a node that executes blocks, such as an EVM node. The executor
+ * validates payloads and state commitments, and the archive only stores decided blocks for queries.
  */
 public class ExecutingApplication extends ForwardingApplication {
   private final Application executor;
   private final Application archive;
 
   /**
-   * The height at which the executor has resumed. Blocks up to it are replayed for the archive
-   * only, during the engine's start, when the executor cannot answer yet.
+   * The last block that the executing application had applied at startup. Blocks up to it are
+   * replayed only into the query archive, while consensus starts and the executor cannot answer
+   * yet.
    */
   private BlockHeight resumed = BlockHeight.GENESIS;
 
@@ -61,8 +62,8 @@ public class ExecutingApplication extends ForwardingApplication {
   }
 
   /**
-   * Returns empty, because the node resumes at the archive's height, and the executor's state may
-   * be that of a later block.
+   * Returns empty, so that no state commitment is checked at startup. The node resumes at the last
+   * block archived for queries, and the executed state may be that of a later block.
    */
   @Override
   public Optional<Hash> stateCommitmentAtStart() {

@@ -1,4 +1,4 @@
-/** The application of a node that both executes and archives blocks. */
+/** The consensus application of a node that both executes blocks and stores them for queries. */
 @NullMarked
 package io.hotshot4j.examples.sequencer.members;
 

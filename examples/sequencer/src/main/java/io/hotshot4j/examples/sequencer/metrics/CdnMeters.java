@@ -25,7 +25,7 @@ public final class CdnMeters implements AutoCloseable {
   private final Javalin server;
 
   /**
-   * Starts serving.
+   * Starts an HTTP server for the relay's metrics.
    *
    * @param address the address to listen on; port 0 selects a free port
    * @throws IOException if the address cannot be bound
@@ -70,7 +70,7 @@ public final class CdnMeters implements AutoCloseable {
     }
   }
 
-  /** Returns the port that it listens on. */
+  /** Returns the port that the metrics server listens on. */
   public int port() {
     return server.port();
   }

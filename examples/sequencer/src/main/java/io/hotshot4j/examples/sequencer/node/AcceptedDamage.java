@@ -1,7 +1,7 @@
 package io.hotshot4j.examples.sequencer.node;
 
 /**
- * The damage in an accepted log, or in a part of it.
+ * The corruption found in all or part of an {@link AcceptedLog}, the file of pending transactions.
  *
  * @param isFound whether there is any
  * @param lostRecords the number of unreadable records; a range with an unknown number counts as one
@@ -17,7 +17,7 @@ public record AcceptedDamage(boolean isFound, long lostRecords) {
     return new AcceptedDamage(isFound || other.isFound, lostRecords + other.lostRecords);
   }
 
-  /** Returns the consequence, for the operator. */
+  /** Returns a message for the operator that says how many records are lost. */
   public String describe() {
     return lostRecords == 0
         ? "no record is lost"

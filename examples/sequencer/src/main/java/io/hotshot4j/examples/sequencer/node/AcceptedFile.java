@@ -15,8 +15,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An open accepted log, which notices when another program changes it. It is not mapped: a thread
- * that waits for a page of a mapping keeps the whole JVM from collecting garbage. Not thread-safe.
+ * The open file of an {@link AcceptedLog}. Detects changes by other programs. It is not
+ * memory-mapped: a thread that waits for a page of a mapping keeps the whole JVM from collecting
+ * garbage. Not thread-safe.
  */
 final class AcceptedFile implements Closeable {
   private static final int PAGE_BYTES = 4096;
@@ -94,7 +95,8 @@ final class AcceptedFile implements Closeable {
 
   /**
    * Fills a buffer from its start to its limit or the end of the file, and flips it. Pages that the
-   * disk cannot read are returned as zeros, unless that is true of a whole segment.
+   * disk cannot read are returned as zeros, but it throws if a whole {@link AcceptedSegment} is
+   * unreadable.
    */
   static ByteBuffer read(FileChannel in, ByteBuffer target, long at) throws IOException {
     try {

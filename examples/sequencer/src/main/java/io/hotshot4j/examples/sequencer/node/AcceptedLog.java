@@ -24,12 +24,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores accepted transactions until they are decided, so that a killed node can resubmit them at
- * its next start. The file is never synced: a record survives the process once {@link #commit} has
- * returned, but a power failure may lose it.
+ * Stores transactions accepted from clients in a file until they are decided, so that a killed node
+ * can resubmit them at its next start. The file is never synced: a record survives the process once
+ * {@link #commit} has returned, but a power failure may lose it.
  *
- * <p>A transaction that has left the pool is decided. The query database is asked only about the
- * <em>unfinished</em> ones, which were accepted for the pool of an earlier engine.
+ * <p>A transaction that has left the mempool counts as decided. The query database is asked only
+ * about <em>unfinished</em> ones, which were accepted before consensus last stopped.
  *
  * <p>Thread-safe. The lock is held during file access, so the synchronized methods wait for the
  * disk.
@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 public final class AcceptedLog implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AcceptedLog.class);
 
-  /** The size limit of the file, as a multiple of the pool's size limit. */
+  /** The size limit of the file, as a multiple of the mempool's size limit. */
   private static final int POOLS = 4;
 
   private final PoolLimits limits;
@@ -48,21 +48,30 @@ public final class AcceptedLog implements AutoCloseable {
   private final Map<Hash, Entry> pooled = new LinkedHashMap<>();
   private Predicate<Hash> isPooled = hash -> true;
 
-  /** The unfinished transactions. Changed under the lock of this log, and read without it. */
+  /**
+   * The transactions accepted before consensus last stopped, which wait to be resubmitted. Changed
+   * under the lock of this log, and read without it.
+   */
   private final Map<Hash, Entry> unfinished = Collections.synchronizedMap(new LinkedHashMap<>());
 
   /**
-   * The segment number at which the next sweep is due. Sweeps get rarer as more segments stay in
-   * use, so that their cost per record is constant.
+   * The sequence number of the {@link AcceptedSegment} at which the next {@link #sweep} is due.
+   * Sweeps get rarer as more segments stay in use, so that their cost per record is constant.
    */
   private long sweepAt;
 
-  /** Whether unfinished transactions wait for space in the pool. New ones are refused meanwhile. */
+  /**
+   * Whether transactions from before a restart wait for space in the mempool. New ones are refused
+   * meanwhile.
+   */
   private boolean isResuming;
 
   private boolean closed;
 
-  /** The height up to which all decided transactions are marked, so that none is resubmitted. */
+  /**
+   * The block height up to which all decided transactions are marked as decided in the file, so
+   * that none is resubmitted.
+   */
   private volatile long cleanTo;
 
   private AcceptedLog(
@@ -76,9 +85,9 @@ public final class AcceptedLog implements AutoCloseable {
   }
 
   /**
-   * Opens the file, and creates it if it is missing.
+   * Opens the log file, and creates it if it is missing.
    *
-   * @param limits of the pool whose transactions these are
+   * @param limits the limits of the mempool whose transactions are logged
    * @param isDecided asks the query database; throws a {@link QueryException} if it cannot tell now
    * @throws SequencerException if the file cannot be used
    */
@@ -86,7 +95,7 @@ public final class AcceptedLog implements AutoCloseable {
     return open(file, AcceptedFile.Opener.DISK, limits, isDecided);
   }
 
-  /** Opens the file on a disk that a test controls. */
+  /** Opens the log file through {@code opener}, with which tests simulate disk faults. */
   static AcceptedLog open(
       Path file, AcceptedFile.Opener opener, PoolLimits limits, Predicate<Hash> isDecided) {
     try {
@@ -101,8 +110,9 @@ public final class AcceptedLog implements AutoCloseable {
   }
 
   /**
-   * Reads the intact transactions that are not marked as decided. A node may be writing the file,
-   * and then a write in progress can look like damage.
+   * Passes each intact transaction that is not marked as decided to {@code each}, and returns the
+   * corruption found. A node may be writing the file, and then a write in progress can look like
+   * damage.
    */
   public static AcceptedDamage read(Path file, PoolLimits limits, Consumer<Transaction> each)
       throws IOException {
@@ -115,25 +125,25 @@ public final class AcceptedLog implements AutoCloseable {
         });
   }
 
-  /** Returns how often damage was found. */
+  /** Returns how many times the file was found corrupted. */
   long damages() {
     return records.damages();
   }
 
-  /** Returns the number of records that damage has cost. */
+  /** Returns the number of transaction records lost to file corruption. */
   long lostRecords() {
     return records.lostRecords();
   }
 
-  /** Sets the test for whether the pool still holds a transaction. */
+  /** Sets the test for whether the mempool still holds a transaction. */
   synchronized void follow(Predicate<Hash> pool) {
     isPooled = pool;
   }
 
   /**
-   * Offers transactions to the pool, in groups that fit the current segment, and records those that
-   * the pool holds. The caller may report one as accepted or duplicate only after {@link #commit}
-   * succeeds. If the file is full, the pool is not asked.
+   * Offers transactions to the mempool, in batches that fit the current file segment, and records
+   * those that it holds. The caller may report one as accepted or duplicate only after {@link
+   * #commit} succeeds. If the file is full, the mempool is not asked.
    */
   synchronized List<SubmitResult> accept(
       List<Transaction> all, Function<List<Transaction>, List<SubmitResult>> pool) {
@@ -171,7 +181,10 @@ public final class AcceptedLog implements AutoCloseable {
     return unfinished.isEmpty() ? null : unfinished.get(transaction.hash());
   }
 
-  /** Returns the transactions from {@code first} on that can be offered to the pool together. */
+  /**
+   * Returns the longest run of transactions from index {@code first} that fits the current file
+   * segment, stopping before one that is too large or already waits for resubmission.
+   */
   private List<Transaction> offerable(List<Transaction> all, int first) {
     int end = first + 1;
     for (int ahead = 0; end < all.size(); end++) {
@@ -196,7 +209,7 @@ public final class AcceptedLog implements AutoCloseable {
     }
   }
 
-  /** Writes what was accepted. Returns whether the file has all transactions that are pending. */
+  /** Writes buffered changes to the file. Returns whether it holds every pending transaction. */
   synchronized boolean commit() {
     return !closed && records.flush();
   }
@@ -222,8 +235,8 @@ public final class AcceptedLog implements AutoCloseable {
   }
 
   /**
-   * Frees the emptiest segment by moving its pending records, if they fill at most a quarter.
-   * Otherwise one slow transaction in each segment would fill the file.
+   * Frees the emptiest file segment by moving its undecided records, if they fill at most a quarter
+   * of it. Otherwise one slow transaction in each segment would fill the file.
    */
   private void emptySparsest() {
     sweep();
@@ -234,8 +247,8 @@ public final class AcceptedLog implements AutoCloseable {
   }
 
   /**
-   * Copies a record to the current segment, then drops the original. A kill in between leaves two
-   * records, of which the next start drops one.
+   * Copies a record to the file segment being filled, then drops the original. A crash in between
+   * leaves two records, of which the next start drops one.
    */
   private void move(Entry entry) {
     records
@@ -249,7 +262,7 @@ public final class AcceptedLog implements AutoCloseable {
             });
   }
 
-  /** Marks the transactions that have left the pool as decided, which frees their space. */
+  /** Marks the transactions that have left the mempool as decided, which frees their space. */
   synchronized void sweep() {
     if (closed) {
       return;
@@ -260,7 +273,7 @@ public final class AcceptedLog implements AutoCloseable {
     sweepAt = records.sequence() + 1 + inUse / 2;
   }
 
-  /** Sweeps, and repairs the file if it is damaged. Call it every second. */
+  /** Runs {@link #sweep}, and repairs the file if it is damaged. Call it every second. */
   synchronized void check() {
     sweep();
     if (!closed) {
@@ -269,8 +282,8 @@ public final class AcceptedLog implements AutoCloseable {
   }
 
   /**
-   * Removes and returns the pooled entries that fail the test. Tests each only once, because the
-   * result may change.
+   * Removes from {@code pooled}, and returns, the entries for which {@code stays} is false. Tests
+   * each only once, because the result may change.
    */
   private List<Entry> removeUnless(Predicate<Hash> stays) {
     List<Entry> removed = new ArrayList<>();
@@ -291,7 +304,10 @@ public final class AcceptedLog implements AutoCloseable {
     isResuming &= !unfinished.isEmpty();
   }
 
-  /** Marks a stopped engine's transactions as unfinished, except those that another pool holds. */
+  /**
+   * Queues the mempool's transactions for resubmission after consensus has stopped, except those
+   * that {@code isHeld} reports as still held in memory.
+   */
   synchronized void recall(Predicate<Hash> isHeld) {
     sweep();
     removeUnless(isHeld).forEach(this::addUnfinished);
@@ -299,18 +315,18 @@ public final class AcceptedLog implements AutoCloseable {
     cleanTo = 0;
   }
 
-  /** Returns the number of transactions that wait to be resubmitted. */
+  /** Returns the number of transactions from before a restart that wait to be resubmitted. */
   int unfinished() {
     return unfinished.size();
   }
 
-  /** Whether a transaction waits to be resubmitted. */
+  /** Returns whether a transaction from before a restart waits to be resubmitted. */
   boolean isUnfinished(Hash transaction) {
     return unfinished.containsKey(transaction);
   }
 
   /**
-   * Resubmits the unfinished transactions that are not decided, oldest first, until the pool is
+   * Resubmits the undecided transactions from before a restart, oldest first, until the mempool is
    * full. Call it when the query database has caught up, and again while any are left.
    */
   void resume(Function<Transaction, SubmitResult> pool) {
@@ -329,7 +345,10 @@ public final class AcceptedLog implements AutoCloseable {
     }
   }
 
-  /** Lets new transactions in while the unfinished ones cannot be resubmitted. */
+  /**
+   * Stops refusing new transactions, for use while those from before a restart cannot be
+   * resubmitted.
+   */
   synchronized void postpone() {
     isResuming = false;
   }
@@ -362,8 +381,8 @@ public final class AcceptedLog implements AutoCloseable {
   }
 
   /**
-   * Drops the unfinished transactions that the query database knows as decided, and returns false
-   * if it cannot tell now. The queries run without the lock.
+   * Drops those transactions awaiting resubmission that the query database shows as decided.
+   * Returns false if the database cannot tell now. The queries run without the lock.
    */
   private boolean dropDecided() {
     List<Hash> all;
@@ -389,8 +408,8 @@ public final class AcceptedLog implements AutoCloseable {
   }
 
   /**
-   * Marks decided transactions before their blocks are pruned. Afterwards they could not be looked
-   * up, and the next start would resubmit them.
+   * Marks decided transactions as such in the file before their blocks are pruned. Afterwards they
+   * could not be looked up, and the next start would resubmit them.
    *
    * @param until blocks below this height are to be pruned
    * @param latest the highest block that the database has

@@ -22,10 +22,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads and compacts the accepted log as a start finds it: a series of {@link AcceptedSegment}s,
- * or, from release 2, of a 4-byte length, a 4-byte CRC-32C and the transaction.
+ * Reads and compacts the file of an {@link AcceptedLog} at startup. The file is a series of {@link
+ * AcceptedSegment}s or, if hotshot4j release 2 wrote it, of records with a 4-byte length, a 4-byte
+ * CRC-32C and the transaction.
  *
- * <p>The file {@code accepted.size} beside it has the log's size and the complement of that, in 8
+ * <p>The file {@code accepted.size} beside it has the log's size and its bitwise complement, in 8
  * bytes each. It shows when whole segments are missing, and is ignored if it is damaged itself.
  */
 final class AcceptedLogLoader {
@@ -34,7 +35,7 @@ final class AcceptedLogLoader {
   private static final String SIZE = "accepted.size";
   private static final int HEADER_OF_RELEASE_2 = 8;
 
-  /** Takes the transactions of a file. */
+  /** Receives each transaction that is read from the log file. */
   interface Sink {
     void accept(Transaction transaction) throws IOException;
   }
@@ -43,7 +44,10 @@ final class AcceptedLogLoader {
 
   private AcceptedLogLoader() {}
 
-  /** Reads the intact transactions that are not marked as decided, oldest first. */
+  /**
+   * Passes each intact transaction that is not marked as decided to {@code each}, oldest first, and
+   * returns the corruption found.
+   */
   static AcceptedDamage read(Path file, Sink each) throws IOException {
     long expected = recordedSize(file);
     AcceptedDamage damage = AcceptedDamage.NONE;
@@ -87,8 +91,8 @@ final class AcceptedLogLoader {
   }
 
   /**
-   * Returns whether the file has the format of release 2. It looks at several places, so that
-   * damage in one cannot make one format look like the other.
+   * Returns whether the file has the old format without segments, which hotshot4j release 2 wrote.
+   * It looks at several places, so that damage in one cannot make one format look like the other.
    */
   private static boolean isOfRelease2(FileChannel in) throws IOException {
     ByteBuffer start =
@@ -130,8 +134,8 @@ final class AcceptedLogLoader {
   }
 
   /**
-   * Creates the file, or replaces it with one that has the present format, no damage and no free
-   * segments. Without space for a copy, a file of segments stays as it is.
+   * Creates the log file, or rewrites it in the current format with only its intact, undecided
+   * transactions. Without disk space for the copy, a file in the current format stays as it is.
    */
   static void compact(Path file) throws IOException {
     recordSize(file, 0);
@@ -158,7 +162,10 @@ final class AcceptedLogLoader {
     }
   }
 
-  /** Records a lower bound of the log's size. Call it after growing, and before shrinking. */
+  /**
+   * Writes a lower bound of the log file's size to {@code accepted.size}, so that truncation can be
+   * detected. Call it after growing the log, and before shrinking it.
+   */
   static void recordSize(Path file, long size) {
     try (OutputStream out =
         Files.newOutputStream(
@@ -180,7 +187,7 @@ final class AcceptedLogLoader {
     }
   }
 
-  /** Writes transactions as a series of segments. */
+  /** Writes transactions to a stream as a series of {@link AcceptedSegment}s. */
   private static final class Copy implements Sink {
     private final OutputStream out;
     private final ByteBuffer content = ByteBuffer.allocate(BYTES);

@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The in-memory index of one {@link AcceptedSegment}: its expected records. Not thread-safe. */
+/**
+ * The in-memory index of one {@link AcceptedSegment}: the transaction records that the file should
+ * hold there. Not thread-safe.
+ */
 final class AcceptedPart {
   /** The position and checksum of one transaction's record. */
   static final class Entry {
@@ -24,7 +27,10 @@ final class AcceptedPart {
     private final int crc;
     private boolean isDropped;
 
-    /** The transaction, kept while a pool holds it anyway, so that the record can be rewritten. */
+    /**
+     * The record's transaction, kept while a mempool holds it anyway so that a damaged record can
+     * be rewritten; otherwise null.
+     */
     @Nullable Transaction transaction;
 
     private Entry(Transaction transaction, AcceptedPart part, int offset, int crc) {
@@ -66,12 +72,17 @@ final class AcceptedPart {
   final long sequence;
   private final List<Entry> entries = new ArrayList<>();
 
-  /** The offset at which the records end. It goes into the end mark, with their {@code count}. */
+  /**
+   * The offset in the segment at which its records end. The end-of-records marker in the file is
+   * computed from it and {@code count}.
+   */
   int end = HEAD_BYTES;
 
   int count;
 
-  /** The number and the size of the records that the log still needs. */
+  /**
+   * The number of this segment's records that are still needed; {@code liveBytes} is their size.
+   */
   int live;
 
   int liveBytes;
@@ -81,7 +92,7 @@ final class AcceptedPart {
     this.sequence = sequence;
   }
 
-  /** Reads a segment, to which nothing will be appended. */
+  /** Builds the index of a segment read from the file. Nothing will be appended to that segment. */
   static AcceptedPart of(long position, ByteBuffer content) throws IOException {
     AcceptedPart part = new AcceptedPart(position, AcceptedSegment.sequence(content));
     AcceptedSegment.read(
@@ -120,7 +131,10 @@ final class AcceptedPart {
     }
   }
 
-  /** Whether a start would find exactly the live entries in this content, and no damage. */
+  /**
+   * Returns whether these segment bytes are undamaged, and their undecided records are exactly
+   * those in this index.
+   */
   boolean matches(ByteBuffer content) throws IOException {
     List<Long> found = new ArrayList<>();
     AcceptedDamage damage =
@@ -131,7 +145,10 @@ final class AcceptedPart {
         && found.equals(liveEntries().map(entry -> key(entry.offset, entry.crc)).toList());
   }
 
-  /** Whether records that are appended to this content would follow those in it. */
+  /**
+   * Returns whether these segment bytes have the sequence number and end-of-records marker that
+   * this index expects, so that more records can be appended.
+   */
   boolean canContinue(ByteBuffer content) {
     return AcceptedSegment.sequence(content) == sequence
         && content.getInt(end) == AcceptedSegment.endMark(end, count);
@@ -141,7 +158,10 @@ final class AcceptedPart {
     return (long) offset << Integer.SIZE | Integer.toUnsignedLong(crc);
   }
 
-  /** Puts the segment into a buffer of zeros, given the transactions of its live entries. */
+  /**
+   * Encodes the segment into a zeroed buffer, given the transactions of the records still needed.
+   * Each record keeps its offset.
+   */
   void render(List<Transaction> transactions, ByteBuffer target) {
     entries.removeIf(entry -> entry.isDropped);
     AcceptedSegment.putHead(target, sequence);

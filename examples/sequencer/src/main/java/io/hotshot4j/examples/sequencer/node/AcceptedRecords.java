@@ -23,14 +23,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the file of the accepted log equal to the entries in memory. Changes collect in memory
- * until {@link #flush}, which also repairs a file that differs from what was written. Not
- * thread-safe.
+ * Keeps the file of an {@link AcceptedLog} in line with the in-memory index of its transaction
+ * records. Changes collect in memory until {@link #flush}, which also repairs a file that differs
+ * from what was written. Not thread-safe.
  */
 final class AcceptedRecords {
   private static final Logger LOG = LoggerFactory.getLogger(AcceptedRecords.class);
 
-  /** The distance below which "decided" marks are combined into one write. */
+  /** The distance in the file below which the "decided" flags of records are set in one write. */
   private static final int NEAR_BYTES = 16 << 10;
 
   private final Path path;
@@ -38,19 +38,25 @@ final class AcceptedRecords {
   private final Consumer<Entry> onLost;
   private final List<AcceptedPart> parts = new ArrayList<>();
 
-  /** The appended records of the current segment that are not written yet. */
+  /** The records appended to the current {@link AcceptedSegment} that are not written yet. */
   private final ByteBuffer unwritten = ByteBuffer.allocateDirect(BYTES);
 
   private final ByteBuffer scratch = ByteBuffer.allocateDirect(BYTES);
 
-  /** Zeros for clearing a segment. The buffer is small, so that it stays in the CPU cache. */
+  /**
+   * Zeros for clearing a segment of the file. The buffer is small, so that it stays in the CPU
+   * cache.
+   */
   private final ByteBuffer zeros = ByteBuffer.allocateDirect(BYTES / 16);
 
   private final List<Entry> unmarked = new ArrayList<>();
 
   private AcceptedFile file;
 
-  /** The file that was deleted or replaced, until its records are in the new one. */
+  /**
+   * The still open previous file after another program deleted or replaced it; null once its
+   * records are copied to the new file.
+   */
   private @Nullable AcceptedFile former;
 
   private @Nullable AcceptedPart current;
@@ -63,7 +69,7 @@ final class AcceptedRecords {
   /** Whether the file lacks something because a write has failed. */
   private boolean isBroken;
 
-  /** Whether an attempt to grow the file has failed since the last check. */
+  /** Whether an attempt to grow the file has failed since the last {@link #check}. */
   private boolean isDiskFull;
 
   private boolean warned;
@@ -71,7 +77,7 @@ final class AcceptedRecords {
   private final AtomicLong lostRecords = new AtomicLong();
 
   /**
-   * Compacts and opens a file.
+   * Compacts and opens the log file.
    *
    * @param onLost is told of an entry that has been dropped because its record is unreadable
    */
@@ -108,17 +114,17 @@ final class AcceptedRecords {
     }
   }
 
-  /** Returns how often damage was found. Any thread may call it. */
+  /** Returns how many times the file was found corrupted. Any thread may call it. */
   long damages() {
     return damages.get();
   }
 
-  /** Returns the number of records that damage has cost. Any thread may call it. */
+  /** Returns the number of records lost to corruption. Any thread may call it. */
   long lostRecords() {
     return lostRecords.get();
   }
 
-  /** Returns all entries, oldest first. */
+  /** Returns the index entries of all transactions not marked as decided, oldest first. */
   List<Entry> entries() {
     return parts.stream()
         .sorted(Comparator.comparingLong(part -> part.sequence))
@@ -134,7 +140,7 @@ final class AcceptedRecords {
     return (long) parts.size() * BYTES;
   }
 
-  /** Returns the number of the latest segment. */
+  /** Returns the sequence number of the newest {@link AcceptedSegment}. */
   long sequence() {
     return sequence;
   }
@@ -143,12 +149,18 @@ final class AcceptedRecords {
     return isBroken;
   }
 
-  /** Returns whether the current segment can take a transaction after {@code ahead} more bytes. */
+  /**
+   * Returns whether a transaction fits the file segment being filled, after {@code ahead} more
+   * bytes.
+   */
   boolean hasRoomFor(Transaction transaction, int ahead) {
     return current != null && AcceptedSegment.hasRoom(current.end + ahead, transaction);
   }
 
-  /** Continues in a free segment, or else in a new one if allowed. Returns whether it could. */
+  /**
+   * Starts filling another {@link AcceptedSegment}: a free one or, if {@code mayGrow} is set, a new
+   * one at the end of the file. Returns whether that succeeded.
+   */
   boolean beginSegment(boolean mayGrow) {
     if (!flush()) {
       return false;
@@ -208,20 +220,23 @@ final class AcceptedRecords {
     warned = true;
   }
 
-  /** Adds a transaction, for which there must be {@linkplain #hasRoomFor room}. */
+  /** Buffers a record for a transaction. {@link #hasRoomFor} must be true for it. */
   Entry append(Transaction transaction) {
     int crc = AcceptedSegment.putRecord(unwritten, transaction.bytes());
     return Objects.requireNonNull(current).append(transaction, crc);
   }
 
-  /** Marks an entry as decided. */
+  /** Marks a transaction's record as decided. The next {@link #flush} writes the mark. */
   void drop(Entry entry) {
     if (entry.drop()) {
       unmarked.add(entry);
     }
   }
 
-  /** Returns an entry's transaction. If that fails, the next flush repairs the file. */
+  /**
+   * Returns an entry's transaction, or empty if it is unreadable. The next {@link #flush} then
+   * repairs the file.
+   */
   Optional<Transaction> tryRead(Entry entry) {
     try {
       return transactionOf(entry);
@@ -231,7 +246,7 @@ final class AcceptedRecords {
     }
   }
 
-  /** Returns empty if the transaction is neither in memory nor intact in a file. */
+  /** Returns an entry's transaction from memory or from disk, or empty if no intact copy exists. */
   private Optional<Transaction> transactionOf(Entry entry) throws IOException {
     if (entry.transaction != null) {
       return Optional.of(entry.transaction);
@@ -325,8 +340,8 @@ final class AcceptedRecords {
   }
 
   /**
-   * Retries a failed repair, or else verifies the next segment in rotation, because modification
-   * times do not reveal every change.
+   * Retries a failed repair of the file, or else verifies one of its segments, a different one on
+   * each call, because modification times do not reveal every change.
    */
   void check() {
     isDiskFull = false;
@@ -350,7 +365,10 @@ final class AcceptedRecords {
         && (!part.equals(current) || part.canContinue(scratch));
   }
 
-  /** Rewrites the segments that differ from memory. No record moves, so a kill loses none. */
+  /**
+   * Rewrites the file segments that differ from the in-memory index. No record moves, so a crash
+   * meanwhile loses none.
+   */
   private void repair() {
     unwritten.clear();
     unmarked.clear();

@@ -7,26 +7,32 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * The format of a segment, which is a part of the accepted log that is filled once and reused when
- * all its transactions are decided.
+ * The on-disk format of a segment: a 2 MiB part of the {@link AcceptedLog} file, which is filled
+ * once and reused when all its transactions are decided.
  *
  * <p>The head is a magic number, a 2-byte tag and a 6-byte sequence number. Each record is a 4-byte
  * length, a 4-byte CRC-32C, a byte that is 1 once the transaction is decided, and the transaction.
  * A negative number that contains the count of records marks the end, and zeros fill the rest. In
- * release 3 the tag and the end mark were 0, and old content followed.
+ * hotshot4j release 3 the tag and the end mark were 0, and old content followed.
  */
 final class AcceptedSegment {
   static final int BYTES = 2 << 20;
   static final int HEAD_BYTES = Integer.BYTES + Long.BYTES;
   static final int END_BYTES = Integer.BYTES;
 
-  /** The offsets of a record's state and transaction. */
+  /**
+   * The offset in a record of its pending-or-decided byte. {@code TRANSACTION} is the offset of the
+   * transaction's bytes.
+   */
   static final int STATE = 8;
 
   static final int TRANSACTION = 9;
   static final byte DECIDED = 1;
 
-  /** Differs from {@link #DECIDED} in every bit. Release 3 wrote 0. */
+  /**
+   * The state byte of a record whose transaction is undecided. It differs from {@link #DECIDED} in
+   * every bit. Release 3 of hotshot4j wrote 0.
+   */
   private static final byte PENDING = (byte) 0xfe;
 
   private static final int MAGIC = 0xacce9702;
@@ -36,10 +42,13 @@ final class AcceptedSegment {
   private static final int CRC = 4;
   private static final int COUNT_SHIFT = 13;
 
-  /** Zeros are skipped in runs of this length, which the JDK compares with vector instructions. */
+  /**
+   * The number of trailing zeros that {@link #usedBytes} skips per step. The JDK compares such runs
+   * with vector instructions.
+   */
   private static final int ZERO_RUN = 2048;
 
-  /** Takes the intact records of a segment that are not marked as decided. */
+  /** Receives the offset and transaction length of each intact record not marked as decided. */
   interface Records {
     void accept(int offset, int length) throws IOException;
   }
@@ -59,7 +68,7 @@ final class AcceptedSegment {
     target.putInt(MAGIC).putLong((long) TAG << 48 | (sequence & SEQUENCES));
   }
 
-  /** Returns the head that marks a segment as free, so that its content is ignored. */
+  /** Returns the segment header that marks a segment as free, so that its content is ignored. */
   static ByteBuffer freeHead() {
     return ByteBuffer.allocate(HEAD_BYTES + END_BYTES).putInt(0, MAGIC).putInt(HEAD_BYTES, FREE);
   }
@@ -69,14 +78,14 @@ final class AcceptedSegment {
     return transaction.bytes().length() <= BYTES - end - TRANSACTION - END_BYTES;
   }
 
-  /** Writes a pending record, and returns its checksum. */
+  /** Writes the record of an undecided transaction, and returns its checksum. */
   static int putRecord(ByteBuffer target, Bytes transaction) {
     int crc = crcOf(transaction);
     transaction.putInto(target.putInt(transaction.length()).putInt(crc).put(PENDING));
     return crc;
   }
 
-  /** Fills a gap between two records with one that is decided. */
+  /** Fills the buffer up to {@code until} with a dummy record that is marked as decided. */
   static void putFiller(ByteBuffer target, int until) {
     int offset = target.position();
     if (until - offset > TRANSACTION) {
@@ -86,7 +95,10 @@ final class AcceptedSegment {
     target.position(until);
   }
 
-  /** Returns the end mark, whose last byte is never 0. */
+  /**
+   * Returns the 4-byte marker that follows a segment's last record. It holds the record count and a
+   * checksum of count and offset, and its last byte is never 0.
+   */
   static int endMark(int offset, int count) {
     int check = (count * 0x9e3779b1 + offset) * 0x85ebca6b >>> 20;
     return Integer.MIN_VALUE | count << COUNT_SHIFT | check << 1 | 1;
@@ -125,8 +137,9 @@ final class AcceptedSegment {
   }
 
   /**
-   * Reads a segment, which may be cut off. After damage it searches byte by byte for the next
-   * intact record, because a damaged length could point past it.
+   * Passes the intact, undecided records of a possibly truncated segment to {@code each}, and
+   * returns the corruption found. After damage it searches byte by byte for the next intact record,
+   * because a damaged length could point past it.
    */
   static AcceptedDamage read(ByteBuffer content, Records each) throws IOException {
     int first = HEAD_BYTES + END_BYTES;
@@ -142,7 +155,10 @@ final class AcceptedSegment {
     return new AcceptedDamage(lost > 0 || !hasMagic(content) || (tag != TAG && tag != 0), lost);
   }
 
-  /** Returns the number of damaged records. Without the end mark, a damaged range counts as one. */
+  /**
+   * Passes a segment's intact, undecided records to {@code each}, and returns the number of damaged
+   * ones. If the end marker with the record count is missing, each damaged range counts as one.
+   */
   private static int readRecords(
       ByteBuffer content, boolean isTagged, boolean isOfRelease3, Records each) throws IOException {
     int used = usedBytes(content);
@@ -183,7 +199,7 @@ final class AcceptedSegment {
     return inGap || (isOfRelease3 && content.limit() == BYTES) ? gaps : gaps + 1;
   }
 
-  /** Returns the length without the zeros at the end. */
+  /** Returns the length of the content without its trailing zeros. */
   static int usedBytes(ByteBuffer content) {
     int used = content.limit();
     ByteBuffer zeros = ByteBuffer.allocate(ZERO_RUN);

@@ -11,27 +11,31 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The file {@code block-tree} of a data directory: the block tree at the height where a pruned
- * consensus log starts. A new query database needs it to prove the blocks below the snapshot, and
- * verifies it against their headers.
+ * Reads and writes the file {@code block-tree} of a data directory: the Merkle tree of all blocks
+ * below the first one that a pruned node still stores. A rebuilt query database needs it to prove
+ * the blocks below the node's snapshot, and verifies it against their headers.
  */
 public final class BlockTreeFile {
   private static final String NAME = "block-tree";
 
-  /** The read limit, which exceeds the largest tree: a size and 63 hashes. */
+  /** The most bytes read from the file. The largest tree, a size and 63 hashes, is smaller. */
   private static final int MAX_BYTES = 4_096;
 
   private BlockTreeFile() {}
 
   /**
-   * Returns the file. That of an executed chain has another name, because no header commits to its
-   * tree, so the tools for checks and backups could not verify it.
+   * Returns the tree file's path in a data directory. On an {@link ExecutedChain} it has another
+   * name, because no header commits to the tree there, so the tools for checks and backups could
+   * not verify it.
    */
   static Path in(Path directory, boolean isExecuted) {
     return directory.resolve(isExecuted ? "executed-" + NAME : NAME);
   }
 
-  /** Returns the tree, or empty if the file is missing or unreadable. */
+  /**
+   * Returns the Merkle tree of blocks stored in the file, or empty if the file is missing or
+   * unreadable.
+   */
   public static Optional<BlockTree> read(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
       return Optional.of(BlockTree.decode(Bytes.wrap(in.readNBytes(MAX_BYTES))));

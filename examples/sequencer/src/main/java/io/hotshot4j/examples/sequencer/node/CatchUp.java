@@ -11,14 +11,17 @@ final class CatchUp {
 
   private static final Duration MIN_SAMPLE_TIME = Duration.ofSeconds(1);
 
-  /** A sample of the node's height and its target. */
+  /** The node's block height, and the height that it must reach, at one moment. */
   private record Mark(long height, long target, long nanos) {
     long rest() {
       return target - height;
     }
   }
 
-  /** The sample from which the rate is measured, the one that will replace it, and the latest. */
+  /**
+   * The progress sample from which the catch-up rate is measured. {@code next} will replace it, and
+   * {@code now} is the latest sample.
+   */
   private @Nullable Mark from;
 
   private @Nullable Mark next;
@@ -26,7 +29,7 @@ final class CatchUp {
   private long toldNanos;
 
   /**
-   * Records a sample of a node that is behind.
+   * Records a lagging node's block height, and the height that it must reach.
    *
    * @param nanos monotonic time, from any origin
    */
@@ -64,7 +67,10 @@ final class CatchUp {
     return now == null ? "" : "at height " + now.height + " of " + now.target + pace();
   }
 
-  /** Returns the speed and the time left, after a comma; empty until they are measured. */
+  /**
+   * Returns text such as ", 50 blocks per second" with the time left, or an empty string until the
+   * rate is measured.
+   */
   String pace() {
     Mark begun = from;
     Mark latest = now;

@@ -17,7 +17,10 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs and counts decided blocks. Empty blocks are logged at DEBUG level. */
+/**
+ * Wraps a {@link BlockArchive} to log decided blocks and add them to the node's statistics. Empty
+ * blocks are logged at DEBUG level.
+ */
 final class DecideLog implements BlockArchive {
   private static final Logger LOG = LoggerFactory.getLogger(DecideLog.class);
 
@@ -34,9 +37,10 @@ final class DecideLog implements BlockArchive {
   /**
    * Wraps an archive.
    *
-   * @param floor the height from which the log is kept, so that the database can be rebuilt
+   * @param floor the height from which consensus must keep its blocks, so that the query database
+   *     can be rebuilt
    * @param waitingFor receives what a starting node is waiting for
-   * @param execution logs the blocks instead, on a node that executes them
+   * @param execution if present, logs new blocks in place of this class
    */
   DecideLog(
       BlockArchive archive,
@@ -140,8 +144,8 @@ final class DecideLog implements BlockArchive {
   }
 
   /**
-   * Reports progress while stored blocks are replayed into the archive. After an import, that is
-   * the whole chain.
+   * Reports progress while stored blocks are replayed into the query database. After an import,
+   * that is the whole chain.
    */
   private void again(long height) {
     catchUp.observe(height, stored, System.nanoTime());

@@ -9,11 +9,14 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Passes the engine's events to the statistics, pausing after each burst so that events accumulate.
- * Waking a thread for each event would slow down the views of a busy node.
+ * Passes consensus events to the consumers that keep statistics, pausing after each burst so that
+ * events accumulate. Waking a thread for each event would slow down the views of a busy node.
  */
 final class EventBursts implements Flow.Subscriber<NodeEvent> {
-  /** The pause after a burst. The engine's queue of 1,024 events takes far longer to fill. */
+  /**
+   * The pause after handling a burst of events. The consensus engine's queue of 1,024 events takes
+   * far longer to fill.
+   */
   private static final Duration PAUSE = Duration.ofMillis(25);
 
   private static final long BURST_NANOS = PAUSE.toNanos() / 5;

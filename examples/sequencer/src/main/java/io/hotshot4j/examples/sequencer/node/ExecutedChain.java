@@ -6,9 +6,9 @@ import io.hotshot4j.api.types.Hash;
 import java.nio.ByteBuffer;
 
 /**
- * Recognizes the genesis of a chain whose blocks are {@linkplain Execution executed}. Its chain ID
- * is derived from its initial state. An initial state alone says nothing, because a network of
- * sequencers may have one too.
+ * Recognizes the genesis of a chain whose blocks are {@linkplain Execution executed}. Such a chain,
+ * an EVM chain for example, has a chain ID derived from its initial state. Having an initial state
+ * is not enough, because a chain that only orders transactions may have one too.
  */
 public final class ExecutedChain {
   private static final String TAG = "hotshot4j/executed-chain";
@@ -20,20 +20,26 @@ public final class ExecutedChain {
     return genesis.withInitialState(initialState).withChainId(chainId(initialState));
   }
 
-  /** Returns whether this is the genesis of such a chain. */
+  /**
+   * Returns whether this is the genesis of a chain that executes its blocks, such as an EVM chain.
+   */
   public static boolean is(Genesis genesis) {
     return !genesis.initialState().equals(Hash.ZERO)
         && genesis.chainId() == chainId(genesis.initialState());
   }
 
-  /** Derives the chain ID from the initial state. Its 48 bits are exact in JavaScript. */
+  /**
+   * Derives the chain ID from the initial state. It has 48 bits, so that JavaScript can represent
+   * it exactly.
+   */
   private static long chainId(Hash initialState) {
     Hash hash = CanonicalWriter.tagged(TAG, Hash.LENGTH).hash(initialState).sha256();
     return ByteBuffer.wrap(hash.toByteArray()).getLong() >>> 16;
   }
 
   /**
-   * Throws unless a node can run this chain.
+   * Throws unless the node and the genesis agree on whether blocks are executed. Also rejects an
+   * executed chain with a data availability committee.
    *
    * @param executes whether the node has an {@link Execution}
    * @param source where the genesis is from

@@ -18,20 +18,23 @@ import java.util.function.Function;
 
 /**
  * Makes a {@link Sequencer} a node of an {@link ExecutedChain}: another application builds and
- * executes the payloads, and headers commit to its state instead of the block tree. The node still
- * provides transports, storage, queries and changes of members. It must use the embedded query
- * database. Implementations must be thread-safe.
+ * executes the payloads, and headers commit to its state instead of the Merkle tree of earlier
+ * blocks. The node still provides transports, storage, queries and changes of members. It must use
+ * the embedded query database. Implementations must be thread-safe.
  */
 public interface Execution extends ExecutionApi, MeterBinder, AutoCloseable {
-  /** Returns the decided L1 position, also on a node that does not read L1. */
+  /**
+   * Returns how far the decided chain has consumed L1 messages, even if this node does not read L1
+   * itself.
+   */
   Optional<L1Position> l1Position();
 
   /**
-   * Returns the application for one run of the engine. It must commit to payloads as a sequencer
-   * does, change its state commitment in exactly the blocks that have a payload, validate the L1
-   * position in headers and ignore the rest of their application's part, and resume at the last
-   * decided block. If the node prunes blocks, it must be a {@code SnapshotApplication} whose
-   * snapshots are empty.
+   * Returns the application that executes blocks, once for each start of the consensus engine. It
+   * must commit to payloads as a sequencer does, change its state commitment in exactly the blocks
+   * that have a payload, validate the {@link L1Position} in headers and ignore the rest of their
+   * application data, and resume at the last decided block. If the node prunes blocks, it must be a
+   * {@code SnapshotApplication} whose snapshots are empty.
    *
    * @param rosters gives the members of an epoch, or empty if the node does not know them yet
    */
@@ -53,7 +56,7 @@ public interface Execution extends ExecutionApi, MeterBinder, AutoCloseable {
   /** Returns why blocks cannot be executed now, which makes the node unready. */
   Optional<String> trouble();
 
-  /** Called after the last run has been closed. */
+  /** Releases the execution's resources. Called after consensus has stopped for the last time. */
   @Override
   void close();
 }

@@ -13,28 +13,37 @@ import java.util.Optional;
 import java.util.function.IntSupplier;
 
 /**
- * Extends the engine's readiness by the condition that blocks are being decided, which a
- * sequencer's clients need. A healthy idle network decides an occasional empty block; a busy one
- * decides within seconds. Also measures the catch-up rate. A status has no history, so it must be
- * sampled regularly. Thread-safe.
+ * Determines a sequencer's readiness: the consensus engine must be ready, and blocks must be
+ * getting decided. A healthy idle network decides an occasional empty block; a busy one decides
+ * within seconds. Also measures the catch-up rate. Call {@link #judge} regularly, because the
+ * engine's status has no history. Thread-safe.
  */
 final class Health {
-  /** How long transactions may wait for a decision, on top of the configured proposal delays. */
+  /**
+   * How long transactions may wait for a decision before the node is unready, on top of the
+   * configured proposal delays.
+   */
   private static final Duration STALL_TIMEOUT = Duration.ofSeconds(5);
 
-  /** The time added to that per member, because faulty leaders may follow one another. */
+  /**
+   * The time added to {@link #STALL_TIMEOUT} per member, because faulty leaders may follow one
+   * another.
+   */
   private static final Duration STALL_TIMEOUT_PER_MEMBER = Duration.ofMillis(200);
 
   /** How long the height of a lagging node may stay the same before it is reported as stuck. */
   private static final Duration STANDSTILL = Duration.ofSeconds(10);
 
-  /** The number of view timeouts that an idle network may additionally go without a decision. */
+  /**
+   * How many view timeouts, on top of {@link #STALL_TIMEOUT}, an idle network may go without a
+   * decision before the node is unready.
+   */
   private static final int IDLE_VIEWS = 3;
 
   private final Timing timing;
   private final IntSupplier members;
 
-  /** The engine's latest warning since it last decided a block. */
+  /** The consensus engine's latest warning since it last decided a block. */
   private volatile Optional<String> trouble = Optional.empty();
 
   // Guarded by this.
@@ -55,7 +64,7 @@ final class Health {
   }
 
   /**
-   * Samples the engine and returns the node's readiness.
+   * Samples the consensus engine's status and returns the node's readiness.
    *
    * @param node the engine
    * @param now monotonic time in nanoseconds, from any origin
@@ -93,14 +102,14 @@ final class Health {
     return new Readiness(true, engine.detail());
   }
 
-  /** Returns a periodic line for the log while the node is far behind. */
+  /** Returns a catch-up progress line for the log, if the node is advancing and one is due. */
   synchronized Optional<String> progress() {
     return catchUp.isDue() && !standing.isLongerThan(STANDSTILL)
         ? Optional.of(catchUp.text())
         : Optional.empty();
   }
 
-  /** Takes the engine's events, in their order. */
+  /** Records the latest consensus warning, and clears it on a decision. Call it in event order. */
   void onEvent(NodeEvent event) {
     if (event instanceof NodeEvent.Trouble warning) {
       trouble = Optional.of(warning.what());
@@ -155,8 +164,8 @@ final class Health {
   }
 
   /**
-   * Returns the delay that the timing adds to a decision: the leader's wait for transactions, once
-   * for the block and once for its child.
+   * Returns the delay that the configured block timing adds to a decision: the leader's wait for
+   * transactions, once for the block and once for its child.
    */
   private Duration prescribed(NodeStatus status) {
     Duration wait =

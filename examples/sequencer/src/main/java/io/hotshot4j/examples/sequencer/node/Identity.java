@@ -34,12 +34,15 @@ import org.slf4j.LoggerFactory;
 record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
   private static final Logger LOG = LoggerFactory.getLogger(Identity.class);
 
-  /** The names of the query database and the accepted log in the data directory. */
+  /** The names, in the data directory, of the query database and the {@link AcceptedLog} file. */
   static final String QUERY = "query";
 
   static final String ACCEPTED = "accepted.log";
 
-  /** Finds the identity of a node, which {@code executes} if it has an {@link Execution}. */
+  /**
+   * Loads or generates the node's key, and loads and checks its genesis if one is stored or
+   * configured. {@code executes} is whether the node has an {@link Execution}.
+   */
   static Identity of(SequencerSettings settings, Optional<NodeHome> state, boolean executes) {
     Optional<Genesis> stored = state.flatMap(NodeHome::genesis);
     Optional<Genesis> given = settings.genesis().map(GenesisFile::read);
@@ -96,8 +99,9 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
   }
 
   /**
-   * Refuses a stored genesis that differs from the one in the safety record. A genesis file without
-   * a hash can be damaged and still parse, and the error would then blame the database.
+   * Throws if {@code genesis.json} differs from the genesis recorded with the node's stored votes.
+   * A genesis file without a hash can be damaged and still parse, and the error would then blame
+   * the database.
    */
   private static void requireUnchanged(NodeHome state, Genesis stored) {
     Optional<Hash> other;
@@ -129,8 +133,8 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
   }
 
   /**
-   * Returns the options of the CDN client. Reads the data directory again, because the node may
-   * have run since the process started.
+   * Returns the options for connecting to the CDN server, the relay between nodes. Reads the data
+   * directory again, because the node may have run since the process started.
    */
   CdnClientOptions clientOptions(
       CdnAddress server, SequencerSettings settings, Optional<NodeHome> state) {
@@ -191,8 +195,8 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
   }
 
   /**
-   * Refuses to generate a key for a node that had one, which would turn it into an observer. A
-   * directory with only an imported chain counts as new.
+   * Throws if the key file is missing although the node had a key, because a newly generated one
+   * would make it a non-voting observer. A directory with only an imported chain counts as new.
    */
   private static void requireNewNode(SequencerSettings settings, NodeHome state) {
     Optional<StoredRecords.Signed> signed = signed(state);
@@ -219,7 +223,7 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
             .formatted(state.keyFile(), why, otherwise));
   }
 
-  /** The safety record, if there is one. */
+  /** Reads the safety record, which holds the node's key and latest votes, if there is one. */
   private static Optional<StoredRecords.Signed> signed(NodeHome state) {
     if (NodeHome.of(state.consensus()).isUnused()) {
       return Optional.empty();

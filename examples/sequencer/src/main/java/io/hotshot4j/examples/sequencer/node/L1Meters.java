@@ -8,11 +8,14 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The metrics of L1, which a sequencer has even if it does not read L1 itself. */
+/** Computes the {@code hotshot.l1} metrics, which a sequencer has even if it does not read L1. */
 final class L1Meters {
   private L1Meters() {}
 
-  /** Returns the metrics of a status, with the position that every node knows from its chain. */
+  /**
+   * Returns the metrics of the L1 connection by name, plus those of {@code position}: how far the
+   * chain has consumed L1 messages, which every node knows from its blocks.
+   */
   static Map<String, Double> of(Optional<L1Position> position, EthereumStatus status, Instant now) {
     Map<String, Double> values = new HashMap<>(status.metrics(now));
     position.ifPresent(

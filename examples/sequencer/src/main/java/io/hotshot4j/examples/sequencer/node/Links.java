@@ -29,8 +29,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The transports of one run: the mesh, a relay, or both. Reports the connection to the relay to
- * {@code /readyz}. Thread-safe.
+ * Opens the transports for one run of the consensus engine: direct peer connections (the mesh), a
+ * relay (the CDN server or NATS), or both. Reports the state of the relay connection to {@code
+ * /readyz}. Thread-safe.
  */
 final class Links implements CdnStartup {
   private static final Logger LOG = LoggerFactory.getLogger(Links.class);
@@ -44,10 +45,16 @@ final class Links implements CdnStartup {
   private volatile Optional<MeshTransport> mesh = Optional.empty();
   private volatile Optional<FallbackTransport> fallback = Optional.empty();
 
-  /** Whether the node's readiness no longer depends on the CDN server. Guarded by this. */
+  /**
+   * Whether the node has started with another transport, so that its readiness no longer depends on
+   * the CDN server (the relay). Guarded by this.
+   */
   private boolean isIndependent;
 
-  /** Whether the CDN server has admitted the node. Guarded by this. */
+  /**
+   * Whether the node is connected to the CDN server (the relay), which has admitted it. Guarded by
+   * this.
+   */
   private boolean isRelayed;
 
   /** Creates the links; {@code onStart} receives the genesis once the node may start. */
@@ -81,7 +88,7 @@ final class Links implements CdnStartup {
     return options;
   }
 
-  /** Waits until the engine may start, and returns its transport. */
+  /** Connects to the network, waits until consensus may start, and returns the transport to use. */
   Transport connect(Function<CdnAddress, CdnClientOptions> options) {
     state.explainBy(obstacles);
     if (!run.wasDisplaced()) {
@@ -100,8 +107,8 @@ final class Links implements CdnStartup {
   }
 
   /**
-   * Wraps NATS so that its problems also reach {@code obstacles}. A transport has only one
-   * listener, which the engine or the fallback replaces.
+   * Wraps the NATS transport so that its connection problems also reach {@link TransportProblems}.
+   * A transport has only one listener, which the engine or {@link FallbackTransport} replaces.
    */
   private ReportingTransport watched(NatsTransport relay) {
     return new ForwardingTransport(relay) {
@@ -201,7 +208,10 @@ final class Links implements CdnStartup {
                             .host()));
   }
 
-  /** Returns the path to a peer that is present. A direct link that is in doubt does not count. */
+  /**
+   * Returns the network path to a reachable peer. A direct link that is suspected to have failed
+   * does not count.
+   */
   MemberPath pathTo(PeerId peer) {
     MemberPath relay = settings.cdn().isPresent() ? MemberPath.CDN : MemberPath.NATS;
     if (fallback.isEmpty()) {

@@ -24,9 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads payloads for the query database from the consensus log: through the engine's storage while
- * that is open, and otherwise through a read-only view, so that a node that waits for the network
- * or for disk space still answers. Thread-safe.
+ * Reads payloads for the query database from the blocks that consensus has stored: through the
+ * engine's storage while that is open, and otherwise through a read-only view, so that a node that
+ * waits for the network or for disk space still answers. Thread-safe.
  */
 final class LogPayloads implements PayloadLog, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LogPayloads.class);
@@ -45,7 +45,7 @@ final class LogPayloads implements PayloadLog, AutoCloseable {
     this.directory = directory;
   }
 
-  /** Wraps the storage for the engine, so that this class can read through it while it is open. */
+  /** Wraps the storage for the engine, so that payloads can be read through it while it is open. */
   ConsensusStorage track(ConsensusStorage storage) {
     return new ForwardingStorage(storage) {
       @Override
@@ -75,12 +75,18 @@ final class LogPayloads implements PayloadLog, AutoCloseable {
     };
   }
 
-  /** Returns the last height of the log when it was last opened or restarted from a snapshot. */
+  /**
+   * Returns the highest decided height that the consensus storage had when it was last opened or
+   * reset to a snapshot.
+   */
   long anchor() {
     return anchor;
   }
 
-  /** Returns the lowest height from which the log has the blocks up to another height. */
+  /**
+   * Returns the lowest height, at least {@code from}, from which the consensus storage has the
+   * blocks up to {@code until}.
+   */
   long lowest(long from, long until) {
     long low = from;
     long high = until;
@@ -96,8 +102,8 @@ final class LogPayloads implements PayloadLog, AutoCloseable {
   }
 
   /**
-   * Returns false only if the open storage lacks the block. A damaged block counts as present,
-   * because it says nothing about where the log starts.
+   * Returns whether the consensus storage has the block at a height; true also while it is closed.
+   * A damaged block counts as present, because it says nothing about where the stored blocks start.
    */
   private boolean has(long height) {
     ConsensusStorage storage = running;
@@ -132,7 +138,10 @@ final class LogPayloads implements PayloadLog, AutoCloseable {
     engine = Optional.of(node);
   }
 
-  /** Reads a block through the engine, which then fetches from peers what the log lacks of it. */
+  /**
+   * Makes the consensus engine read a block, so that it notices missing or damaged data and fetches
+   * it from peers.
+   */
   static void requestRepair(Optional<HotShotNode> engine, long height) {
     try {
       engine.ifPresent(node -> node.decided(new BlockHeight(height)));

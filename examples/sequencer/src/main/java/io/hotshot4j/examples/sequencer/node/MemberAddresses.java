@@ -22,7 +22,10 @@ import org.slf4j.LoggerFactory;
 public final class MemberAddresses implements ApplicationGenesis {
   private static final Logger LOG = LoggerFactory.getLogger(MemberAddresses.class);
 
-  /** Encodes the addresses. A member that supplies none, or someone else's, is recorded without. */
+  /**
+   * Encodes the members' Ethereum addresses as the genesis's application data. A member that
+   * supplies none, or someone else's, is recorded without an address.
+   */
   @Override
   public Bytes of(Committee committee, List<Bytes> memberData) {
     List<Optional<MemberAddress>> addresses = new ArrayList<>();

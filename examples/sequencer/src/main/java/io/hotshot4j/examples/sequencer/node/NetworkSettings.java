@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a sequencer reaches the other nodes: by the mesh, by a relay (the CDN server or NATS), or by
- * the mesh with a relay as its fallback.
+ * How a sequencer reaches the other nodes: by direct connections (the mesh), by a relay (the CDN
+ * server or NATS), or by the mesh with a relay as its fallback.
  *
- * @param timing the timing of a node without a CDN server
+ * @param timing the consensus timing, used only if no CDN server supplies it
  * @param denied the keys that this node ignores
  */
 public record NetworkSettings(
@@ -28,14 +28,14 @@ public record NetworkSettings(
     }
   }
 
-  /** The settings of a node that denies no key. */
+  /** Creates settings with an empty list of peer keys to ignore. */
   public NetworkSettings(
       Optional<CdnAddress> cdn, Optional<MeshSettings> mesh, Optional<Nats> nats, Timing timing) {
     this(cdn, mesh, nats, timing, List.of());
   }
 
   /**
-   * The settings of NATS.
+   * The settings for connecting to a NATS cluster.
    *
    * @param urls the servers; a URL may contain a password
    * @param credentials a {@code .creds} or NKey seed file
@@ -56,7 +56,7 @@ public record NetworkSettings(
     return "waiting for " + describe();
   }
 
-  /** Names what the node connects to first, for messages. */
+  /** Returns a phrase for log messages that names what the node connects to first. */
   String describe() {
     return cdn.map(address -> "the CDN server at " + address)
         .orElse(nats.isPresent() ? "NATS" : "the other nodes");

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The metrics of a sequencer: the engine's and its own. Thread-safe. */
+/** The metrics of a sequencer: the consensus engine's and its own. Thread-safe. */
 final class NodeMeters {
   private final Meters meters = new Meters();
   private final HotShotMeters engine;

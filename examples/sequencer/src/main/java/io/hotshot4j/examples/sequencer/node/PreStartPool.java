@@ -19,9 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds transactions that arrive before the network starts, up to the limits of the engine's pool.
- * Each stays until the engine accepts it, because the engine's per-sender limit is lower.
- * Thread-safe.
+ * Holds transactions that arrive before consensus starts, up to the mempool's limits. Each stays
+ * until the mempool accepts it, because the mempool's per-sender limit is lower. Thread-safe.
  */
 final class PreStartPool {
   private static final Logger LOG = LoggerFactory.getLogger(PreStartPool.class);
@@ -34,7 +33,10 @@ final class PreStartPool {
   private final Map<Hash, Transaction> waiting = new LinkedHashMap<>();
   private long bytes;
 
-  /** Whether the engine refuses these transactions because the node's key is removed. */
+  /**
+   * Whether the mempool refuses the waiting transactions because this node was removed from the
+   * committee.
+   */
   private boolean isStranded;
 
   /** The size limit of a block, which is the default until the genesis is known. */
@@ -70,12 +72,15 @@ final class PreStartPool {
     return waiting.size();
   }
 
-  /** Whether a transaction waits here. */
+  /** Returns whether this pool holds the transaction. */
   synchronized boolean contains(Hash transaction) {
     return waiting.containsKey(transaction);
   }
 
-  /** Offers the transactions to the engine, oldest first. Those it has no space for stay here. */
+  /**
+   * Offers the waiting transactions to the consensus engine's mempool, oldest first. Those that it
+   * has no space for stay in this pool.
+   */
   void offer(Function<Transaction, CompletionStage<SubmitResult>> engine) {
     List<Transaction> all;
     synchronized (this) {
@@ -130,7 +135,10 @@ final class PreStartPool {
     isStranded = true;
   }
 
-  /** Returns whether transactions wait for space in the engine. Later ones must not pass them. */
+  /**
+   * Returns whether transactions are still waiting for space in the mempool. Later submissions must
+   * not overtake them.
+   */
   synchronized boolean waitsForRoom() {
     return !waiting.isEmpty() && !isStranded;
   }

@@ -23,9 +23,10 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The application of a node that executes blocks and prunes them. The executor's snapshot is empty,
- * so a snapshot is the archive's block tree. No header commits to that, so the members must sign
- * its root before the node takes it from a peer. See also {@link TreeCheck}.
+ * The application of a node that executes blocks and prunes old ones. The executor's own snapshot
+ * is empty, so a snapshot holds only the Merkle tree of earlier blocks. No header commits to that
+ * tree, so the members must sign its root before the node accepts it from a peer. See also {@link
+ * TreeCheck}.
  */
 final class PruningExecution extends ExecutingApplication implements SnapshotApplication {
   private final SnapshotApplication executor;
@@ -100,7 +101,10 @@ final class PruningExecution extends ExecutingApplication implements SnapshotApp
     return tree;
   }
 
-  /** Returns the executor's commitment. That omits the tree's size, which is checked here. */
+  /**
+   * Returns the state commitment that the executing application gives for a snapshot. That does not
+   * cover the size of the snapshot's {@link BlockTree}, so this method checks it.
+   */
   @Override
   public Optional<Hash> snapshotCommitment(Block at, Bytes snapshot) throws DecodeException {
     tree(at, snapshot);

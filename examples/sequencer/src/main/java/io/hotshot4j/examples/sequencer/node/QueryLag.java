@@ -13,21 +13,21 @@ import java.util.Optional;
  * nodes out of a load balancer. Thread-safe.
  */
 final class QueryLag {
-  /** The lag at which submissions are refused, with the embedded database. */
+  /** The lag of the embedded query database above which submissions are refused. */
   static final Duration EMBEDDED_LIMIT = Duration.ofSeconds(2);
 
   /**
-   * The limit with a database server. It exceeds the time needed to detect an unavailable server,
-   * because that is no reason to refuse submissions.
+   * The lag of an external query database above which submissions are refused. It exceeds the time
+   * needed to detect an unavailable server, because that is no reason to refuse submissions.
    */
   static final Duration SERVER_LIMIT = Duration.ofSeconds(10);
 
-  /** The additional lag after which the node is not ready. */
+  /** How far the lag may exceed the limit for submissions before the node is also unready. */
   private static final Duration GRACE = Duration.ofSeconds(3);
 
   private static final int MAX_SAMPLES = 1_024;
 
-  /** The chain had reached a height by this time. */
+  /** A decided height, and the monotonic time at which it was first observed. */
   private record Sample(long height, long nanos) {}
 
   // Guarded by this.
@@ -58,7 +58,7 @@ final class QueryLag {
     isOutdated = time.compareTo(limit.plus(GRACE)) > 0;
   }
 
-  /** Forgets the samples, because the engine has stopped. */
+  /** Resets the measured lag to zero. Call it when consensus has stopped. */
   void reset() {
     observe(0, 0, false, Duration.ZERO, 0);
   }
@@ -67,7 +67,7 @@ final class QueryLag {
     return isBacklogged;
   }
 
-  /** Whether answers are too old for the node to be ready. */
+  /** Returns whether the query database lags so far that the node must report itself unready. */
   boolean isOutdated() {
     return isOutdated;
   }

@@ -16,8 +16,8 @@ final class ReadinessLog implements Runnable, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ReadinessLog.class);
 
   /**
-   * Matches the reasons that need no warning: work that may take hours after a healthy start, and
-   * that logs its own progress.
+   * Matches the reasons for not being ready that need no warning: work that may take hours after a
+   * healthy start, and that logs its own progress.
    */
   private static final Pattern WORK = Pattern.compile("catching up: |reading the stored chain: ");
 

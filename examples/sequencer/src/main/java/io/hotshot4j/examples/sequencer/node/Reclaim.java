@@ -25,8 +25,9 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Applies the retention while the engine is stopped for lack of disk space. The log goes first,
- * because deleting its files needs almost no space, while deleting rows needs some.
+ * Prunes the blocks that {@code --retain} no longer covers while consensus is stopped for lack of
+ * disk space. The consensus storage is pruned before the query database, because deleting files
+ * needs almost no space, while deleting rows needs some.
  */
 record Reclaim(SequencerSettings settings, NodeHome state, QueryStore database, Disk disk)
     implements NodeExtension {
@@ -67,8 +68,8 @@ record Reclaim(SequencerSettings settings, NodeHome state, QueryStore database, 
 
   /**
    * Makes sure that a snapshot exists between {@code cutoff} and {@code last}, creating one if
-   * needed, and returns whether it does. A new database or a backup cannot use a pruned log without
-   * it.
+   * needed, and returns whether it does. A new query database or a backup cannot use pruned
+   * consensus storage without one.
    */
   private boolean hasSnapshot(ConsensusStorage storage, long cutoff, long last)
       throws IOException, DecodeException {
@@ -114,7 +115,7 @@ record Reclaim(SequencerSettings settings, NodeHome state, QueryStore database, 
     return epochs;
   }
 
-  /** Returns 0 if there is no usable snapshot. */
+  /** Returns the block height of the stored snapshot, or 0 if there is no usable one. */
   private static long snapshotHeight(ConsensusStorage storage) {
     try {
       Optional<Bytes> stored = storage.snapshot();
@@ -125,7 +126,8 @@ record Reclaim(SequencerSettings settings, NodeHome state, QueryStore database, 
   }
 
   /**
-   * Prunes the query database until disk space is no longer low. The running node does the rest.
+   * Prunes the query database until disk space is no longer low. The node prunes the rest once it
+   * runs again.
    */
   private void pruneDatabase() throws IOException {
     Pruner pruner = database.pruner();

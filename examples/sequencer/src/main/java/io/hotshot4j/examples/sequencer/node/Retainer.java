@@ -31,9 +31,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the retention to the query database and the consensus log of a running node, on its own
- * thread. It backfills the database with the blocks below a snapshot, lets the log prune what the
- * database no longer needs, and shrinks the database file.
+ * Prunes the blocks that {@code --retain} no longer covers from the query database and the
+ * consensus log (the engine's block storage) of a running node, on its own thread. It backfills the
+ * database with the blocks below a snapshot, lets the log prune what the database no longer needs,
+ * and shrinks the database file.
  */
 final class Retainer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Retainer.class);
@@ -55,7 +56,10 @@ final class Retainer implements AutoCloseable {
   private long anchor;
   private long unreadable;
 
-  /** The height of the stored block tree; {@code releasable} limits the next run's floor. */
+  /**
+   * The height at which the {@link BlockTreeFile} was last saved. {@code releasable} is the highest
+   * value that the next pruning pass may give to {@link #floor}.
+   */
   private long treeHeight;
 
   private long releasable;
@@ -74,15 +78,19 @@ final class Retainer implements AutoCloseable {
   }
 
   /**
-   * Whether the node's application must support snapshots. Without a retention it must too if the
-   * node has a snapshot, as after an import from a pruned node: its log may not start at block 1.
+   * Returns whether the node's application must support snapshots: if the node prunes, or already
+   * has a snapshot, as after an import from a pruned node. Its blocks may then not start at height
+   * 1.
    */
   static boolean needsSnapshots(SequencerSettings settings, Optional<NodeHome> state) {
     return !settings.retention().isAll()
         || state.filter(found -> Files.exists(found.consensus().resolve("snapshot"))).isPresent();
   }
 
-  /** Tells the engine which blocks a member on a new disk must fetch. */
+  /**
+   * Configures which past blocks a member fetches after losing its disk: those that the retention
+   * covers.
+   */
   static NodeBuilder describe(Retention retention, NodeBuilder engine) {
     return engine.retainedHistory(
         (block, latest) ->
@@ -101,12 +109,12 @@ final class Retainer implements AutoCloseable {
         : blocksAbove <= retention.blocks();
   }
 
-  /** Returns the height below which the log may be pruned. Any thread. */
+  /** Returns the height below which consensus may prune its blocks. Any thread may call it. */
   long floor() {
     return floor;
   }
 
-  /** Starts the work for a node that has started. */
+  /** Starts backfilling and pruning once a second, for a node that is running. */
   Retainer begin(HotShotNode node, DecidedLog log) {
     Membership latest = node.epochs().latest();
     if (!settings.retention().isAll() && !latest.supportsSettlement()) {
@@ -131,8 +139,8 @@ final class Retainer implements AutoCloseable {
   }
 
   /**
-   * Reads a block, or returns empty if it is damaged. The backfill then ends as it does at a pruned
-   * block; otherwise the log could never be pruned.
+   * Reads a stored block, or returns empty if it is damaged. Backfilling the query database then
+   * ends as it does at a pruned block; otherwise consensus could never prune its blocks.
    */
   private <T> Optional<T> read(long height, Supplier<Optional<T>> reading) {
     try {
@@ -179,8 +187,8 @@ final class Retainer implements AutoCloseable {
   }
 
   /**
-   * Tells the database where the log starts, if that has changed. A log that was replaced, or
-   * restarted from a snapshot, lacks the payloads of older blocks.
+   * Tells the query database the lowest block in the consensus storage, if that has changed.
+   * Storage that was replaced, or reset to a snapshot, lacks the payloads of older blocks.
    */
   private void followStart(LogPayloads log) {
     long now = log.anchor();
@@ -191,9 +199,9 @@ final class Retainer implements AutoCloseable {
   }
 
   /**
-   * Advances the height below which the log may be pruned. The engine may still fetch blocks below
-   * the start of its log, so a block is released only if it was in the log before the last
-   * backfill, which has then found it unneeded.
+   * Advances the height below which consensus may prune its blocks. The engine may still be
+   * fetching older blocks, so a block is released only if it was stored before the last backfill of
+   * the query database, which has then found it unneeded.
    */
   private void release(long needed, DecidedLog log) {
     floor = Math.min(needed, releasable);
@@ -222,7 +230,10 @@ final class Retainer implements AutoCloseable {
     }
   }
 
-  /** Saves the block tree at a height. Call it before the log is pruned below that height. */
+  /**
+   * Saves the Merkle tree of the blocks below a height to a file. Call it before those blocks are
+   * pruned from the consensus storage.
+   */
   static void keepTree(Path file, QueryStore database, long height) throws IOException {
     ChainReader chain = database.pruner().stored();
     long from = Math.max(height, chain.provableFrom());
@@ -242,7 +253,7 @@ final class Retainer implements AutoCloseable {
 
   /**
    * Warns if the latest block is dated far in the future. Timestamps never decrease, so after a
-   * jump they stand still, and blocks do not age.
+   * jump they stand still, and pruning by age stops.
    */
   private void checkTime(Block decided) {
     Instant stamp = Instant.ofEpochMilli(decided.header().timestampMillis());

@@ -9,7 +9,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Tracks whether the engine is running and ready, and if not, what it waits for. Thread-safe. */
+/**
+ * Tracks whether the consensus engine is running and ready, and if not, what it waits for.
+ * Thread-safe.
+ */
 final class RunState {
   private final LongSupplier nanoClock;
   private final QueryLag lag = new QueryLag();
@@ -27,12 +30,17 @@ final class RunState {
     this.nanoClock = nanoClock;
   }
 
-  /** Makes the node unready while the supplier gives a reason why queries or the execution fail. */
+  /**
+   * Sets the source of query database and block execution failures. The node is unready while it
+   * returns one.
+   */
   void needs(Supplier<Optional<String>> queries) {
     trouble = queries;
   }
 
-  /** Returns whether queries are so far behind the chain that submitters must slow down. */
+  /**
+   * Returns whether the query database is so far behind the chain that submitters must slow down.
+   */
   boolean isBacklogged() {
     return lag.isBacklogged();
   }
@@ -55,7 +63,10 @@ final class RunState {
     }
   }
 
-  /** Records that the CDN server has admitted this node, or that the node does not need one. */
+  /**
+   * Records that the CDN server (the relay) has admitted this node, or that the node needs none.
+   * {@code what} is what the node waits for next.
+   */
   synchronized void connected(String what) {
     connected = !suspended;
     waitingFor(what);
@@ -66,7 +77,10 @@ final class RunState {
     waitingFor(what);
   }
 
-  /** Updates the reason why the CDN server is unreachable, if it still is. */
+  /**
+   * Updates the reported reason why the relay is unreachable, unless the node has connected or
+   * stopped.
+   */
   synchronized void stillDisconnected(String what) {
     if (!connected && !ended) {
       waitingFor(what);
@@ -78,7 +92,10 @@ final class RunState {
     obstacles = Optional.of(ofTransports);
   }
 
-  /** Records the engine. Returns false if the node was suspended while the engine started. */
+  /**
+   * Records that the consensus engine has started. Returns false, and records nothing, if {@link
+   * #suspend} was called meanwhile.
+   */
   synchronized boolean start(HotShotNode running, Health judge) {
     if (suspended) {
       return false;
@@ -133,14 +150,17 @@ final class RunState {
   }
 
   /**
-   * Returns whether the engine is unready because of the application. Its detail then only repeats
-   * the application's last report, which may be outdated.
+   * Returns whether consensus is unready because its application is. The engine's explanation then
+   * only repeats the application's last report, which may be outdated.
    */
   private synchronized boolean isOnlyTheApplication() {
     return node != null && node.readiness().reason() == NodeReadiness.Reason.APPLICATION_NOT_READY;
   }
 
-  /** Returns the engine's readiness, or what its start waits for. */
+  /**
+   * Returns the consensus engine's readiness or, before it runs, what the node is waiting for.
+   * Unlike {@link #readiness}, it ignores the failure source set by {@link #needs}.
+   */
   synchronized Readiness ofEngine() {
     Readiness engine = judged().orElseGet(() -> new Readiness(false, waitingFor));
     if (engine.ready() || ended || suspended || obstacles.isEmpty()) {
@@ -150,7 +170,10 @@ final class RunState {
     return new Readiness(false, obstacles.get().explain(engine.detail(), lacksQuorum));
   }
 
-  /** Returns the engine's readiness; empty unless it runs and is {@link #connected}. */
+  /**
+   * Returns the readiness according to {@link Health} and {@link QueryLag}; empty unless the engine
+   * runs and is {@link #connected}.
+   */
   private Optional<Readiness> judged() {
     if (ended || !connected || node == null || health == null) {
       return Optional.empty();
@@ -165,7 +188,7 @@ final class RunState {
         .orElse(engine);
   }
 
-  /** Returns a progress line if the engine is far behind and one is due. */
+  /** Returns a catch-up progress line for the log, if the node is far behind and one is due. */
   synchronized Optional<String> progress() {
     return health == null ? Optional.empty() : health.progress();
   }

@@ -160,7 +160,7 @@ public final class Sequencer implements AutoCloseable {
     return new Sequencer(settings, Optional.empty(), false, disks);
   }
 
-  /** Returns the default limits, reduced in proportion if the heap is below 448 MiB. */
+  /** Returns the default mempool limits, reduced in proportion if the heap is below 448 MiB. */
   static PoolLimits poolFor(long heapBytes) {
     PoolLimits most = PoolLimits.defaults();
     double share = Math.min(1, heapBytes / (7.0 * most.bytes()));
@@ -180,7 +180,7 @@ public final class Sequencer implements AutoCloseable {
     return gateway;
   }
 
-  /** Returns a stage that completes on close, or fails if the node fails or is refused. */
+  /** Returns a stage that completes on close, or fails if the node fails or may not join. */
   public CompletionStage<Void> ended() {
     return ended;
   }

@@ -41,13 +41,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Connects each run of the engine to the sequencer's transports, query database and gateway. The
- * node calls it for one run at a time.
+ * Connects the consensus engine, each time it starts, to the sequencer's transports, query database
+ * and HTTP API. The node calls it for one run of the engine at a time.
  */
 final class SequencerExtension implements NodeExtension {
   private static final Logger LOG = LoggerFactory.getLogger(SequencerExtension.class);
 
-  /** Blocks between two snapshots, from which new nodes start. */
+  /** The number of blocks between two snapshots, from which new nodes start. */
   private static final long SNAPSHOT_EVERY = 500;
 
   private final SequencerSettings settings;
@@ -62,7 +62,7 @@ final class SequencerExtension implements NodeExtension {
   private final Settlement settlement;
   private final SubmitGate gate;
 
-  /** Whether an engine has run in this process. */
+  /** Whether the consensus engine has run in this process. */
   private volatile boolean hasStarted;
 
   // The parts of the current run, in the order of their creation.
@@ -105,7 +105,7 @@ final class SequencerExtension implements NodeExtension {
             identity, state, settings.startMode(), hasRelay, gateway.activity()::isPresent);
   }
 
-  /** Returns the builder of the node that this extends. */
+  /** Returns a node builder configured with the sequencer's settings and this extension. */
   Node.Builder builder() {
     Node.Builder node =
         state.map(Node::builder).orElseGet(() -> Node.builder().storage(MemoryStorage::create));
@@ -157,7 +157,7 @@ final class SequencerExtension implements NodeExtension {
     return transport;
   }
 
-  /** Accepts the network's genesis, before the mesh opens. */
+  /** Checks, stores and adopts the network's genesis. Called before peer connections open. */
   private void join(NodeRun run, Genesis genesis, boolean hasRun) {
     run.useGenesis(genesis);
     ExecutedChain.require(
@@ -198,7 +198,10 @@ final class SequencerExtension implements NodeExtension {
     return new WatchedTransport(transport, gateway.activity()::onPeer);
   }
 
-  /** Returns the executor, which the node manages, or else the sequencer's own application. */
+  /**
+   * Creates the application for one run of consensus: that of the {@link Execution}, whose life
+   * cycle the node manages, or else the sequencer's own.
+   */
   private Application application(NodeRun run) {
     engine = Optional.empty();
     StoredChain chain = storedChain(run, run.file("latest-tree"));
@@ -289,8 +292,9 @@ final class SequencerExtension implements NodeExtension {
   }
 
   /**
-   * Returns the root of the block tree below a block, if it is known. A sequencer's ending block
-   * has it in its header; for other blocks it is known once they are archived.
+   * Returns the Merkle root of all blocks before {@code block}, if it is known. Without an {@link
+   * Execution}, the last block of an epoch has it in its header; for other blocks it is known once
+   * they are in the query database.
    */
   private Optional<Hash> rootBelow(Block block) {
     if (execution.isEmpty() && block.header().end().isPresent()) {
@@ -329,8 +333,9 @@ final class SequencerExtension implements NodeExtension {
   }
 
   /**
-   * Returns whether the block tree may be signed. The API may ask before the first run has checked
-   * the tree; it is then trusted unless the node executes blocks and uses snapshots.
+   * Returns whether the node may sign the root of its Merkle tree of blocks for contracts. The API
+   * may ask before a {@link TreeCheck} exists; the tree is then trusted unless the node executes
+   * blocks and uses snapshots.
    */
   private boolean trustsTree() {
     return treeCheck

@@ -44,7 +44,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 
-/** Presents the node to the HTTP API, by delegating to the parts below. Thread-safe. */
+/** Gives the HTTP API access to the node, by delegating to its components. Thread-safe. */
 public final class SequencerGateway implements NodeGateway {
   private final RunState state;
   private final Submissions submissions;
@@ -62,7 +62,7 @@ public final class SequencerGateway implements NodeGateway {
   private volatile Optional<Reporter> reporter = Optional.empty();
   private volatile Optional<Place> place = Optional.empty();
 
-  /** The node's network, and its key. */
+  /** The genesis of the node's network, and the node's public key. */
   private record Place(Genesis genesis, PublicKey key) {}
 
   /**
@@ -135,7 +135,10 @@ public final class SequencerGateway implements NodeGateway {
     place = Optional.of(new Place(network, key));
   }
 
-  /** Connects a started engine. Early transactions reach it before any later one. */
+  /**
+   * Attaches a consensus engine that has just started. Transactions accepted before the start reach
+   * it before any later one.
+   */
   void started(HotShotNode running, Timing timing) {
     IntSupplier size = () -> place.map(known -> committee(known).size()).orElse(1);
     Health health = new Health(timing, size);
@@ -197,8 +200,8 @@ public final class SequencerGateway implements NodeGateway {
   }
 
   /**
-   * Queries the running engine. Returns empty if none runs, or if it does not implement this
-   * optional part of its interface.
+   * Queries the running consensus engine. Returns empty if none runs, or if it does not implement
+   * this optional part of its interface.
    */
   private <T> Optional<T> ask(Function<HotShotNode, T> question) {
     try {
@@ -227,7 +230,7 @@ public final class SequencerGateway implements NodeGateway {
     return members.flatMap(Members::committee).orElseGet(known.genesis()::committee);
   }
 
-  /** Connects the node's part in changes of members. */
+  /** Sets the extension that handles changes of the committee's members. */
   void changesWith(Members extension) {
     members = Optional.of(extension);
   }
@@ -265,12 +268,12 @@ public final class SequencerGateway implements NodeGateway {
                     + "); if the members do not take them, clients must resubmit them to a member");
   }
 
-  /** Connects the transports, before the engine is {@linkplain #started}. */
+  /** Sets the transports whose paths and counters are reported. Call it before {@link #started}. */
   void reachesBy(Links open) {
     links = Optional.of(open);
   }
 
-  /** Returns the counters of the mesh, while the node uses one. */
+  /** Returns the counters of the direct peer connections, or empty if the node uses none. */
   private Optional<MeshStatus> meshStatus() {
     return links.flatMap(Links::meshStatus);
   }
@@ -282,7 +285,10 @@ public final class SequencerGateway implements NodeGateway {
         : MemberPath.NONE;
   }
 
-  /** Connects the collector of end signatures, before the engine is {@linkplain #started}. */
+  /**
+   * Sets the extension that collects members' signatures for L1 contracts, and the test behind
+   * {@link #trustsBlockTree}. Call it before {@link #started}.
+   */
   void settlesWith(Settlement extension, BooleanSupplier trustsTree) {
     settlement = Optional.of(extension);
     this.trustsTree = trustsTree;

@@ -28,8 +28,10 @@ import java.util.OptionalLong;
  * @param keyPassword the password of the key file
  * @param storage the data directory; empty to keep state in memory
  * @param genesis the genesis file; empty to get the genesis from the CDN server
- * @param startMode what to do without a safety record, or whether to discard it
- * @param forceRejoin whether to sign again without reports from other members
+ * @param startMode what to do if the stored record of the member's votes is missing, or whether to
+ *     discard it
+ * @param forceRejoin whether a member that lost that record signs again without waiting for the
+ *     other members' reports
  * @param retrieval whether to fetch payloads that this node does not already store
  * @param spinWait how long the replica busy-waits for the next message
  * @param voteBroadcastLimit the largest committee in which this member broadcasts its votes

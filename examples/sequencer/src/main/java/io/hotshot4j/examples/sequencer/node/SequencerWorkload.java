@@ -24,7 +24,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Warms up a sequencer with these settings through its HTTP API, with submissions and look-ups. */
+/**
+ * Warms up the JVM for a sequencer with the settings {@code real}, by sending submissions and
+ * look-ups to the HTTP APIs of a temporary local network.
+ */
 record SequencerWorkload(SequencerSettings real) implements WarmUpWorkload, NodeExtension {
   @Override
   public Client start(Network network) throws IOException, InterruptedException {
@@ -58,8 +61,8 @@ record SequencerWorkload(SequencerSettings real) implements WarmUpWorkload, Node
   }
 
   /**
-   * Returns a throwaway member's settings. From the real node it copies only those that select code
-   * paths, and no file, address or key.
+   * Returns the settings of a member of the temporary warm-up network. From the real node it copies
+   * only those that select code paths, and no file, address or key.
    */
   private SequencerSettings settings(Path home, CdnAddress cdn, Access access) {
     var mesh = new MeshSettings(List.of(), Optional.of(HOST), 0, List.of(), 0);

@@ -19,15 +19,16 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * The block trees at this node's recent snapshots. A joining node asks for the root at a snapshot,
- * whose block the query database may have pruned already. For one run of the engine. Thread-safe.
+ * Keeps the Merkle tree of earlier blocks for each of this node's recent snapshots. A joining node
+ * asks for the root at a snapshot, whose block the query database may have pruned already. Each run
+ * of the consensus engine has its own instance. Thread-safe.
  */
 final class SnapshotTrees {
   private static final int MAX_TREES = 1_024;
 
   /**
-   * How many blocks above a snapshot a root is still computed. Another member may have postponed
-   * its snapshot by a few blocks.
+   * The greatest distance, in blocks above a snapshot, at which {@link #rootBelow} gives a result.
+   * Another member may have postponed its snapshot by a few blocks.
    */
   private static final int MAX_DISTANCE = 8;
 
@@ -47,13 +48,16 @@ final class SnapshotTrees {
     }
   }
 
-  /** Replaces all trees with this one, because its confirmation would not cover the others. */
+  /**
+   * Replaces all trees with that of a snapshot being restored. The members will confirm only that
+   * tree's root, which says nothing about the others.
+   */
   void beginWith(BlockTree tree) {
     trees.clear();
     add(tree);
   }
 
-  /** Adds the tree of the stored snapshot, if it is consistent with the database's tree. */
+  /** Adds the stored snapshot's Merkle tree, if it agrees with the query database's. */
   void addStored(EpochHistory epochs) {
     try {
       Optional<Bytes> record = storage.snapshot();
@@ -72,7 +76,10 @@ final class SnapshotTrees {
     }
   }
 
-  /** Returns the root below a block at or just above a snapshot. */
+  /**
+   * Returns the Merkle root of all blocks below a height, or empty unless that height is at or just
+   * above a recent snapshot.
+   */
   Optional<Hash> rootBelow(long height) {
     return Optional.ofNullable(trees.floorEntry(height))
         .filter(it -> height - it.getKey() <= MAX_DISTANCE)

@@ -26,12 +26,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads decided blocks from the engine's storage, and keeps the block tree in a file. The file is
- * only a shortcut that is verified before use, so it is not synced. Thread-safe.
+ * Reads decided blocks from the consensus storage, and caches the Merkle tree of those blocks in a
+ * file. The file is only a shortcut that is verified before use, so it is not synced. Thread-safe.
  *
  * @param repair gets the height of each block that a read finds damaged or without its payload
- * @param retention the node's. Only a node that prunes can replace an unreadable block with a
- *     snapshot when it starts
+ * @param retention which blocks the node keeps. Only a node that prunes can replace an unreadable
+ *     block with a snapshot when it starts
  */
 record StoredChain(
     ConsensusStorage storage, Optional<Path> file, LongConsumer repair, Retention retention)
@@ -65,7 +65,9 @@ record StoredChain(
     return storage.lostFiles().isEmpty();
   }
 
-  /** Returns the highest height in a log, which is read once, at the first call. */
+  /**
+   * Returns a supplier of the highest decided height in a data directory, read at its first call.
+   */
   static LongSupplier heightOf(NodeHome home) {
     if (!home.hasRun()) {
       return () -> 0;

@@ -29,17 +29,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Accepts transactions: into a pool of its own before the engine starts, into the engine's after
- * that, and into the accepted log if there is one. Thread-safe. The lock is held while the log is
- * written, so only {@link #handOver}, {@link #offerAgain} and the thread of the {@link SubmitQueue}
- * wait for it.
+ * Accepts transactions from clients: into a {@link PreStartPool} until consensus starts, into the
+ * mempool after that, and also into the {@link AcceptedLog} if there is one. Thread-safe. The lock
+ * is held while the log is written, so only {@link #handOver}, {@link #offerAgain} and the thread
+ * of the {@link SubmitQueue} wait for it.
  */
 final class Submissions {
   private static final Logger LOG = LoggerFactory.getLogger(Submissions.class);
 
   private static final long NONE = -1;
 
-  /** Resubmission waits this many checks for missing payloads, which might never arrive. */
+  /**
+   * How many calls of {@link #offerAgain}, about a second apart, wait for missing payloads before
+   * transactions from before a restart are resubmitted anyway. The payloads might never arrive.
+   */
   static final int PAYLOAD_CHECKS = 60;
 
   /** How completely the query database has stored the blocks up to a height. */
@@ -59,20 +62,29 @@ final class Submissions {
   private volatile LongFunction<Stored> stored = height -> Stored.WHOLE;
   private final AtomicInteger checksWithoutPayloads = new AtomicInteger();
 
-  /** The engine whose pool holds the log's transactions. Changed under the lock. */
+  /**
+   * The running consensus engine, whose mempool holds the accepted transactions; null while none
+   * runs. Changed under this object's lock.
+   */
   private volatile @Nullable HotShotNode engine;
 
-  /** Whether the last request found the pool full. If so, the next is not hashed in advance. */
+  /**
+   * Whether the last request found the mempool full. If so, the next request's transactions are not
+   * hashed in advance, as they will probably be refused.
+   */
   private volatile boolean wasFull;
 
   /** Whether the warning was logged that a removed member cannot resubmit its transactions. */
   private volatile boolean isStranded;
 
-  /** The height that the query database must reach before unfinished transactions are offered. */
+  /**
+   * The height that the query database must reach before transactions from before a restart are
+   * resubmitted.
+   */
   private volatile long awaited = NONE;
 
   /**
-   * Starts without an engine and without a log.
+   * Creates an instance that has no consensus engine and no {@link AcceptedLog} yet.
    *
    * @param retrieves whether missing payloads are fetched
    */
@@ -83,17 +95,17 @@ final class Submissions {
     this.early = new PreStartPool(limits);
   }
 
-  /** Applies the size limits of a network to early transactions. */
+  /** Applies the genesis's block size limit to transactions that arrive before consensus starts. */
   void learn(Genesis network) {
     early.learn(network);
   }
 
-  /** Sets the gate that is checked before any transaction is accepted. */
+  /** Sets the admission check that runs before any transaction is accepted. */
   void guardWith(SubmitGate asked) {
     gate = Optional.of(asked);
   }
 
-  /** Registers the metrics of the accepted log. */
+  /** Registers the metrics of the {@link AcceptedLog}. */
   void bindTo(MeterRegistry registry) {
     FunctionCounter.builder(
             "hotshot.accepted.log.damages",
@@ -109,7 +121,10 @@ final class Submissions {
         .register(registry);
   }
 
-  /** Opens the accepted log, before the first submission. The caller closes it. */
+  /**
+   * Opens the file that stores pending transactions. Call it before the first submission, and close
+   * the result.
+   */
   AcceptedLog keepIn(Path file, QueryStore database) {
     AcceptedLog log = AcceptedLog.open(file, limits, hash -> isDecided(database, hash));
     database.pruner().guardWith(log::letGo);
@@ -118,9 +133,9 @@ final class Submissions {
   }
 
   /**
-   * Starts the writer's queue, after which {@link #submit} never waits. A node without a log needs
-   * it too, because the pools take locks whose holders may write to a file. The caller closes the
-   * queue.
+   * Starts the queue and thread that process submissions, after which {@link #submit} never blocks.
+   * A node without an {@link AcceptedLog} needs it too, because the mempools take locks whose
+   * holders may write to a file. The caller closes the queue.
    */
   SubmitQueue startQueue() {
     SubmitQueue started =
@@ -129,14 +144,17 @@ final class Submissions {
     return started;
   }
 
-  /** Uses a log, and a test for whether all transactions up to a height can be looked up. */
+  /**
+   * Records accepted transactions in {@code log} from now on. {@code database} reports how
+   * completely the query database has stored the blocks up to a height.
+   */
   void keepIn(AcceptedLog log, LongFunction<Stored> database) {
     log.follow(this::isPooled);
     stored = database;
     accepted = Optional.of(log);
   }
 
-  /** Looks a transaction up in the database. Fails at once while that is unavailable. */
+  /** Returns whether the query database has a transaction. Throws at once if it is unavailable. */
   private static boolean isDecided(QueryStore database, Hash transaction) {
     Optional<String> trouble = database.trouble();
     if (trouble.isPresent()) {
@@ -159,8 +177,8 @@ final class Submissions {
   }
 
   /**
-   * Completes with a result for each transaction after the accepted ones are stored, or with an
-   * {@link IllegalStateException} if the node takes no transactions.
+   * Submits transactions. The future completes with a result for each after the accepted ones are
+   * stored, or fails with an {@link IllegalStateException} if the node takes no transactions.
    */
   CompletableFuture<List<SubmitResult>> submit(List<Transaction> transactions) {
     if (!wasFull) {
@@ -175,7 +193,10 @@ final class Submissions {
     return request.results();
   }
 
-  /** Stores a group of requests with one write, and answers them without the lock. */
+  /**
+   * Offers several requests' transactions to the mempool, stores the accepted ones with one write,
+   * and then completes the requests outside the lock.
+   */
   private void write(List<Request> group) {
     Optional<String> refusal = state.refusal();
     List<Outcome> outcomes = new ArrayList<>(group.size());
@@ -208,7 +229,7 @@ final class Submissions {
   }
 
   /**
-   * Offers a request's transactions to the pool. While that is full, they are offered one by one
+   * Offers a request's transactions to the mempool. While that is full, they are offered one by one
    * until it takes one.
    */
   private Outcome accept(List<Transaction> all) {
@@ -236,8 +257,9 @@ final class Submissions {
   }
 
   /**
-   * Returns whether a full pool would refuse {@code next} as it did {@code refused}. Not asking it
-   * keeps a flood from taking the pool's lock, which consensus needs too, for each transaction.
+   * Returns whether a full mempool would refuse {@code next} as it did {@code refused}. Skipping
+   * such transactions keeps a flood from taking the mempool's lock, which consensus needs too, for
+   * each transaction.
    */
   private static boolean isAlike(Transaction next, Transaction refused) {
     return next.bytes().length() <= refused.bytes().length() // So it is not too large either.
@@ -265,8 +287,8 @@ final class Submissions {
   }
 
   /**
-   * Refuses a transaction that the engine has postponed until it reaches the members. The caller
-   * holds the lock, so it cannot wait for that.
+   * Fails a submission that the consensus engine has left unanswered until it can reach the other
+   * members. The caller holds the lock, so it cannot wait for that.
    */
   private static void refuseIfPostponed(CompletionStage<SubmitResult> answer) {
     CompletableFuture<SubmitResult> result = answer.toCompletableFuture();
@@ -276,7 +298,9 @@ final class Submissions {
     }
   }
 
-  /** Returns a submission's result. It never waits, as the pool answers on the calling thread. */
+  /**
+   * Returns a submission's result. It never waits, as the mempool answers on the calling thread.
+   */
   private static SubmitResult resultOf(CompletionStage<SubmitResult> answer) {
     try {
       return answer.toCompletableFuture().join();
@@ -288,8 +312,8 @@ final class Submissions {
   }
 
   /**
-   * Returns whether either pool holds a transaction. Checks them in the order in which transactions
-   * move, so that none is missed.
+   * Returns whether the {@link PreStartPool} or the mempool holds a transaction. Checks them in the
+   * order in which transactions move, so that none is missed.
    */
   private boolean isPooled(Hash transaction) {
     if (early.contains(transaction)) {
@@ -304,7 +328,10 @@ final class Submissions {
         || isPooled(transaction);
   }
 
-  /** Hands the early transactions to an engine that has just started, oldest first. */
+  /**
+   * Switches to a consensus engine that has just started, and gives it the transactions accepted
+   * before its start, oldest first.
+   */
   synchronized void handOver(HotShotNode node) {
     retire(engine);
     engine = node;
@@ -325,8 +352,9 @@ final class Submissions {
   }
 
   /**
-   * Retries the early transactions that the engine had no capacity for. Once the node and its query
-   * database have caught up, also resubmits those that were accepted before the last shutdown.
+   * Offers the mempool those transactions in the {@link PreStartPool} that it had no space for.
+   * Once the node and its query database have caught up, also resubmits those that were accepted
+   * before the last shutdown.
    */
   void offerAgain() {
     HotShotNode node = engine;
@@ -339,8 +367,9 @@ final class Submissions {
   }
 
   /**
-   * Offers the early transactions to the engine if it is still the current one. Holds the lock,
-   * because a transaction that reached an engine after it was retired would be lost.
+   * Offers the transactions in the {@link PreStartPool} to {@code node}, if that is still the
+   * current consensus engine. Holds the lock, because a transaction that reached a stopped engine
+   * would be lost.
    */
   @SuppressWarnings("ReferenceEquality")
   private synchronized void offerEarly(HotShotNode node) {
@@ -371,8 +400,8 @@ final class Submissions {
   }
 
   /**
-   * Resubmits a transaction. A refused one is reported as a duplicate, so that it leaves the log
-   * and blocks no other.
+   * Resubmits a transaction from before a restart. A refused one is reported as a duplicate, so
+   * that it leaves the {@link AcceptedLog} and blocks no other.
    */
   private static SubmitResult resubmit(HotShotNode node, Transaction transaction) {
     try {
@@ -390,8 +419,8 @@ final class Submissions {
   }
 
   /**
-   * Returns whether every decided transaction can be recognized: by the database up to the awaited
-   * height, and by the pool above it.
+   * Returns whether every decided transaction can be recognized, so that none is resubmitted: by
+   * the query database up to the height {@code awaited}, and by the mempool above it.
    */
   private boolean knowsWhatIsDecided(HotShotNode node) {
     if (!state.readiness().ready()) {
@@ -420,7 +449,7 @@ final class Submissions {
     return checks >= PAYLOAD_CHECKS;
   }
 
-  /** Returns the number of transactions that have not reached the engine yet. */
+  /** Returns the number of transactions still waiting in the {@link PreStartPool}. */
   int early() {
     return early.size();
   }

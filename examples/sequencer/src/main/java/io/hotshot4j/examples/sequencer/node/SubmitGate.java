@@ -32,8 +32,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Refuses transactions that the members may never accept, while the engine cannot check that
- * itself: before it has started, and before an observer has reached a member. Thread-safe.
+ * Refuses transactions that the members may never accept, while the consensus engine cannot check
+ * that itself: before it has started, and before a non-member (observer) has reached a member.
+ * Thread-safe.
  */
 final class SubmitGate {
   private static final Logger LOG = LoggerFactory.getLogger(SubmitGate.class);
@@ -45,16 +46,23 @@ final class SubmitGate {
   /** The committees of all known epochs, in order. */
   private volatile Supplier<List<Committee>> committees;
 
-  /** Whether the stored chain is too old to accept transactions before the first engine runs. */
+  /**
+   * Whether this member has been offline so long that the committee may have removed it. If so, it
+   * refuses transactions until consensus first starts.
+   */
   private volatile Supplier<Boolean> wasAbsent;
 
-  /** Whether the running engine now makes this check itself. */
+  /**
+   * Whether the running consensus engine now decides by itself if this node may accept
+   * transactions, so that {@link #check} can be skipped.
+   */
   private volatile boolean engineKnows;
 
   /**
    * Creates the gate of a node that has not started.
    *
-   * @param hasRelay whether it uses the CDN server or NATS, over which any observer may submit
+   * @param hasRelay whether the node uses the CDN server or NATS, over which any non-member may
+   *     submit
    */
   SubmitGate(
       Identity identity,
@@ -103,7 +111,10 @@ final class SubmitGate {
     return all;
   }
 
-  /** Uses the epochs of an engine from now on, also after it has stopped. */
+  /**
+   * Takes the committees from a started consensus engine's epoch history instead of from disk, even
+   * after that engine has stopped.
+   */
   void follow(EpochHistory epochs) {
     committees =
         () ->

@@ -18,19 +18,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands submissions to the thread that writes the accepted log, which takes all that wait at once.
- * While the disk stalls, they are refused after a few seconds. Thread-safe; the lock is never held
- * during a write.
+ * Queues submissions for the thread that writes the {@link AcceptedLog}, which handles the waiting
+ * ones as a batch. While the disk stalls, submissions are refused after a few seconds. Thread-safe;
+ * the lock is never held during a write.
  */
 final class SubmitQueue implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SubmitQueue.class);
 
-  /** The seconds that a submission may wait. It is less than its connection's idle timeout. */
+  /**
+   * How many seconds a submission may wait to be written. It is less than the HTTP connection's
+   * idle timeout.
+   */
   static final int STALL_TICKS = 5;
 
   /**
-   * The memory limit of the queue, equal to that of the HTTP requests in progress. The queue needs
-   * its own, because a request that has timed out no longer counts there.
+   * The memory limit of the queue, equal to the server's limit for HTTP requests in progress. The
+   * queue needs its own, because a request that has timed out no longer counts against the
+   * server's.
    */
   static final long MEMORY_BYTES =
       Math.max(16L << 20, Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 8));
@@ -44,7 +48,7 @@ final class SubmitQueue implements AutoCloseable {
           "the node's disk is not taking writes, so the submission is not confirmed; send it again"
               + " later, or to another node");
 
-  /** A submission, and the tick at which it arrived. */
+  /** A queued submission. {@code since} is its arrival time on the queue's seconds counter. */
   record Request(
       List<Transaction> transactions,
       CompletableFuture<List<SubmitResult>> results,
@@ -68,10 +72,10 @@ final class SubmitQueue implements AutoCloseable {
   private boolean closed;
 
   /**
-   * Starts the thread.
+   * Creates the queue and starts its writer thread.
    *
-   * @param write completes each request of a group
-   * @param check runs on the same thread after each tick
+   * @param write processes a batch of requests and completes each
+   * @param check runs on the same thread once a second, after {@link #tick}
    */
   SubmitQueue(Consumer<List<Request>> write, Runnable check) {
     this.write = write;
@@ -79,7 +83,7 @@ final class SubmitQueue implements AutoCloseable {
     this.writer = DaemonThreads.start("http-submit", this::run);
   }
 
-  /** Starts to tick every second. */
+  /** Starts the timer that calls {@link #tick} every second to expire waiting submissions. */
   void startClock() {
     var unused = clock.scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.SECONDS);
   }
@@ -106,7 +110,10 @@ final class SubmitQueue implements AutoCloseable {
     }
   }
 
-  /** Returns whether the writer makes progress, but too little for a new request to be in time. */
+  /**
+   * Returns whether the writer thread is running, but so far behind that a new request would
+   * expire.
+   */
   private boolean isOverloaded() {
     return !waiting.isEmpty()
         && ticks - waiting.element().since() > STALL_TICKS / 2
@@ -170,7 +177,10 @@ final class SubmitQueue implements AutoCloseable {
     return isDue;
   }
 
-  /** Refuses the requests that have waited too long, and lets the writer check its file. */
+  /**
+   * Advances the queue's seconds counter, fails the requests that have waited too long, and wakes
+   * the writer thread for its periodic check.
+   */
   void tick() {
     List<Request> late = new ArrayList<>();
     boolean hasStalled;
@@ -196,7 +206,7 @@ final class SubmitQueue implements AutoCloseable {
     late.forEach(request -> request.results().completeExceptionally(STALLED));
   }
 
-  /** Refuses the requests that wait, and waits a moment for the write in progress. */
+  /** Fails the queued requests, and waits up to 5 seconds for the write in progress. */
   @Override
   public void close() {
     List<Request> left;

@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 
 /**
  * Tracks why each of a node's transports cannot reach its peers, and the options that can fix it.
- * The engine knows of a problem only once it runs, and only if all transports have one.
+ * The consensus engine knows of a problem only once it runs, and only if all transports have one.
  * Thread-safe.
  */
 final class TransportProblems {
@@ -37,7 +37,7 @@ final class TransportProblems {
     relay = problem;
   }
 
-  /** Extends a reason for not being ready with the transport problems that it omits, and advice. */
+  /** Returns a "not ready" reason with advice and any transport problems it omits appended. */
   String explain(String reason, boolean lacksQuorum) {
     List<String> parts = new ArrayList<>(List.of(reason));
     List<String> failures = mesh.get();

@@ -24,27 +24,36 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks whether the block tree of an executed chain may be signed for contracts. A tree from a
- * peer's snapshot or a backup may be forged, so the members must confirm it first. For one run of
- * the engine. Thread-safe.
+ * Tracks whether a node of an {@link ExecutedChain} may sign the root of its Merkle tree of blocks
+ * for contracts. A tree from a peer's snapshot or a backup may be forged, so the members must
+ * confirm it first. Each run of the consensus engine has its own instance. Thread-safe.
  */
 final class TreeCheck {
-  /** The marker file that exists while the tree is the node's own, or confirmed. */
+  /**
+   * The marker file that exists while the node's Merkle tree of blocks is trusted, because the node
+   * computed it or had it confirmed.
+   */
   static final String FILE = "tree-confirmed";
 
-  /** The marker file that exists from the restore of a peer's tree until its confirmation. */
+  /** The marker file that exists while a Merkle tree of blocks from a peer is unconfirmed. */
   static final String FROM_PEER = "tree-from-peer";
 
   private static final Logger LOG = LoggerFactory.getLogger(TreeCheck.class);
 
-  /** The failed attempts between two warnings. Each takes about 6 s. */
+  /**
+   * The number of failed attempts to get the members' confirmation between two warnings. Each takes
+   * about 6 s.
+   */
   private static final int ATTEMPTS_PER_WARNING = 10;
 
   private final Optional<Path> file;
   private final ConsensusStorage storage;
   private final ChainReader chain;
 
-  /** Gives {@link Settlement#rootsAfterHold}. */
+  /**
+   * Supplies Merkle roots of blocks, by height, that L1 contracts have accepted. See {@link
+   * Settlement#rootsAfterHold}.
+   */
   private final Supplier<Map<BlockHeight, Hash>> settled;
 
   // Guarded by this.
@@ -59,7 +68,10 @@ final class TreeCheck {
   private int failures;
   private volatile boolean canMembersSign = true;
 
-  /** Has the members confirm the tree below a block, as {@link Settlement#confirm} does. */
+  /**
+   * Asks the members to confirm this node's Merkle root of all blocks before a given one, as {@link
+   * Settlement#confirm} does.
+   */
   interface Members {
     boolean confirm(Block block) throws IOException, InterruptedException;
   }
@@ -82,8 +94,8 @@ final class TreeCheck {
   }
 
   /**
-   * Confirms the tree if the node has computed it itself: it has every block and no tree from a
-   * peer. The storage must be open.
+   * Marks the Merkle tree of blocks as trusted if the node computed it itself: it has every block
+   * and no tree from a peer. The storage must be open.
    */
   synchronized void onStart(BlockHeight lastDecided) {
     if (!isConfirmed
@@ -110,14 +122,17 @@ final class TreeCheck {
   }
 
   /**
-   * Returns whether the node may take snapshots. It does not pass on a peer's tree while that
-   * awaits a confirmation that the members can give.
+   * Returns whether the node may take snapshots. False while its Merkle tree of blocks came from a
+   * peer and the members can still confirm it, so that a forged tree does not spread.
    */
   synchronized boolean maySnapshot() {
     return !isFromPeer || !canMembersSign;
   }
 
-  /** Revokes the confirmation, unless the node is starting from its own snapshot. */
+  /**
+   * Marks the Merkle tree of blocks as untrusted before a snapshot replaces it, unless the node is
+   * starting from its own snapshot.
+   */
   synchronized void beforeRestore(Block at) throws IOException {
     if (isRunning || !stores(at.height().value())) {
       isConfirmed = false;
@@ -131,7 +146,10 @@ final class TreeCheck {
     }
   }
 
-  /** Records that the tree at a height is right, unless a later one has replaced it. */
+  /**
+   * Marks the Merkle tree of blocks, verified at this height, as trusted, unless a later snapshot
+   * has replaced it.
+   */
   private synchronized void confirm(long height) throws IOException {
     if (height >= restored) {
       if (file.isPresent()) {
@@ -143,7 +161,10 @@ final class TreeCheck {
     }
   }
 
-  /** Starts a thread that asks the members to confirm the tree. Close the result to stop it. */
+  /**
+   * Starts a thread that asks the members to confirm this node's Merkle tree of blocks. Close the
+   * result to stop it.
+   */
   synchronized AutoCloseable begin(Members members) {
     isRunning = true;
     ScheduledExecutorService thread =
@@ -153,9 +174,10 @@ final class TreeCheck {
   }
 
   /**
-   * Confirms the tree if it matches a root on L1, and returns whether it is confirmed. Backups of
-   * release 4 lack the confirmation, so no restored member could give it to another. A peer's tree
-   * always needs the members, because a provider may lie too.
+   * Marks the Merkle tree of blocks as trusted if it matches a root on L1, and returns whether it
+   * is trusted. Backups made by hotshot4j release 4 lack the marker file, so members restored from
+   * them could not confirm each other's trees. A tree from a peer always needs the members'
+   * confirmation, because the L1 RPC provider may lie too.
    */
   private synchronized boolean confirmFromL1() throws IOException {
     for (Map.Entry<BlockHeight, Hash> root : settled.get().entrySet()) {

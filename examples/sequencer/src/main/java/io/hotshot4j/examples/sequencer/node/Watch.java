@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Checks a running node every second on its own thread. Logs catch-up progress, and resubmits
- * transactions that the engine had no capacity for.
+ * transactions that the mempool had no space for.
  */
 final class Watch implements Runnable, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Watch.class);
@@ -26,13 +26,13 @@ final class Watch implements Runnable, AutoCloseable {
     this.submissions = submissions;
   }
 
-  /** Starts the checks. */
+  /** Starts logging catch-up progress and retrying transactions, once a second. */
   Watch begin() {
     thread.scheduleWithFixedDelay(this, 2, 1, TimeUnit.SECONDS);
     return this;
   }
 
-  /** Runs a quick task five times a second. */
+  /** Schedules a quick task to run five times a second on this object's thread. */
   Watch sampling(Runnable sample) {
     thread.scheduleWithFixedDelay(sample, 0, 200, TimeUnit.MILLISECONDS);
     return this;

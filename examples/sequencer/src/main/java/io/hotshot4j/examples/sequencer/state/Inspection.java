@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param network the contents of {@code genesis.json}
  * @param epoch the latest epoch that the node knows
  * @param chain the decided blocks
- * @param signed the safety record
+ * @param signed the safety record, which stores the views in which the member last signed
  * @param snapshotHeight the height of the latest snapshot
  * @param accepted the transactions that this node accepted from clients
  * @param bytes file sizes, by kind
@@ -42,7 +42,7 @@ public record Inspection(
   public record Network(long chainId, String genesisHash, int members, int payloadKeepers) {}
 
   /**
-   * An epoch.
+   * The latest epoch that the inspected node knows.
    *
    * @param firstHeight the height of its first block, which the node may not have yet
    * @param checkpoint the last block of the previous epoch, as {@code --checkpoint} takes it
@@ -71,7 +71,7 @@ public record Inspection(
   public record Key(@Nullable String publicKey, boolean hasFile, @Nullable Integer member) {}
 
   /**
-   * A chain; without blocks the last height is 0.
+   * The range of decided blocks in a data directory. Without blocks, {@code lastHeight} is 0.
    *
    * @param undecided blocks that are stored and not decided
    */
@@ -84,7 +84,8 @@ public record Inspection(
       int undecided) {}
 
   /**
-   * The views of the latest signatures; 0 for none.
+   * The views of a member's latest vote, timeout and proposal, from the safety record that keeps it
+   * from signing twice; 0 for none.
    *
    * @param isLost whether the safety record is missing, so that the member must rejoin
    * @param lockView the view of the highest certificate
@@ -99,9 +100,10 @@ public record Inspection(
       long floorView) {}
 
   /**
-   * The transactions in {@code accepted.log}.
+   * A count of the transactions that the node accepted from clients and stored in {@code
+   * accepted.log}.
    *
-   * @param waiting the number not found in the searched blocks
+   * @param waiting the number not found in the searched blocks, and so probably undecided
    * @param blocksSearched the number of recent blocks that were searched
    */
   public record Accepted(int waiting, long blocksSearched) {}

@@ -45,8 +45,8 @@ import org.jspecify.annotations.Nullable;
 /** Summarizes a data directory and reports the parts that cannot be read. */
 public final class Inspector {
   /**
-   * The number of latest blocks that are searched for accepted transactions. Older ones are
-   * unlikely to contain any.
+   * The number of latest blocks that are searched for the transactions in {@code accepted.log}.
+   * Older ones are unlikely to contain any.
    */
   private static final int MAX_SEARCHED = 10_000;
 
@@ -121,7 +121,7 @@ public final class Inspector {
 
   /**
    * Opens the consensus storage. If a node would refuse it, records the problem and tries again
-   * without the safety record.
+   * without the safety record (the member's latest votes).
    */
   private Optional<StorageView> storage() {
     if (!directory.hasRun()) {

@@ -17,15 +17,21 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Adapts the chain tools to a sequencer, whose headers commit to namespaces and earlier blocks. */
+/**
+ * Configures {@link ChainTools} (check, backup, export and so on) with a sequencer's rules: each
+ * header commits to its payload's namespaces and to the Merkle tree of earlier blocks.
+ */
 public final class SequencerChain {
-  /** Whether headers commit to an execution's state, which only a node can check. */
+  /**
+   * Whether headers commit to an executed state, such as an EVM's, which only a running node can
+   * check.
+   */
   private final boolean isExecuted;
 
   /** The state commitment of the previous block, if it is known. */
   private @Nullable Hash lastState;
 
-  /** The tree over the blocks below the next one, once it is known. */
+  /** The Merkle tree of all blocks before the next one to check; null until it is known. */
   private @Nullable BlockTree tree;
 
   private @Nullable BlockHeight snapshotHeight;
@@ -45,7 +51,7 @@ public final class SequencerChain {
     }
   }
 
-  /** Returns the tools for a data directory. */
+  /** Returns the check, backup and export tools for a data directory. */
   public static ChainTools tools(Path directory) {
     return ChainTools.of(NodeHome.of(directory))
         .commitment(payload -> NamespaceTree.of(payload).commitment())

@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An unverified block from a response: {@code {leaf, header, commit_proof}}.
+ * A block as an API response claims it, not yet verified: {@code {leaf, header, commit_proof}}.
  *
  * @param header the claimed header of the leaf
  * @param proof the claimed proof of finality
@@ -73,8 +73,8 @@ public record Evidence(
   }
 
   /**
-   * Builds a header from the fields that it commits to. The other fields repeat the leaf's, and
-   * must match.
+   * Parses a block header from the JSON fields that its hash covers. The other fields repeat the
+   * leaf's, and must match.
    */
   private static BlockHeader header(Fields fields, Leaf leaf) throws DocumentException {
     long millis = fields.number("timestamp_millis", Long.MAX_VALUE);

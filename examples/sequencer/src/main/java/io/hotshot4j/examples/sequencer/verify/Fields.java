@@ -40,7 +40,7 @@ record Fields(Map<?, ?> node, String where) {
     return hash(node.get(name), path(name));
   }
 
-  /** Returns a string or number as text, or an empty string for any other value. */
+  /** Returns the named field as text if it is a string or number, and otherwise an empty string. */
   String text(String name) {
     Object value = node.get(name);
     return value instanceof String || value instanceof Number ? value.toString() : "";
@@ -69,7 +69,7 @@ record Fields(Map<?, ?> node, String where) {
     return values;
   }
 
-  /** Returns a whole number from 0 to {@code most}. */
+  /** Returns the named field, which must be a whole number from 0 to {@code most}. */
   long number(String name, long most) throws DocumentException {
     return number(node.get(name), path(name), most);
   }
@@ -97,7 +97,7 @@ record Fields(Map<?, ?> node, String where) {
     return value;
   }
 
-  /** An unsigned 64-bit number. */
+  /** Returns the named field as an unsigned 64-bit number. */
   private long unsigned(String name) throws DocumentException {
     Object value = node.get(name);
     boolean isWhole = value instanceof Number && !(value instanceof BigDecimal);
@@ -108,7 +108,7 @@ record Fields(Map<?, ?> node, String where) {
     return number.longValue();
   }
 
-  /** Bytes in base64. */
+  /** Returns the bytes of the named base64 field. */
   Bytes bytes(String name) throws DocumentException {
     try {
       if (node.get(name) instanceof String text) {
@@ -125,7 +125,7 @@ record Fields(Map<?, ?> node, String where) {
     T decode(Bytes encoded) throws DecodeException;
   }
 
-  /** A value whose canonical encoding is given as 0x and hex digits. */
+  /** Decodes the named field, which holds a value's binary encoding as 0x and hex digits. */
   <T> T encoded(String name, Decoder<T> decoder) throws DocumentException {
     String text = text(name);
     try {

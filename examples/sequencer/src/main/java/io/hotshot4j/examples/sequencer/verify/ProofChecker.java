@@ -21,7 +21,7 @@ import io.hotshot4j.vid.VidScheme;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Verifies proof documents for one network. */
+/** Verifies the proofs in downloaded API responses ({@link ProofDocument}) for one network. */
 public final class ProofChecker {
   private final Genesis genesis;
   private final FinalityVerifier finality;
@@ -38,8 +38,8 @@ public final class ProofChecker {
   }
 
   /**
-   * Verifies a document, optionally with the block's payload. With a DA committee, the payload is
-   * needed to prove that transactions are in the block.
+   * Verifies a downloaded response, optionally with the block's payload. In a network with a data
+   * availability (DA) committee, the payload is needed to prove that transactions are in the block.
    *
    * @param ofBlock a second document that proves the same block final, if the first does not
    * @param encoded the claimed payload
@@ -49,7 +49,11 @@ public final class ProofChecker {
     return check(document, ofBlock, encoded, Optional.empty());
   }
 
-  /** Verifies a document. A proof that its block is not void can take the place of the payload. */
+  /**
+   * Verifies a downloaded response. In a network with a data availability committee, proving that
+   * transactions are in a block needs either the payload ({@code encoded}) or the members' signed
+   * confirmation that it is valid ({@code settlement}).
+   */
   public Verdict check(
       ProofDocument document,
       Optional<ProofDocument> ofBlock,
@@ -171,8 +175,8 @@ public final class ProofChecker {
   }
 
   /**
-   * Returns the verdict for transactions in a block that may be void. Only a proof of absence holds
-   * without the payload, because it is true of a void block too.
+   * Returns the "not proven" verdict for transactions of a block whose payload is not known to be
+   * valid. Such a block may count as empty, so only a proof of absence holds without the payload.
    */
   private static Verdict unseen(ProofDocument document, String what) {
     return Verdict.no(

@@ -20,32 +20,47 @@ import java.util.List;
 
 /** A downloaded API response that contains a proof. It has not been verified yet. */
 public sealed interface ProofDocument {
-  /** The block it is about. */
+  /** Returns the block that the proof is about. */
   Evidence block();
 
-  /** Height of the block it is about. */
+  /** Returns the height of the block that the proof is about. */
   default long height() {
     return block().height();
   }
 
-  /** {@code availability/leaf/...}: a block is final. */
+  /** A response of {@code availability/leaf/...}, which proves that a block is final. */
   record OfLeaf(Evidence block) implements ProofDocument {}
 
-  /** {@code block-state/:height/:key}: {@code block} is an ancestor of the newer {@code below}. */
+  /**
+   * A response of {@code block-state/:height/:key}, which proves that {@code block} is an ancestor
+   * of the newer {@code below}.
+   */
   record OfOlderBlock(BlockProof proof, Evidence block, Evidence below) implements ProofDocument {}
 
-  /** {@code availability/block/:height/namespace/:namespace}: all transactions of a namespace. */
+  /**
+   * A response of {@code availability/block/:height/namespace/:namespace}, with all transactions of
+   * a namespace in a block.
+   */
   record OfNamespace(NamespaceProof proof, List<Transaction> transactions, Evidence block)
       implements ProofDocument {}
 
-  /** {@code availability/transaction/...}: a transaction is in a block. */
+  /**
+   * A response of {@code availability/transaction/...}, which proves that a transaction is in a
+   * block.
+   */
   record OfTransaction(TransactionProof proof, Transaction transaction, Evidence block)
       implements ProofDocument {}
 
-  /** {@code availability/vid/common/:height}: what the shares of a payload have in common. */
+  /**
+   * A response of {@code availability/vid/common/:height}, with the data common to all
+   * erasure-coded shares of a payload.
+   */
   record OfCommon(VidCommon common, Evidence block) implements ProofDocument {}
 
-  /** {@code node/vid/share/:height}: the shares of a member. */
+  /**
+   * A response of {@code node/vid/share/:height}, with one member's erasure-coded shares of a
+   * payload.
+   */
   record OfShare(VidShare share, VidCommon common, Evidence block) implements ProofDocument {}
 
   /**
@@ -94,7 +109,8 @@ public sealed interface ProofDocument {
   }
 
   /**
-   * Reads a response of {@code availability/settled/:height}.
+   * Parses a response of {@code availability/settled/:height}, the members' signed statement of
+   * whether a block's payload is valid.
    *
    * @throws DocumentException if it is not such a response
    */
@@ -106,7 +122,7 @@ public sealed interface ProofDocument {
   }
 
   /**
-   * Reads the ends of epochs from a response of {@code node/epoch-ends/:from}.
+   * Reads the proofs of epoch changes from a response of {@code node/epoch-ends/:from}.
    *
    * @throws DocumentException if it is not such a response
    */

@@ -1,7 +1,7 @@
 package io.hotshot4j.examples.sequencer.verify;
 
 /**
- * The result of verifying a document.
+ * The result of verifying the proof in a downloaded API response.
  *
  * @param text the proven statement, or the reason for the failure
  */
