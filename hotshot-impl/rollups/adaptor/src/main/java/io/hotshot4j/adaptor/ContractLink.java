@@ -141,10 +141,10 @@ final class ContractLink {
     if (payer.isPresent()) {
       LightClientCalls calls = parts.add(AdaptorClients.lightClientCalls(hotshot, nodes, l1));
       RollupTransactionScan.Filter all = () -> any -> true;
-      RollupTransactionScan backlog =
+      RollupTransactionScan transactionScan =
           new RollupTransactionScan(RollupTransactionScan.of(source), () -> all);
       Batches states =
-          new StateBatches(source.height(), backlog, calls::update, settings.maxStateAge());
+          new StateBatches(source.height(), transactionScan, calls::update, settings.maxStateAge());
       Phases phases = new Phases(payer.get(), checked(OpaqueData.batches(source)), checked(states));
       writer = Optional.of(parts.add(phases.startWriter(l1, settings, calls, storage)));
     }

@@ -23,7 +23,7 @@ import java.util.function.LongSupplier;
  */
 public record StateBatches(
     LongSupplier hotshotHeight,
-    RollupTransactionScan backlog,
+    RollupTransactionScan transactionScan,
     Updates updates,
     Duration maxStateAge)
     implements Batches {
@@ -55,7 +55,7 @@ public record StateBatches(
     Contract lightClient = new Contract(rollup.provider(), address);
     long height = hotshotHeight.getAsLong();
     long written = rollup.number("sequencedUntil()");
-    boolean hasBatch = backlog.hasTransaction(written, height);
+    boolean hasBatch = transactionScan.hasTransaction(written, height);
     // Ask again: reading the backlog's blocks may have revealed the end of an epoch.
     Optional<Bytes> update =
         updates.towards(address.toString(), hasBatch || isOld(lightClient) ? height : 0);

@@ -18,9 +18,9 @@ class RollupTransactionScanTest {
             from -> new Namespace.Reader(most -> rest.filter(any -> from >= 5), () -> {}),
             () -> 8,
             height -> {});
-    RollupTransactionScan backlog =
+    RollupTransactionScan transactionScan =
         new RollupTransactionScan(RollupTransactionScan.of(fromFive), () -> () -> any -> true);
-    assertTrue(backlog.hasTransaction(4, 8));
-    assertFalse(backlog.hasTransaction(5, 8));
+    assertTrue(transactionScan.hasTransaction(4, 8));
+    assertFalse(transactionScan.hasTransaction(5, 8));
   }
 }

@@ -148,7 +148,7 @@ public final class QueryStore implements AutoCloseable {
    * @param backfills whether the node will run a {@link #backfill}
    */
   public void expect(LongSupplier logHeight, boolean backfills) {
-    database.coverage().expect(logHeight, backfills);
+    database.readGate().expect(logHeight, backfills);
   }
 
   /**

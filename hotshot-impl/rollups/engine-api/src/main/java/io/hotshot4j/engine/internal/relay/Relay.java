@@ -48,7 +48,7 @@ public final class Relay {
   private final ClientPool pool;
   private final ScheduledExecutorService thread;
   private final LongSupplier nanoTime;
-  private final RelayQueue backlog;
+  private final RelayQueue relayQueue;
   private final LongWaitLogger waiting;
   private final AtomicLong relayed = new AtomicLong();
   private final AtomicBoolean sending = new AtomicBoolean();
@@ -84,7 +84,7 @@ public final class Relay {
     this.thread = thread;
     this.nanoTime = nanoTime;
     this.waiting = new LongWaitLogger(nanoTime, LOG::info, LOG::warn);
-    this.backlog = new RelayQueue(nanoTime, period);
+    this.relayQueue = new RelayQueue(nanoTime, period);
     this.rescannedNanos = nanoTime.getAsLong() - RESCAN_NANOS;
     this.loggedNanos = nanoTime.getAsLong() - LOG_NANOS;
   }
@@ -99,18 +99,18 @@ public final class Relay {
         new ClientPool.Receiver() {
           @Override
           public boolean knows(Hash hash) {
-            return backlog.knows(hash);
+            return relayQueue.knows(hash);
           }
 
           @Override
           public void accept(Hash hash, Bytes raw) {
-            backlog.onInClient(hash);
+            relayQueue.onInClient(hash);
             submit(node.apply(raw), hash, this);
           }
 
           @Override
           public void skip(Hash hash, String reason) {
-            backlog.onInClient(hash);
+            relayQueue.onInClient(hash);
             logSkipped(hash, reason, leads.getAsBoolean());
           }
         };
@@ -172,7 +172,7 @@ public final class Relay {
       refused.set(false);
       relayed.incrementAndGet();
     } else {
-      backlog.forget(hash);
+      relayQueue.forget(hash);
       missed.set(true);
     }
   }
@@ -206,7 +206,7 @@ public final class Relay {
    * block.
    */
   public void offer(RawTransaction transaction) {
-    backlog.add(transaction);
+    relayQueue.add(transaction);
     send();
   }
 
@@ -215,7 +215,7 @@ public final class Relay {
    * reserved queue capacity that peers cannot fill. Does not block.
    */
   public void force(RawTransaction transaction) {
-    backlog.force(transaction);
+    relayQueue.force(transaction);
     send();
   }
 
@@ -226,14 +226,14 @@ public final class Relay {
    * @return completes when they have been sent
    */
   public CompletableFuture<Void> offerAll(List<RawTransaction> transactions) {
-    CompletableFuture<Void> sent = backlog.prefer(transactions);
+    CompletableFuture<Void> sent = relayQueue.prefer(transactions);
     send();
     return sent;
   }
 
   /** Returns whether the node should stop offering a transaction that no leader has included. */
   public boolean expire(Hash hash) {
-    return backlog.expire(hash);
+    return relayQueue.expire(hash);
   }
 
   /**
@@ -241,10 +241,10 @@ public final class Relay {
    * turn.
    */
   private void send() {
-    if (!backlog.isEmpty() && sending.compareAndSet(false, true)) {
+    if (!relayQueue.isEmpty() && sending.compareAndSet(false, true)) {
       thread.execute(
           () -> {
-            backlog.next().ifPresent(this::send);
+            relayQueue.next().ifPresent(this::send);
             sending.set(false);
             send();
           });
@@ -255,9 +255,9 @@ public final class Relay {
     call(
         () -> {
           pool.add(entry.raw());
-          backlog.onInClient(entry.hash());
+          relayQueue.onInClient(entry.hash());
         });
-    backlog.remove(entry.hash());
+    relayQueue.remove(entry.hash());
   }
 
   private interface Call {

@@ -25,7 +25,7 @@ class RelayQueueTest {
   /** Overflows during the tests, as System.nanoTime may. */
   private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - SECOND);
 
-  private final RelayQueue backlog = new RelayQueue(nanos::get, Duration.ofSeconds(1));
+  private final RelayQueue relayQueue = new RelayQueue(nanos::get, Duration.ofSeconds(1));
 
   static RawTransaction hashed(Bytes raw) {
     return new RawTransaction(RawTransactions.hash(raw), raw);
@@ -33,29 +33,29 @@ class RelayQueueTest {
 
   private List<Bytes> drain() {
     List<Bytes> sent = new ArrayList<>();
-    while (!backlog.isEmpty()) {
-      RawTransaction next = backlog.next().orElseThrow();
+    while (!relayQueue.isEmpty()) {
+      RawTransaction next = relayQueue.next().orElseThrow();
       sent.add(next.raw());
-      backlog.onInClient(next.hash());
-      backlog.remove(next.hash());
+      relayQueue.onInClient(next.hash());
+      relayQueue.remove(next.hash());
     }
     return sent;
   }
 
   @Test
   void aTransactionIsSentAgainOnlyAfterTwoPeriods() {
-    List.of(B, A, B).forEach(raw -> backlog.add(hashed(raw)));
+    List.of(B, A, B).forEach(raw -> relayQueue.add(hashed(raw)));
     assertEquals(List.of(B, A), drain());
 
     for (long step : List.of(0L, 2 * SECOND - 1)) {
       nanos.addAndGet(step);
-      backlog.add(hashed(A));
-      assertTrue(backlog.prefer(List.of(hashed(B))).isDone());
+      relayQueue.add(hashed(A));
+      assertTrue(relayQueue.prefer(List.of(hashed(B))).isDone());
       assertEquals(List.of(), drain());
     }
 
     nanos.incrementAndGet();
-    backlog.add(hashed(A));
+    relayQueue.add(hashed(A));
     assertEquals(List.of(A), drain());
   }
 
@@ -64,27 +64,27 @@ class RelayQueueTest {
     for (byte i = 0; i < 16; i++) {
       byte[] raw = new byte[(1 << 20) - 200];
       raw[0] = i;
-      backlog.add(hashed(Bytes.wrap(raw)));
+      relayQueue.add(hashed(Bytes.wrap(raw)));
     }
-    backlog.add(hashed(B));
-    backlog.force(hashed(Bytes.ofHex("c10c")));
-    backlog.prefer(List.of(hashed(A)));
+    relayQueue.add(hashed(B));
+    relayQueue.force(hashed(Bytes.ofHex("c10c")));
+    relayQueue.prefer(List.of(hashed(A)));
 
     List<Bytes> sent = drain();
 
     assertEquals(0, sent.indexOf(A));
     assertEquals(18, sent.size());
     assertEquals(17, sent.indexOf(Bytes.ofHex("c10c")));
-    backlog.add(hashed(B));
+    relayQueue.add(hashed(B));
     assertEquals(List.of(B), drain());
   }
 
   @Test
   void theLatestBlocksTransactionsAreAwaitedToTheLast() {
-    backlog.prefer(List.of(hashed(Bytes.ofHex("c0"))));
-    CompletableFuture<Void> sent = backlog.prefer(List.of(hashed(A), hashed(B)));
+    relayQueue.prefer(List.of(hashed(Bytes.ofHex("c0"))));
+    CompletableFuture<Void> sent = relayQueue.prefer(List.of(hashed(A), hashed(B)));
 
-    backlog.remove(RawTransactions.hash(A));
+    relayQueue.remove(RawTransactions.hash(A));
     assertFalse(sent.isDone());
     assertEquals(List.of(B), drain());
     assertTrue(sent.isDone());
@@ -107,10 +107,10 @@ class RelayQueueTest {
 
   @Test
   void onlyTheLast100000HashesAreRemembered() {
-    IntStream.rangeClosed(0, 100_000).forEach(i -> backlog.onInClient(hash(i)));
+    IntStream.rangeClosed(0, 100_000).forEach(i -> relayQueue.onInClient(hash(i)));
 
-    assertFalse(backlog.knows(hash(0)));
-    assertTrue(backlog.knows(hash(1)));
+    assertFalse(relayQueue.knows(hash(0)));
+    assertTrue(relayQueue.knows(hash(1)));
   }
 
   private static Hash hash(int number) {

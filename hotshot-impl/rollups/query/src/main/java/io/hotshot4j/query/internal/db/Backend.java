@@ -15,27 +15,27 @@ import java.util.Optional;
  */
 record Backend(
     String place,
-    SerialTransactions atOnce,
+    SerialTransactions serialTransactions,
     PayloadStore payloads,
     Optional<DatabaseFile> file,
     Optional<Runnable> server) {
 
   static Backend inMemory() {
-    SerialTransactions atOnce =
+    SerialTransactions serialTransactions =
         new SerialTransactions(DatabaseFile.inMemory(), new SqliteDialect(Optional.empty()));
     return new Backend(
-        "memory", atOnce, PayloadStore.inTables(), Optional.empty(), Optional.empty());
+        "memory", serialTransactions, PayloadStore.inTables(), Optional.empty(), Optional.empty());
   }
 
   static Backend inDirectory(Path directory, Optional<PayloadLog> log, FileIndex.Tuning tuning) {
     DatabaseFile pool = DatabaseFile.inDirectory(directory);
-    SerialTransactions atOnce =
+    SerialTransactions serialTransactions =
         new SerialTransactions(pool, new SqliteDialect(Optional.of(pool.damage)));
     try {
       return new Backend(
           directory.toString(),
-          atOnce,
-          PayloadStore.inFiles(directory, atOnce, log, tuning),
+          serialTransactions,
+          PayloadStore.inFiles(directory, serialTransactions, log, tuning),
           Optional.of(pool),
           Optional.empty());
     } catch (RuntimeException e) {

@@ -119,7 +119,7 @@ public final class Backfill {
     this.database = database;
     this.log = height -> log.apply(height).map(Backfill::effective).or(() -> headers.apply(height));
     this.earlierTree = earlierTree;
-    database.coverage().backfills();
+    database.readGate().backfills();
   }
 
   /**
@@ -156,7 +156,7 @@ public final class Backfill {
    * @return the height below which the database needs no block of the log
    */
   public long run(long lastDecided) {
-    long openings = database.coverage().openings();
+    long openings = database.readGate().openings();
     State state = state();
     if (state.treeFrom() > lastDecided) {
       return 0; // Another sequencer's snapshot is ahead of this node's log.
@@ -164,7 +164,7 @@ public final class Backfill {
     if (state.treeFrom() != settled
         || state.isOpen()
             && (state.oldest() != filled || wantsMore && log.apply(filled - 1).isPresent())) {
-      database.coverage().reopen(); // Another sequencer may have begun the database.
+      database.readGate().reopen(); // Another sequencer may have begun the database.
       openings++;
       long before = state.oldest();
       state = fill(state);
@@ -175,7 +175,7 @@ public final class Backfill {
       settled = state.treeFrom() > state.oldest() ? link(state) : state.treeFrom();
       database.housekeeping().onRestored();
     }
-    database.coverage().restored(openings);
+    database.readGate().restored(openings);
     complete();
     return settled == NONE ? 0 : state.oldest();
   }

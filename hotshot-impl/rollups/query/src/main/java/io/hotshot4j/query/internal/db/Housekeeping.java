@@ -99,7 +99,7 @@ public final class Housekeeping implements Pruner {
   public ChainReader stored() {
     if (database.damage().isPresent()) {
       throw new QueryException(
-          database.coverage().outage().orElse("the query database is damaged"));
+          database.readGate().outage().orElse("the query database is damaged"));
     }
     return database.reader();
   }
@@ -172,7 +172,7 @@ public final class Housekeeping implements Pruner {
       return false;
     }
     long until = Math.min(from, oldest + PRUNED_AT_ONCE);
-    boolean isEarly = hasCopier && database.coverage().isRestoring();
+    boolean isEarly = hasCopier && database.readGate().isRestoring();
     if ((isEarly || !copier.allows(until, height)) && oldest >= lostUntil) {
       return false;
     }

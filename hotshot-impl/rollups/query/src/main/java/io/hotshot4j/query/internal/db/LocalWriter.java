@@ -34,15 +34,15 @@ public final class LocalWriter implements ArchiveWriter {
   private static final CompletionStage<Void> DONE = CompletableFuture.completedStage(null);
 
   private final QueryDatabase database;
-  private final LogCopier backlog;
+  private final LogCopier logCopier;
   private volatile EmptyBlockDeferringWriter direct;
 
-  LocalWriter(QueryDatabase database, LogCopier backlog) {
+  LocalWriter(QueryDatabase database, LogCopier logCopier) {
     this.database = database;
-    this.backlog = backlog;
+    this.logCopier = logCopier;
     this.direct = new EmptyBlockDeferringWriter(database);
-    backlog.standBy(BlockTree.EMPTY);
-    database.watch(backlog::failure);
+    logCopier.standBy(BlockTree.EMPTY);
+    database.watch(logCopier::failure);
   }
 
   /**
@@ -50,9 +50,9 @@ public final class LocalWriter implements ArchiveWriter {
    * fetches the payloads that it lacks.
    */
   public static LocalWriter start(QueryDatabase database, DecidedLog log, boolean retrieves) {
-    LogCopier backlog = new LogCopier(database, log, retrieves, System::nanoTime);
-    LocalWriter writer = new LocalWriter(database, backlog);
-    backlog.started();
+    LogCopier logCopier = new LogCopier(database, log, retrieves, System::nanoTime);
+    LocalWriter writer = new LocalWriter(database, logCopier);
+    logCopier.started();
     return writer;
   }
 
@@ -62,37 +62,37 @@ public final class LocalWriter implements ArchiveWriter {
         database
             .ifAvailable(() -> database.treeBelow(database.resumeFrom(lastDecided)))
             .filter(tree -> lastDecided - tree.size() <= MAX_REPLAYED);
-    if (stored.isPresent() && database.coverage().outage().isEmpty()) {
-      backlog.standBy(stored.get());
+    if (stored.isPresent() && database.readGate().outage().isEmpty()) {
+      logCopier.standBy(stored.get());
       return stored.get().size();
     }
-    if (database.coverage().outage().isEmpty()) {
+    if (database.readGate().outage().isEmpty()) {
       LOG.info(
           "filling the query database from block {} to {} in the background",
           database.height(),
           lastDecided);
     }
-    database.coverage().rebuildTo(lastDecided);
-    long resumed = backlog.resumeFrom(lastDecided);
-    backlog.takeOver();
+    database.readGate().rebuildTo(lastDecided);
+    long resumed = logCopier.resumeFrom(lastDecided);
+    logCopier.takeOver();
     return resumed;
   }
 
   @Override
   public CompletionStage<Void> begin(Block at, BlockTree below) {
-    backlog.begin(at, below);
+    logCopier.begin(at, below);
     return write(archive -> archive.begin(at, below));
   }
 
   @Override
   public CompletionStage<Void> add(DecidedBlock block) {
-    backlog.add(block);
+    logCopier.add(block);
     return write(archive -> archive.add(block));
   }
 
   @Override
   public CompletionStage<Void> addHeader(Block block, CommitProof proof) {
-    backlog.addHeader(block, proof);
+    logCopier.addHeader(block, proof);
     return write(archive -> archive.addHeader(block, proof));
   }
 
@@ -103,10 +103,10 @@ public final class LocalWriter implements ArchiveWriter {
    */
   @Override
   public CompletionStage<Void> addPayload(long height, Payload payload) {
-    return backlog.standsBy()
+    return logCopier.standsBy()
         ? write(archive -> archive.addPayload(height, payload))
-            .thenCompose(done -> backlog.standsBy() ? DONE : backlog.addPayload(height, payload))
-        : backlog.addPayload(height, payload);
+            .thenCompose(done -> logCopier.standsBy() ? DONE : logCopier.addPayload(height, payload))
+        : logCopier.addPayload(height, payload);
   }
 
   @Override
@@ -116,7 +116,7 @@ public final class LocalWriter implements ArchiveWriter {
 
   private CompletionStage<Void> write(
       Function<EmptyBlockDeferringWriter, CompletionStage<Void>> change) {
-    return backlog.standsBy() ? change.apply(direct).exceptionallyCompose(this::handOver) : DONE;
+    return logCopier.standsBy() ? change.apply(direct).exceptionallyCompose(this::handOver) : DONE;
   }
 
   private synchronized CompletionStage<Void> handOver(Throwable failure) {
@@ -125,7 +125,7 @@ public final class LocalWriter implements ArchiveWriter {
     }
     LOG.debug("continuing from the log, which reports a failure that lasts", failure);
     direct = new EmptyBlockDeferringWriter(database);
-    backlog.takeOver();
+    logCopier.takeOver();
     return DONE;
   }
 
@@ -136,12 +136,12 @@ public final class LocalWriter implements ArchiveWriter {
 
   @Override
   public long height() {
-    return backlog.height();
+    return logCopier.height();
   }
 
   @Override
   public long neededFrom() {
-    return backlog.neededFrom();
+    return logCopier.neededFrom();
   }
 
   @Override
@@ -156,17 +156,17 @@ public final class LocalWriter implements ArchiveWriter {
 
   @Override
   public BlockTree treeBelow(long height) {
-    return backlog.treeBelow(height);
+    return logCopier.treeBelow(height);
   }
 
   @Override
   public List<Long> missingPayloads(int limit) {
-    return backlog.missingPayloads(limit);
+    return logCopier.missingPayloads(limit);
   }
 
   @Override
   public void close() {
-    backlog.close();
+    logCopier.close();
     database.watch(Optional::empty);
     direct.close();
   }

@@ -234,7 +234,7 @@ public final class LogCopier implements ArchiveWriter {
   @Override
   public synchronized void expect(long lastDecided) {
     lag.require(lastDecided);
-    database.coverage().expect(lastDecided);
+    database.readGate().expect(lastDecided);
   }
 
   /**

@@ -44,7 +44,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
   final Pool pool;
   final Optional<DatabaseFile> file;
   final Optional<Scrubber> scrubber;
-  private final ReadGate coverage = new ReadGate(this);
+  private final ReadGate readGate = new ReadGate(this);
   final PayloadStore payloads;
   private final SerialTransactions serialTransactions;
   private final ChainChanges chain;
@@ -74,9 +74,9 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
   private @Nullable SqlSecondHashes secondHashes;
 
   private QueryDatabase(Backend backend) {
-    Dialect dialect = backend.atOnce().dialect();
+    Dialect dialect = backend.serialTransactions().dialect();
     this.place = backend.place();
-    this.serialTransactions = backend.atOnce();
+    this.serialTransactions = backend.serialTransactions();
     this.pool = serialTransactions.pool();
     this.payloads = backend.payloads();
     this.chain = new ChainChanges(place, dialect, payloads);
@@ -86,10 +86,10 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     this.scrubber = file.map(Scrubber::new);
     this.writer =
         new WriterThread(place, backend.server().isPresent(), () -> prepare(backend.server()));
-    this.reader = newReader(coverage::incompleteness);
-    this.served = newReader(coverage);
+    this.reader = newReader(readGate::incompleteness);
+    this.served = newReader(readGate);
     if (file.filter(DatabaseFile::wasReplaced).isPresent()) {
-      coverage.rebuild();
+      readGate.rebuild();
     }
   }
 
@@ -193,7 +193,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     DatabaseFile files = file.orElseThrow();
     housekeeping.onWriter(
         () -> {
-          coverage.rebuildTo(goal);
+          readGate.rebuildTo(goal);
           height = 0;
           oldest = 1;
           payloads.close();
@@ -261,7 +261,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
 
   /** Returns why the database cannot be used now, if it cannot. */
   public Optional<String> trouble() {
-    return writer.trouble().or(chain::mismatch).or(() -> filler.get()).or(coverage::outage);
+    return writer.trouble().or(chain::mismatch).or(() -> filler.get()).or(readGate::outage);
   }
 
   /**
@@ -325,8 +325,8 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
   }
 
   /** Returns the gate that decides whether the database may answer clients. */
-  public ReadGate coverage() {
-    return coverage;
+  public ReadGate readGate() {
+    return readGate;
   }
 
   private synchronized SqlSecondHashes secondHashes(Function<Transaction, Hash> definition) {
@@ -360,7 +360,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
 
   @Override
   public void expect(long lastDecided) {
-    coverage.expect(lastDecided);
+    readGate.expect(lastDecided);
     former.ifPresent(
         old ->
             run(
@@ -393,16 +393,16 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     return run(
         () -> {
           // During a rebuild the guard cannot look anything up.
-          if (!coverage.isRebuilding() && !housekeeping.guard().allows(height + 1, height)) {
+          if (!readGate.isRebuilding() && !housekeeping.guard().allows(height + 1, height)) {
             throw new QueryException(
                 "cannot prune the blocks up to " + height + " yet: they are still needed");
           }
-          coverage.reopen();
+          readGate.reopen();
           update(
               writing(at.height().value()),
               (connection, there) ->
                   stored.test(there.height()) ? chain.begin(connection, there, at, below) : there);
-          coverage.reopen(); // Again: a backfill may have looked before the commit.
+          readGate.reopen(); // Again: a backfill may have looked before the commit.
         });
   }
 
@@ -454,7 +454,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
    */
   private Extent update(String what, Update update) {
     Extent after =
-        atOnce(
+        atomically(
             what,
             connection -> {
               Genesis network = genesis;
@@ -493,8 +493,8 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
    * may have moved. Call it on the writer thread.
    */
   <T> T change(String what, SerialTransactions.Changes<T> changes) {
-    T result = atOnce(what, changes);
-    oldest = atOnce(what, Extent::read).oldest();
+    T result = atomically(what, changes);
+    oldest = atomically(what, Extent::read).oldest();
     return result;
   }
 
@@ -514,7 +514,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     return "cannot write block " + at + " to the query database";
   }
 
-  private <T> T atOnce(String what, SerialTransactions.Changes<T> changes) {
+  private <T> T atomically(String what, SerialTransactions.Changes<T> changes) {
     try {
       return serialTransactions.make(
           what, changes, open -> payloads.commit(open, serialTransactions.dialect()::commit));

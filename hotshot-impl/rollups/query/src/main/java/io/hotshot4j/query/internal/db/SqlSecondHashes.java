@@ -94,7 +94,7 @@ public final class SqlSecondHashes implements SecondHashes {
 
   @Override
   public Answer find(Hash hash) {
-    return database.coverage().pass(() -> lookUp(hash));
+    return database.readGate().pass(() -> lookUp(hash));
   }
 
   private Answer lookUp(Hash hash) {

@@ -65,7 +65,7 @@ class DamagedFilesTest {
   /** The query side of a node, whose background work the test runs. */
   private final class Node implements AutoCloseable {
     final QueryDatabase database;
-    final LogCopier backlog;
+    final LogCopier logCopier;
     final LocalWriter writer;
     long nanos;
 
@@ -74,8 +74,8 @@ class DamagedFilesTest {
           QueryDatabase.inDirectory(
               directory, Optional.empty(), new FileIndex.Tuning(20, Runnable::run));
       database.bind(GENESIS);
-      backlog = new LogCopier(database, log, true, () -> nanos);
-      writer = new LocalWriter(database, backlog);
+      logCopier = new LogCopier(database, log, true, () -> nanos);
+      writer = new LocalWriter(database, logCopier);
     }
 
     /** Does what the engine does at its start. */
@@ -101,11 +101,11 @@ class DamagedFilesTest {
 
     void settle() {
       nanos += TimeUnit.MINUTES.toNanos(1);
-      while (backlog.step()) {
+      while (logCopier.step()) {
         // Until it has caught up.
       }
       assertEquals(Optional.empty(), database.trouble());
-      assertTrue(backlog.standsBy());
+      assertTrue(logCopier.standsBy());
     }
 
     @Override
@@ -293,7 +293,7 @@ class DamagedFilesTest {
       }
       Files.delete(directory);
       node.scrub();
-      node.backlog.step();
+      node.logCopier.step();
       assertTrue(node.database.damage().isPresent() && Files.notExists(directory));
 
       log.hasItsFiles = true;
@@ -385,8 +385,8 @@ class DamagedFilesTest {
     try (Node node = new Node(directory).start()) {
       node.decide(2 * BLOCKS);
       assertTrue(node.database.trouble().orElseThrow().contains(".run is damaged"));
-      assertTrue(node.backlog.step());
-      assertTrue(node.backlog.step());
+      assertTrue(node.logCopier.step());
+      assertTrue(node.logCopier.step());
       node.decide(1);
       assertEquals(
           Optional.of("the query database is being rebuilt from the chain: it has block 32 of 90"),
@@ -452,7 +452,7 @@ class DamagedFilesTest {
         Connection connection = node.database.pool.getConnection()) {
       Sql.update(connection, "ALTER TABLE totals RENAME TO gone");
       node.decide(3);
-      assertFalse(node.backlog.step());
+      assertFalse(node.logCopier.step());
       assertTrue(node.database.trouble().isPresent());
       Sql.update(connection, "ALTER TABLE gone RENAME TO totals");
       node.settle();
@@ -538,7 +538,7 @@ class DamagedFilesTest {
       log.save(node.database.treeBelow(90));
     }
     try (Node node = new Node(temporary.resolve("new"))) {
-      node.database.coverage().expect(log.blocks::size, false);
+      node.database.readGate().expect(log.blocks::size, false);
       assertTrue(node.database.served().incompleteness().isPresent());
       assertEquals(90, node.writer.resumeFrom(log.blocks.size()));
       node.start();

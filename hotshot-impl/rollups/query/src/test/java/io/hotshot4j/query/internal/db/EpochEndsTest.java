@@ -122,11 +122,11 @@ class EpochEndsTest {
   @Test
   void aBacklogRefillsTheEndsWithTheBlocks() throws SQLException {
     try (QueryDatabase database = kind.fresh();
-        LogCopier backlog = new LogCopier(database, log, true, () -> 0)) {
+        LogCopier logCopier = new LogCopier(database, log, true, () -> 0)) {
       database.bind(GENESIS);
-      backlog.follow(chain.epochs());
-      log.blocks.forEach(backlog::add);
-      assertTrue(backlog.step());
+      logCopier.follow(chain.epochs());
+      log.blocks.forEach(logCopier::add);
+      assertTrue(logCopier.step());
       assertHasEnds(database);
       try (Connection connection = database.pool.getConnection();
           Statement statement = connection.createStatement()) {
@@ -135,7 +135,7 @@ class EpochEndsTest {
         }
       }
       database.refresh();
-      assertTrue(backlog.step());
+      assertTrue(logCopier.step());
       log.requireAllIn(database);
       assertHasEnds(database);
     }

@@ -25,9 +25,9 @@ class LogCopierTest {
   private final SampleLog log = new SampleLog();
   private final QueryDatabase database = QueryDatabase.inMemory();
   private long nanos;
-  private final LogCopier backlog = backlog();
+  private final LogCopier logCopier = logCopier();
 
-  private LogCopier backlog() {
+  private LogCopier logCopier() {
     database.bind(GENESIS);
     return new LogCopier(database, log, true, () -> nanos);
   }
@@ -38,7 +38,7 @@ class LogCopierTest {
   }
 
   private void work() {
-    for (int steps = 0; backlog.step(); steps++) {
+    for (int steps = 0; logCopier.step(); steps++) {
       assertTrue(steps < 10_000, "the work ends");
     }
   }
@@ -67,23 +67,23 @@ class LogCopierTest {
   }
 
   private void requireTrouble(String part) {
-    assertTrue(backlog.trouble().orElse("").contains(part), backlog.trouble().toString());
+    assertTrue(logCopier.trouble().orElse("").contains(part), logCopier.trouble().toString());
   }
 
   @Test
   void refillsADatabaseThatLostBlocks() throws SQLException {
-    log.decide(7, backlog);
+    log.decide(7, logCopier);
     work();
     dump();
-    log.decide(13, backlog);
+    log.decide(13, logCopier);
     work();
     restore();
-    log.decide(1, backlog);
-    assertTrue(backlog.step());
+    log.decide(1, logCopier);
+    assertTrue(logCopier.step());
     requireTrouble("it has block 7 of 21");
     work();
     log.requireAllIn(database);
-    assertEquals(Optional.empty(), backlog.trouble());
+    assertEquals(Optional.empty(), logCopier.trouble());
   }
 
   /** Submitters wait for these reports. */
@@ -94,15 +94,15 @@ class LogCopierTest {
     }
     List<Long> reported = new CopyOnWriteArrayList<>();
     database.reader().onTransactions((height, transactions) -> reported.add(height));
-    log.blocks.forEach(backlog::add);
-    log.decide(1, backlog);
+    log.blocks.forEach(logCopier::add);
+    log.decide(1, logCopier);
     work();
     assertEquals(List.of(1L, 2L, 3L, 4L, 5L, 6L), reported);
   }
 
   @Test
   void refillsAnEmptiedDatabaseOnAnIdleChain() throws SQLException {
-    log.decide(9, backlog);
+    log.decide(9, logCopier);
     work();
     forEachTable("DELETE FROM @");
     database.refresh();
@@ -113,29 +113,29 @@ class LogCopierTest {
 
   @Test
   void isNotReadyFromFallingBehindUntilItHasCaughtUp() {
-    log.decide(3, backlog);
-    assertEquals(Optional.empty(), backlog.trouble());
+    log.decide(3, logCopier);
+    assertEquals(Optional.empty(), logCopier.trouble());
     nanos += Lag.LIMIT.toNanos() + 1;
-    log.decide(3 * LogCopier.BLOCKS_AT_ONCE - 3, backlog);
+    log.decide(3 * LogCopier.BLOCKS_AT_ONCE - 3, logCopier);
     for (int step = 0; step < 3; step++) {
       requireTrouble("it has block " + step * LogCopier.BLOCKS_AT_ONCE + " of");
-      backlog.step();
+      logCopier.step();
     }
-    assertEquals(Optional.empty(), backlog.trouble());
+    assertEquals(Optional.empty(), logCopier.trouble());
   }
 
   @Test
   void anotherChainInTheDatabaseIsReportedAndStopsNothing() throws SQLException {
     database.add(new SampleChain().next(transaction(1, "fork"))).toCompletableFuture().join();
-    log.decide(3, backlog);
+    log.decide(3, logCopier);
     work();
     requireTrouble("but the network decided");
     assertEquals(1, database.reader().height());
-    log.decide(3, backlog);
+    log.decide(3, logCopier);
     forEachTable("DELETE FROM @");
     work();
     log.requireAllIn(database);
-    assertEquals(Optional.empty(), backlog.trouble());
+    assertEquals(Optional.empty(), logCopier.trouble());
   }
 
   @Test
@@ -143,13 +143,13 @@ class LogCopierTest {
     log.hasPayloads = false;
     for (int i = 0; i < 5; i++) {
       DecidedBlock block = log.decide();
-      backlog.addHeader(block.block(), block.proof());
+      logCopier.addHeader(block.block(), block.proof());
     }
     work();
     dump();
-    backlog.addPayload(2, log.blocks.get(1).payload());
+    logCopier.addPayload(2, log.blocks.get(1).payload());
     work();
-    assertEquals(List.of(1L, 3L, 4L, 5L), backlog.missingPayloads(10));
+    assertEquals(List.of(1L, 3L, 4L, 5L), logCopier.missingPayloads(10));
     restore();
     log.hasPayloads = true;
     pass(Duration.ofSeconds(10));
@@ -158,9 +158,9 @@ class LogCopierTest {
 
   @Test
   void aGapThatTheLogCannotFillIsFirstLeftToOthers() {
-    log.decide(2, backlog);
+    log.decide(2, logCopier);
     work();
-    log.decide(8, backlog);
+    log.decide(8, logCopier);
     log.lowest = 6;
     work();
     pass(Duration.ofNanos(LogCopier.GAP_TIMEOUT - 1));
@@ -169,7 +169,7 @@ class LogCopierTest {
     pass(Duration.ofNanos(1));
     assertEquals(1, database.oldest());
     pass(Duration.ofNanos(LogCopier.GAP_TIMEOUT));
-    log.decide(1, backlog);
+    log.decide(1, logCopier);
     work();
     assertEquals(11, database.oldest());
     assertEquals(
@@ -178,13 +178,13 @@ class LogCopierTest {
 
   @Test
   void blocksAreNotDiscardedOnAnOutdatedHeight() throws SQLException {
-    log.decide(6, backlog);
+    log.decide(6, logCopier);
     work();
     dump();
     forEachTable("DELETE FROM @");
     database.refresh();
     log.lowest = 5;
-    log.decide(2, backlog);
+    log.decide(2, logCopier);
     work();
     restore();
     pass(Duration.ofNanos(LogCopier.GAP_TIMEOUT));
@@ -194,11 +194,11 @@ class LogCopierTest {
 
   @Test
   void resumesFromTheSavedTreeIfTheLogConfirmsIt() {
-    log.decide(5, backlog);
+    log.decide(5, logCopier);
     pass(Duration.ofSeconds(10));
-    log.decide(2, backlog);
+    log.decide(2, logCopier);
     pass(Duration.ofSeconds(10));
-    assertEquals(7, backlog().resumeFrom(7));
+    assertEquals(7, logCopier().resumeFrom(7));
     try (QueryDatabase empty = QueryDatabase.inMemory()) {
       LogCopier restarted = new LogCopier(empty, log, true, () -> nanos);
       assertEquals(5, restarted.resumeFrom(7));
@@ -213,11 +213,11 @@ class LogCopierTest {
   void noTreeIsSavedAboveAMissingPayload() {
     log.hasPayloads = false;
     DecidedBlock block = log.decide();
-    backlog.addHeader(block.block(), block.proof());
+    logCopier.addHeader(block.block(), block.proof());
     pass(Duration.ofSeconds(10));
     pass(Duration.ofSeconds(10));
     assertEquals(Optional.empty(), log.saved);
-    backlog.addPayload(1, block.payload());
+    logCopier.addPayload(1, block.payload());
     pass(Duration.ofSeconds(10));
     assertEquals(1, log.saved.orElseThrow().size());
   }

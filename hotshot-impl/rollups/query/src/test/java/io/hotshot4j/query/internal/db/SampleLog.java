@@ -33,9 +33,9 @@ final class SampleLog implements DecidedLog {
   void decide(int count, LogCopier... backlogs) {
     for (int i = 0; i < count; i++) {
       DecidedBlock block = decide();
-      for (LogCopier backlog : backlogs) {
+      for (LogCopier logCopier : backlogs) {
         assertEquals(
-            "done", backlog.add(block).thenApply(x -> "done").toCompletableFuture().getNow("not"));
+            "done", logCopier.add(block).thenApply(x -> "done").toCompletableFuture().getNow("not"));
       }
     }
   }

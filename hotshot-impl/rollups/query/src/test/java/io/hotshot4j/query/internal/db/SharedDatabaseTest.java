@@ -53,12 +53,12 @@ class SharedDatabaseTest {
     }
   }
 
-  private static void awaitTrouble(LogCopier backlog, String part) {
-    await(() -> backlog.trouble().orElse("").contains(part));
+  private static void awaitTrouble(LogCopier logCopier, String part) {
+    await(() -> logCopier.trouble().orElse("").contains(part));
   }
 
-  private void awaitAll(QueryDatabase database, LogCopier backlog) {
-    await(() -> database.height() == blocks.size() && backlog.trouble().isEmpty());
+  private void awaitAll(QueryDatabase database, LogCopier logCopier) {
+    await(() -> database.height() == blocks.size() && logCopier.trouble().isEmpty());
     log.requireAllIn(database);
   }
 
@@ -147,21 +147,21 @@ class SharedDatabaseTest {
       String url = relay.instead(server.schema("t_cut"));
       relay.cut();
       try (QueryDatabase database = open(QueryUrls.parse(url, Optional.empty()));
-          LogCopier backlog = LogCopier.start(database, log, true)) {
-        assertEquals(0, backlog.resumeFrom(0));
-        assertEquals(List.of(), backlog.missingPayloads(1));
-        log.decide(20, backlog);
-        assertTrue(backlog.trouble().orElseThrow().startsWith("cannot use the query database"));
+          LogCopier logCopier = LogCopier.start(database, log, true)) {
+        assertEquals(0, logCopier.resumeFrom(0));
+        assertEquals(List.of(), logCopier.missingPayloads(1));
+        log.decide(20, logCopier);
+        assertTrue(logCopier.trouble().orElseThrow().startsWith("cannot use the query database"));
         QueryException e = assertThrows(QueryException.class, () -> database.reader().blockAt(1));
         assertTrue(e.isTransient());
         relay.restore();
-        awaitAll(database, backlog);
+        awaitAll(database, logCopier);
 
         relay.freeze();
-        log.decide(20, backlog);
+        log.decide(20, logCopier);
         await(() -> database.trouble().isPresent());
         relay.restore();
-        awaitAll(database, backlog);
+        awaitAll(database, logCopier);
       }
     }
   }
