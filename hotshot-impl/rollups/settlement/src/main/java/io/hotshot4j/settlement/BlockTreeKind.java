@@ -17,7 +17,10 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** A sequencer's chain or an EVM chain, whose contracts check proofs in the tree of its blocks. */
+/**
+ * The {@link ChainKind} of a sequencer network or an EVM chain, whose L1 contracts verify Merkle
+ * proofs in the tree of all its blocks.
+ */
 final class BlockTreeKind implements ChainKind {
   private final Settlement settlement;
   private final L1Client l1;
@@ -50,8 +53,9 @@ final class BlockTreeKind implements ChainKind {
   }
 
   /**
-   * Measures withdrawals by block height. Any transaction may be a withdrawal, which becomes
-   * claimable once a state at or above its height is posted.
+   * Returns the progress of withdrawals as block heights, given the light client's height. Any
+   * transaction may be a withdrawal, which becomes claimable once a state at or above its height is
+   * posted to L1.
    */
   @Override
   public Withdrawals withdrawals(long posted) throws IOException {

@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads the contracts on L1, and raises alarms if no payer is posting states or confirming messages
- * and withdrawals. One thread checks, and any may call {@link #stateAge}.
+ * Reads the contracts on L1, and raises alarms if no node is posting states to the light client, or
+ * confirming delivered messages and withdrawals. One thread checks, and any may call {@link
+ * #stateAge}.
  */
 final class ContractCheck {
   private static final Duration WITHDRAWAL_TIME = Duration.ofMinutes(10);
@@ -25,7 +26,7 @@ final class ContractCheck {
   private final Scheduler time;
   private final Alarms alarms;
 
-  /** The time that payers get before an alarm is raised: three rounds of a writer. */
+  /** How long a problem may last before its alarm is raised: 3 intervals between posts to L1. */
   private final Duration gracePeriod;
 
   private volatile long stateMillis;
@@ -42,7 +43,10 @@ final class ContractCheck {
     this.gracePeriod = settings.round().multipliedBy(3);
   }
 
-  /** Reads the contracts, and returns whether something seems wrong. */
+  /**
+   * Reads the L1 contracts and updates the alarms. Returns whether it found a problem, even one
+   * that has not lasted long enough for an alarm.
+   */
   boolean run(Optional<Settling.Terms> terms, Optional<ChainKind> kind, long decided)
       throws IOException, InterruptedException {
     hasFinding = false;
@@ -103,8 +107,8 @@ final class ContractCheck {
   }
 
   /**
-   * Raises an alarm if withdrawals stay unconfirmed too long. A busy chain always has unconfirmed
-   * ones, so this times one until it is confirmed, and then the newest.
+   * Raises an alarm if withdrawals stay unconfirmed on L1 for too long. A busy chain always has
+   * unconfirmed ones, so this times one until it is confirmed, and then the newest.
    */
   private void checkWithdrawals(ChainKind.Withdrawals now, Duration window) {
     if (now.confirmed() >= awaited) {

@@ -29,23 +29,24 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Connects one node to Ethereum (L1). It reads an inbox or bridge, signs states for the light
- * client, follows a stake table and, with a payer, posts those states. Thread-safe.
+ * Connects one node to Ethereum (L1). It reads messages from an inbox or bridge contract, signs
+ * states for the light client contract and takes the members from a {@link StakeTable}. With a
+ * {@linkplain Builder#payer paying account}, it also posts those states. Thread-safe.
  *
  * <pre>{@code
  * Ethereum ethereum = Ethereum.builder(providers).bridge(address).payer(secret).build();
  * builder.with(ethereum); // A Node.Builder or a StateBuilder
  * }</pre>
  *
- * <p>The application gets its entries from {@link NodeRun#l1Source}. The node's {@link Settlement}
- * supplies the root to sign and the Ethereum key; a node without one gets the default. A node with
- * a bridge or a stake table also gets {@link Members} unless it has them, so all other nodes of its
- * network need them too. {@link #find} returns these two once the node has started, and the {@link
- * L1Follower}. The order of the node's extensions does not matter.
+ * <p>The application gets the L1 messages from {@link NodeRun#l1Source}. The node's {@link
+ * Settlement} supplies the root to sign and the Ethereum key; a node without one gets the default.
+ * A node with a bridge or a stake table also gets {@link Members} unless it has them, so all other
+ * nodes of its network need them too. {@link #find} returns these two once the node has started,
+ * and the {@link L1Follower}. The order of the node's extensions does not matter.
  *
  * <p>Trouble with L1 is retried and shown in {@link #status}. It affects neither consensus nor
- * readiness, unless the node is {@linkplain EthereumStatus.Cause#SIGNING_HELD held}. Messages
- * contain neither the payer's secret nor more of a URL than its host and port.
+ * readiness, unless the node is {@linkplain EthereumStatus.Cause#SIGNING_HELD barred from signing}.
+ * Logs and errors contain neither the payer's secret nor more of a URL than its host and port.
  */
 public final class Ethereum implements NodeExtension {
   private final L1Client l1;
@@ -209,9 +210,10 @@ public final class Ethereum implements NodeExtension {
     }
 
     /**
-     * Follows a bridge, which the first batch fixes for good. An EVM chain also needs {@link
-     * #allowBridge}. For the claims of a state machine, use {@code Rollup}. A plain inbox is
-     * refused.
+     * Sets the bridge contract from which the chain reads deposits and messages. The choice is
+     * permanent once a block has included a batch from L1. An EVM chain also needs {@link
+     * #allowBridge}. To build withdrawal claims for a state machine, use {@code Rollup}. An inbox
+     * contract that is not a bridge is refused.
      */
     public Builder bridge(String address) {
       inbox(EthereumAddress.parse("the bridge", address).toString());
@@ -219,7 +221,10 @@ public final class Ethereum implements NodeExtension {
       return this;
     }
 
-    /** Follows an inbox instead of a {@link #bridge}. The first batch fixes it for good. */
+    /**
+     * Sets an inbox contract, a queue of messages from L1 to the chain, to read instead of a {@link
+     * #bridge}. The choice is permanent once a block has included a batch from L1.
+     */
     public Builder inbox(String address) {
       posting.inbox(address);
       isBridge = false;
@@ -227,12 +232,13 @@ public final class Ethereum implements NodeExtension {
     }
 
     /**
-     * Allows the bridge of an EVM chain, also as the {@link #inbox}. The node's {@link Settlement}
-     * needs the root and the paths of the block tree.
+     * Lets an EVM chain use a bridge contract, even one that is set with {@link #inbox}. The node's
+     * {@link Settlement} must be built with {@link Settlement.Builder#root} and {@link
+     * Settlement.Builder#paths} for the Merkle tree of the chain's blocks.
      *
      * @param objection returns why a genuine bridge must not be followed, or empty. It must ask
-     *     {@code EngineClient.objectionToExit}, and should check that a bridge that is not active
-     *     yet holds enough ether for the chain's coins
+     *     {@code EngineClient.objectionToExit}, and should check that a bridge that the chain does
+     *     not use yet holds enough ether for the chain's coins
      */
     public Builder allowBridge(Function<L1Bridge, Optional<String>> objection) {
       bridgeCheck = Optional.of(objection);
@@ -240,8 +246,9 @@ public final class Ethereum implements NodeExtension {
     }
 
     /**
-     * Accepts a bridge that trusts the members from an earlier epoch on. It is needed only if the
-     * members have changed between the deployment and the first batch from L1.
+     * Accepts a bridge whose light client starts with the committee of this earlier epoch, and so
+     * trusts its members. It is needed only if the members have changed between the bridge's
+     * deployment and the first block with data from L1.
      */
     public Builder trustedEpoch(Epoch first) {
       trusted = Optional.of(first);
@@ -249,23 +256,28 @@ public final class Ethereum implements NodeExtension {
     }
 
     /**
-     * Settles on this light client from the start. The default is that of the bridge or inbox, from
-     * the chain's first batch on.
+     * Sets the light client contract that the node follows, and posts states to, from its start. By
+     * default it uses that of the bridge or inbox, once a block has included data from L1.
      */
     public Builder lightClient(String address) {
       posting.address = Optional.of(EthereumAddress.parse("the light client", address));
       return this;
     }
 
-    /** Takes the members from a stake table, as {@link StakedMembers} describes. */
+    /**
+     * Takes the members and their stakes from the {@link StakeTable} contract at this address, as
+     * {@link StakedMembers} describes.
+     */
     public Builder stakeTable(String address) {
       table = Optional.of(EthereumAddress.parse("the stake table", address));
       return this;
     }
 
     /**
-     * Makes this node post states and confirm deliveries. At least one node must, or a bridge never
-     * opens. Each needs its own account, from which nothing else may send.
+     * Sets the L1 account with which this node posts states to the light client, and confirms to
+     * the inbox or bridge that its messages were delivered. At least one node needs one, or a
+     * bridge never accepts deposits. Each node needs its own account, from which nothing else may
+     * send.
      *
      * @param secret a private key in hex, or a mnemonic, whose first account is used
      */
@@ -275,8 +287,8 @@ public final class Ethereum implements NodeExtension {
     }
 
     /**
-     * Posts states at a fixed interval, as {@link LightClient.Builder#interval} does. Set it on
-     * nodes without a payer too, so that they know when a state is late.
+     * Posts states to L1 at a fixed interval, as {@link LightClient.Builder#interval} does. Set it
+     * on nodes without a {@link #payer} too, so that they know when a state is late.
      */
     public Builder interval(Duration period) {
       posting.interval(period);
@@ -293,30 +305,33 @@ public final class Ethereum implements NodeExtension {
     }
 
     /**
-     * Sets the most gas to spend in 24 hours (default 500,000,000). A node with a home keeps the
-     * count across restarts; any other counts from its start.
+     * Sets the most gas that the {@link #payer} spends in 24 hours (default 500,000,000). A node
+     * with a data directory keeps the count across restarts; any other counts from its start.
      */
     public Builder gasPerDay(long gas) {
       posting.gasPerDay(gas);
       return this;
     }
 
-    /** Sets the gas price in wei above which posting waits (default 500 gwei). */
+    /** Sets the gas price in wei above which the node delays posting to L1 (default 500 gwei). */
     public Builder maxGasPrice(long wei) {
       posting.maxGasPrice(wei);
       return this;
     }
 
     /**
-     * Asks sequencers for missing signatures, as {@link LightClient.Builder#changingSequencers}
-     * does.
+     * Sets the API URLs of sequencer nodes to ask for state signatures that do not arrive over the
+     * node's transport, as {@link LightClient.Builder#changingSequencers} does.
      */
     public Builder sequencers(Supplier<List<URI>> urls) {
       posting.changingSequencers(urls);
       return this;
     }
 
-    /** Sets a callback for the settled height: when a run first reads it, and whenever it rises. */
+    /**
+     * Sets a callback that receives the light client's height in L1's finalized block: when it is
+     * first read after each start of the node, and whenever it rises.
+     */
     public Builder onSettled(Consumer<BlockHeight> callback) {
       posting.onSettled(callback);
       return this;

@@ -11,7 +11,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 
-/** Turns a status into numbers. {@code hotshot-micrometer} has their descriptions. */
+/**
+ * Converts an {@link EthereumStatus} to named metric values. The module {@code hotshot-micrometer}
+ * has their descriptions.
+ */
 final class EthereumMetrics {
   private final Map<String, Double> values = new TreeMap<>();
 

@@ -16,9 +16,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The chain of a node's latest run, as the readers and writers of a light client see it.
+ * Gives the code that reads or updates the light client access to a node's current chain, across
+ * restarts of the engine.
  *
- * @param isForWriter whether the chain is unavailable while the node is held
+ * @param isForWriter whether {@link #chain} throws while the node may not sign for L1
  */
 record GuardedChain(Settlement node, LightClient.Settings settings, boolean isForWriter)
     implements SettledHeights.Source {
@@ -44,7 +45,8 @@ record GuardedChain(Settlement node, LightClient.Settings settings, boolean isFo
   }
 
   /**
-   * Returns a thread, not yet started, that reads L1 for the node's {@code ChainGuard}.
+   * Returns a thread, not yet started, that compares the light clients on L1 with the node's chain,
+   * so that {@code ChainGuard} can stop or resume signing.
    *
    * @param idle the pause between rounds while there is nothing to check
    */

@@ -52,13 +52,14 @@ import java.util.function.LongSupplier;
 
 /**
  * Deploys and calls a network's contracts on Ethereum (L1) from outside a node: its light client,
- * its inbox, and the bridge of an EVM chain. Addresses are {@code 0x} and 40 hexadecimal digits.
+ * its inbox (a queue of messages from L1), and the bridge of an EVM chain. Addresses are {@code 0x}
+ * and 40 hexadecimal digits.
  *
  * <p>Requests are retried, and fail over among the providers. A method that pays waits until its
  * transactions are mined, and names their hashes if it fails after sending. Repeating the failed
  * call on the same object resumes it. It pays at most 500 gwei for gas and writes no file, unless
- * it has other {@link PaymentOptions}. Messages contain neither the payer's secret nor more of a
- * URL than its host and port. Not thread-safe.
+ * it has other {@link PaymentOptions}. Logs and errors contain neither the payer's secret nor more
+ * of a URL than its host and port. Not thread-safe.
  */
 public final class L1Contracts implements AutoCloseable {
 
@@ -71,7 +72,7 @@ public final class L1Contracts implements AutoCloseable {
     this.sender = sender;
   }
 
-  /** Returns contracts that can only be read. It sends no request. */
+  /** Returns a read-only client for the L1 contracts. It sends no request. */
   public static L1Contracts connect(List<URI> providers) {
     return new L1Contracts(L1Client.open(providers), Optional.empty());
   }
@@ -82,7 +83,7 @@ public final class L1Contracts implements AutoCloseable {
   }
 
   /**
-   * Returns contracts with an account that pays. It sends no request.
+   * Returns a client that pays for its L1 transactions from an account. It sends no request.
    *
    * @param payer a private key in hex, or a mnemonic, whose first account is used
    * @param notices receives lines for the user, with each transaction's hash before it is awaited
@@ -97,8 +98,8 @@ public final class L1Contracts implements AutoCloseable {
   }
 
   /**
-   * Like {@link #connect(List, String, Consumer)}, with a journal or another limit on the gas
-   * price.
+   * Like {@link #connect(List, String, Consumer)}, with options such as a file that records
+   * payments across crashes, or another limit on the gas price.
    */
   public static L1Contracts connect(
       List<URI> providers, String payer, Consumer<String> notices, PaymentOptions options) {
@@ -116,7 +117,10 @@ public final class L1Contracts implements AutoCloseable {
     return new L1Contracts(l1, Optional.of(Sender.wallet(l1, account, notices, options)));
   }
 
-  /** Returns the connection, which other objects can share until its owner is closed. */
+  /**
+   * Returns the connection to L1, which other objects can share until the object that opened it is
+   * closed.
+   */
   public L1Connection connection() {
     return l1;
   }
@@ -145,7 +149,8 @@ public final class L1Contracts implements AutoCloseable {
   }
 
   /**
-   * Deploys a light client that trusts no members before these, and returns its address.
+   * Deploys a light client contract that starts with the committee {@code first}, and so trusts no
+   * earlier one. Returns its address.
    *
    * @param nodes API URLs of nodes, which are asked for the committee of an epoch after the first
    * @throws IllegalArgumentException if too few of the members have Ethereum addresses
@@ -161,9 +166,10 @@ public final class L1Contracts implements AutoCloseable {
   }
 
   /**
-   * Deploys an inbox, and returns its address.
+   * Deploys an inbox contract, which queues messages from L1 to the chain, and returns its address.
    *
-   * @param lightClient with it, deliveries can be confirmed on L1
+   * @param lightClient the light client against which the delivery of messages can be confirmed on
+   *     L1, if any
    * @param step members read up to L1 blocks whose numbers are multiples of this, 1 to 1,024
    */
   public String deployInbox(Hash genesis, Optional<String> lightClient, long step)
@@ -176,15 +182,17 @@ public final class L1Contracts implements AutoCloseable {
   }
 
   /**
-   * Returns the bridge of an EVM chain, which may exist already, after checking that members could
-   * activate it. It pays nothing. The caller must check that the chain follows no inbox yet, and
-   * has no code at the exit address.
+   * Computes the addresses and settings of an EVM chain's bridge, which may exist already, and
+   * checks that the members would accept it. It pays nothing. The caller must check that the chain
+   * reads no inbox contract yet, and has no code at the bridge's exit address, to which withdrawals
+   * are sent.
    *
    * @param epochs the chain's members, from the first epoch to the current one
    * @param height gives the height of the chain's latest block
    * @param nodes as for {@link #deployLightClient}
    * @param first the light client's first epoch; empty for the current one, which is refused if the
    *     bridge of an earlier one has funds
+   * @param step as for {@link #deployInbox}
    * @param window how long a message may be unconfirmed before deposits are refused, 1 s to 30 days
    */
   public L1Bridge planBridge(
@@ -218,8 +226,9 @@ public final class L1Contracts implements AutoCloseable {
   }
 
   /**
-   * Creates a planned bridge and its light client, and funds it. It pays only for what is missing,
-   * so it is safe to repeat. It refuses a bridge that has opened.
+   * Deploys and funds the bridge that {@link #planBridge} has returned, with its light client. It
+   * pays only for what is missing, so it is safe to repeat. It refuses a bridge that {@linkplain
+   * #isOpen has opened}.
    *
    * @param first the members of the light client's first epoch
    * @param funding the wei that the bridge must hold to cover the chain's coins
@@ -244,7 +253,10 @@ public final class L1Contracts implements AutoCloseable {
             });
   }
 
-  /** Returns the API URLs in the recent seals of a network's stake table, the latest first. */
+  /**
+   * Returns the API URLs that members have registered in a network's {@link StakeTable} contract.
+   * They come from its recent snapshots, the latest first.
+   */
   public List<String> memberUrls(String table, Hash genesis) throws IOException {
     return tables
         .computeIfAbsent(
@@ -252,22 +264,28 @@ public final class L1Contracts implements AutoCloseable {
         .read();
   }
 
-  /** Returns a bridge's exit address, to which withdrawals are sent; empty for a plain inbox. */
+  /**
+   * Returns the address on the EVM chain to which users transfer ether to withdraw it through a
+   * bridge; empty if the contract is an inbox and not a bridge.
+   */
   public Optional<String> exit(String inbox) throws IOException {
     return queue(inbox).exit().map(EthereumAddress::toString);
   }
 
-  /** Sends a message of 1 to 4,096 bytes to an inbox, and returns the transaction's hash. */
+  /**
+   * Sends a message of 1 to 4,096 bytes to the chain through an inbox contract, and returns the
+   * transaction's hash.
+   */
   public Hash send(String inbox, long namespace, Bytes data)
       throws IOException, InterruptedException {
     return transact(inbox, InboxContract.send(namespace, data));
   }
 
   /**
-   * Returns whether the bridge that a chain follows has opened, which withdrawals need. Deposits
-   * also depend on {@link #whyClosed}.
+   * Returns whether the chain's bridge has opened, that is, has received its first proof of a
+   * delivered message. Withdrawals need that. Deposits also depend on {@link #whyClosed}.
    *
-   * @param position the chain's position, from a node that you trust
+   * @param position how far the chain has read the bridge, from a node that you trust
    * @param finalized whether the opening must be final, as it should be before a withdrawal
    * @throws IOException also if this L1 lacks the position's block
    */
@@ -285,8 +303,9 @@ public final class L1Contracts implements AutoCloseable {
   }
 
   /**
-   * Returns why {@link #deposit} is not possible now: the bridge has not opened, a message is
-   * overdue, or the chain's newest state on L1 is older than the bridge's window, by L1's clock.
+   * Returns why {@link #deposit} is not possible now, or empty if it is. Either the bridge has not
+   * {@linkplain #isOpen opened}, or its time limit (window) has passed for confirming a message or,
+   * by L1's clock, since the chain's newest state on L1.
    */
   public Optional<String> whyClosed(String bridge) throws IOException {
     InboxContract queue = requireBridge(bridge);
@@ -341,11 +360,12 @@ public final class L1Contracts implements AutoCloseable {
   }
 
   /**
-   * Returns the position just after the message or deposit of a transaction. A chain has delivered
-   * it once its own {@code next} is as high.
+   * Returns the position in the inbox's queue just after the message or deposit that an L1
+   * transaction has sent. The chain has delivered that message once its own {@link L1Position#next}
+   * is as high.
    *
    * @param finalized whether its block must be final; until then, a reorganization can change it
-   * @throws IOException also if the transaction is not that far yet
+   * @throws IOException also if the transaction is not mined yet, or not final although it must be
    * @throws IllegalArgumentException if it has sent nothing to this inbox
    */
   public L1Position positionAfter(String inbox, Hash transaction, boolean finalized)
@@ -384,8 +404,8 @@ public final class L1Contracts implements AutoCloseable {
   }
 
   /**
-   * Returns the height that the light client of a bridge or an {@code ExecutionBlocks} contract
-   * has; 0 if none.
+   * Returns the height of the newest state in the light client that a bridge or an {@code
+   * ExecutionBlocks} contract uses; 0 if it has none.
    *
    * @param l1Block the number of a recent L1 block, so that all steps of a proof see one state
    */
@@ -397,8 +417,9 @@ public final class L1Contracts implements AutoCloseable {
   }
 
   /**
-   * Has an {@code ExecutionBlocks} contract verify that a settled block commits to an execution
-   * block's hash, and returns the data of that call. It pays nothing.
+   * Simulates the call with which an {@code ExecutionBlocks} contract verifies that a HotShot
+   * block, at or below the light client's height, commits to an EVM block's hash. Returns the call
+   * data, and pays nothing.
    *
    * @param top the block at the {@link #settledHeight} in {@code l1Block}
    * @param path the encoded {@code BlockProof} that {@code block} is below it; empty if they are
@@ -429,8 +450,8 @@ public final class L1Contracts implements AutoCloseable {
   }
 
   /**
-   * Has a bridge verify a transfer to its exit address, like {@link #proveExecution}, and returns
-   * the claim for {@link #withdraw}.
+   * Simulates a withdrawal from a bridge, like {@link #proveExecution}, and returns the call data
+   * for {@link #withdraw}. The call proves a transfer to the bridge's {@link #exit} address.
    *
    * @param entry the transfer in the block's payload
    * @param proof its encoded {@code TransactionProof}
@@ -458,12 +479,18 @@ public final class L1Contracts implements AutoCloseable {
     }
   }
 
-  /** Has a bridge pay a transfer to its signer, and returns the L1 transaction's hash. */
+  /**
+   * Sends a withdrawal claim from {@link #proveTransfer} to a bridge, which pays the transfer's
+   * signer. Returns the L1 transaction's hash.
+   */
   public Hash withdraw(String bridge, Bytes claim) throws IOException, InterruptedException {
     return transact(bridge, claim);
   }
 
-  /** Returns whether a bridge has paid the transfer with this Ethereum hash. */
+  /**
+   * Returns whether a bridge has paid out the withdrawal whose transfer on the EVM chain has this
+   * transaction hash.
+   */
   public boolean isPaid(String bridge, Hash transfer) throws IOException {
     return queue(bridge).isPaid(transfer);
   }

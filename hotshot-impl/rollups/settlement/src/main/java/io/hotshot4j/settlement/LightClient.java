@@ -37,10 +37,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the network's light client contract on L1 and, with a payer, posts finalized states to
- * it. Failures are logged, shown in {@link #problem} or the {@link #writer}'s status, and retried.
- * Messages contain neither the payer's secret nor more of a URL than its host and port. {@link
- * Ethereum} runs one itself, and also reports what other payers fail to do. Thread-safe.
+ * Follows the network's light client contract on L1 and, with a {@linkplain Builder#payer paying
+ * account}, posts finalized states to it. Failures are logged, shown in {@link #problem} or the
+ * {@link #writer}'s status, and retried. Logs and errors contain neither the payer's secret nor
+ * more of a URL than its host and port. {@link Ethereum} runs one itself, and also reports when
+ * other nodes fail to post. Thread-safe.
  */
 public final class LightClient implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LightClient.class);
@@ -52,16 +53,20 @@ public final class LightClient implements AutoCloseable {
   private final ChainGuard guard;
 
   /**
-   * The progress of the writer.
+   * The progress of this node in posting states to the light client contract.
    *
    * @param height the contract's height in the latest L1 block; 0 if unknown
    * @param states the states that it has posted since its start
    * @param gasLastDay the gas of the last 24 hours, which counts against the daily limit
-   * @param problem why it cannot post states or confirm the inbox, if it cannot
+   * @param problem why it cannot post states or confirm delivered messages to the inbox contract,
+   *     if it cannot
    */
   public record WriterStatus(long height, long states, long gasLastDay, Optional<String> problem) {}
 
-  /** The values set on a builder. The payer and its gas budget outlast the engine's restarts. */
+  /**
+   * The values set on a {@link Builder}. The paying account and its gas budget outlast restarts of
+   * the consensus engine.
+   */
   record Settings(
       L1Client l1,
       Optional<EthereumAddress> address,
@@ -70,7 +75,7 @@ public final class LightClient implements AutoCloseable {
       Optional<Duration> interval,
       Optional<Supplier<List<URI>>> sequencers,
       Consumer<BlockHeight> onSettled) {
-    /** Returns the time between the writer's rounds. */
+    /** Returns the time between checks for a state to post to L1: the interval, or 1 minute. */
     Duration round() {
       return interval.orElse(Duration.ofMinutes(1));
     }
@@ -119,11 +124,12 @@ public final class LightClient implements AutoCloseable {
   }
 
   /**
-   * Deploys a contract that starts with the network's first members, and waits until it is mined.
+   * Deploys a light client contract that starts with the network's first members, and waits until
+   * it is mined.
    *
    * @param payer as for {@link Builder#payer}
    * @return the contract's address
-   * @throws IllegalArgumentException if too few members have addresses in the genesis
+   * @throws IllegalArgumentException if too few members have Ethereum addresses in the genesis
    */
   public static String deploy(URI provider, String payer, Genesis genesis)
       throws IOException, InterruptedException {
@@ -132,8 +138,8 @@ public final class LightClient implements AutoCloseable {
   }
 
   /**
-   * Deploys a contract that starts in the current epoch of a running node, and so trusts no former
-   * member. Otherwise like {@link #deploy(URI, String, Genesis)}.
+   * Deploys a light client contract that starts in the current epoch of a running node, and so
+   * trusts no former member. Otherwise like {@link #deploy(URI, String, Genesis)}.
    */
   public static String deploy(URI provider, String payer, Settlement node)
       throws IOException, InterruptedException {
@@ -173,7 +179,7 @@ public final class LightClient implements AutoCloseable {
     return guard.reason().or(() -> follower.fault().map(L1Fault::getMessage));
   }
 
-  /** Returns the progress of the writer, or empty without a payer. */
+  /** Returns this node's progress in posting states, or empty without a {@link Builder#payer}. */
   public Optional<WriterStatus> writer() {
     return writer.map(
         it ->
@@ -214,7 +220,8 @@ public final class LightClient implements AutoCloseable {
     }
 
     /**
-     * Makes this node post states. Nothing else may send from the account.
+     * Sets the L1 account with which this node posts states to the light client. Nothing else may
+     * send from the account.
      *
      * @param secret a private key in hex, or a mnemonic, whose first account is used
      */
@@ -224,11 +231,11 @@ public final class LightClient implements AutoCloseable {
     }
 
     /**
-     * Makes the {@link #payer} also prove to an inbox or bridge which messages the chain has
-     * delivered: the first at once, and later ones when half of the contract's window has passed. A
-     * bridge accepts deposits only while some node does this. It needs {@link
-     * Settlement.Builder#paths}, and does nothing if the inbox has no light client. It does not
-     * work for a state machine.
+     * Makes the {@link #payer} also prove to an inbox or bridge contract which of its messages the
+     * chain has delivered: the first at once, and later ones when half of the contract's time limit
+     * for that has passed. A bridge accepts deposits only while some node does this. It needs
+     * {@link Settlement.Builder#paths}, and does nothing if the inbox has no light client. It does
+     * not work for the bridge of a state machine ({@code Rollup}).
      *
      * @param address the contract's address
      */
@@ -240,9 +247,9 @@ public final class LightClient implements AutoCloseable {
     /**
      * Sets how often to post a state, also on an idle chain, and to read L1's finality. By default,
      * a state is posted every minute; with a bridge as the {@link #inbox}, only in a minute in
-     * which something needs one, and otherwise every hour or quarter of the bridge's window,
-     * whichever is shorter. With a bridge, a longer interval than a quarter of its window is cut to
-     * that.
+     * which something needs one, and otherwise every hour or quarter of the bridge's window (its
+     * time limit for confirmations), whichever is shorter. With a bridge, a longer interval than a
+     * quarter of its window is cut to that.
      */
     public Builder interval(Duration period) {
       require(period.toMillis() > 0, "the interval must be at least 1 ms, not " + period);
@@ -251,8 +258,8 @@ public final class LightClient implements AutoCloseable {
     }
 
     /**
-     * Sets the most gas to spend in 24 hours (default 500,000,000). A node with a home keeps the
-     * count across restarts; any other counts from its start.
+     * Sets the most gas that the {@link #payer} spends in 24 hours (default 500,000,000). A node
+     * with a data directory keeps the count across restarts; any other counts from its start.
      */
     public Builder gasPerDay(long gas) {
       require(gas >= 0, "gasPerDay must be 0 or more, not " + gas);
@@ -260,7 +267,7 @@ public final class LightClient implements AutoCloseable {
       return this;
     }
 
-    /** Sets the gas price in wei above which posting waits (default 500 gwei). */
+    /** Sets the gas price in wei above which the node delays posting to L1 (default 500 gwei). */
     public Builder maxGasPrice(long wei) {
       require(wei >= 0, "maxGasPrice must be 0 or more, not " + wei);
       maxGasPrice = wei;
@@ -268,8 +275,8 @@ public final class LightClient implements AutoCloseable {
     }
 
     /**
-     * Sets API URLs of sequencers, which are asked for the signatures that do not arrive over the
-     * node's transport. Earlier releases sign only there.
+     * Sets the API URLs of sequencer nodes to ask for state signatures that do not arrive over the
+     * node's transport. Nodes of earlier releases serve their signatures only over that API.
      */
     public Builder sequencers(List<URI> urls) {
       List<URI> copy = List.copyOf(urls);
@@ -278,7 +285,8 @@ public final class LightClient implements AutoCloseable {
     }
 
     /**
-     * Like {@link #sequencers}, for a list that changes, such as the seats of a stake table.
+     * Like {@link #sequencers}, for a list that changes, such as the URLs registered in a {@link
+     * StakeTable}.
      *
      * @param urls returns the current URLs without blocking; each of them may be called
      */
@@ -287,16 +295,17 @@ public final class LightClient implements AutoCloseable {
       return this;
     }
 
-    /** Sets a callback for each rise of the {@link #settledHeight}, on the follower's thread. */
+    /** Sets a callback for each rise of the {@link #settledHeight}, on the thread that polls L1. */
     public Builder onSettled(Consumer<BlockHeight> callback) {
       onSettled = Objects.requireNonNull(callback, "callback");
       return this;
     }
 
     /**
-     * Starts the threads, without waiting for L1. They pause while the node is off the network.
-     * Close the result before the node. Do not wait for the node to be ready first: after a forced
-     * rejoin, it is held until this has found the latest state in its chain.
+     * Starts the threads that follow and update the contract, without waiting for L1. They pause
+     * while the node is off the network. Close the result before the node. Do not wait for the node
+     * to be ready first: after a forced rejoin, it signs nothing until these threads have found the
+     * contract's newest state in its chain.
      *
      * @throws IllegalStateException if the node has not started
      */

@@ -27,9 +27,10 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /**
- * Builds the calls that keep a light client and an inbox up to date, for a program that is not a
- * node and sends its own L1 transactions, such as a rollup's batch writer. It collects the members'
- * signatures from the HTTP API of sequencers, none of which it trusts. Not thread-safe.
+ * Builds the calls that keep the light client and inbox contracts on L1 up to date, for a program
+ * that is not a node and sends its own L1 transactions, such as a rollup's batch writer. It
+ * collects the members' signatures from the HTTP API of sequencers, none of which it trusts. Not
+ * thread-safe.
  */
 public final class LightClientCalls implements AutoCloseable {
   private final Hash genesis;
@@ -41,12 +42,15 @@ public final class LightClientCalls implements AutoCloseable {
   private final Supplier<EpochHistory> epochs;
   private final KnownLightClients known = new KnownLightClients();
 
-  /** The builder of {@code confirm} calls for each inbox, kept to resume unfinished searches. */
+  /**
+   * For each inbox contract, the object that builds its {@code confirm} calls. It is kept so that
+   * an unfinished search through the blocks can resume.
+   */
   private final Map<EthereumAddress, Confirmations> inboxes = new HashMap<>();
 
   /**
-   * Creates an instance without sending a request. {@code HotShotClient} has methods for the three
-   * functions, whose exceptions are passed on.
+   * Creates an instance without sending a request. {@code HotShotClient} has methods for {@code
+   * epochs}, {@code blocks} and {@code paths}, whose exceptions are passed on.
    *
    * @param epochs fetches the verified epochs
    * @param blocks gives the decided block at a height
@@ -64,7 +68,7 @@ public final class LightClientCalls implements AutoCloseable {
     this(genesis, epochs, blocks, paths, sequencers, L1Client.open(providers));
   }
 
-  /** Like the other constructor, over a shared connection. */
+  /** Like the other constructor, over a shared connection to L1. */
   public LightClientCalls(
       Genesis genesis,
       Supplier<EpochHistory> epochs,
@@ -104,12 +108,12 @@ public final class LightClientCalls implements AutoCloseable {
   }
 
   /**
-   * Returns the data of the next call of {@code update} that takes a light client towards a height,
-   * or empty if it is there. If the light client's epoch has ended, the call posts that end,
-   * whatever the height. With a DA committee, it may post a height that was requested earlier,
-   * because members sign with a delay there.
+   * Returns the data of the next {@code update} call that advances a light client towards a height,
+   * or empty if it is there. If the light client's epoch has ended, the call posts that epoch's
+   * last block, whatever the height. With a data availability committee, it may post a height that
+   * was requested earlier, because members then sign with a delay.
    *
-   * @param height a decided height, or 0 for the ends of epochs alone
+   * @param height a decided height, or 0 to post only the last blocks of epochs
    * @throws IOException if L1 cannot be read, too few members sign, or the light client's state is
    *     not in the sequencers' chain
    */
@@ -147,8 +151,9 @@ public final class LightClientCalls implements AutoCloseable {
   }
 
   /**
-   * Returns the data of an inbox's {@code confirm} if that is due, as for {@link
-   * LightClient.Builder#inbox}.
+   * Returns the data of a {@code confirm} call, which proves to an inbox contract that the chain
+   * has delivered its messages. Empty unless one is due, as {@link LightClient.Builder#inbox}
+   * describes.
    *
    * @throws IOException if L1 cannot be read, a block or path is false, or the inbox is overdue and
    *     nothing can be confirmed

@@ -22,7 +22,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps a node's {@link EthereumStatus} across its runs. One thread checks, and any may read. */
+/**
+ * Keeps a node's {@link EthereumStatus} up to date, across restarts of its engine. One thread
+ * checks, and any may read.
+ */
 final class Monitor {
   private static final Logger LOG = LoggerFactory.getLogger(Monitor.class);
 
@@ -30,7 +33,7 @@ final class Monitor {
   private static final int QUIET_POLLS = 10;
   private static final int ALERT_POLLS = 2;
 
-  /** The least delay before a writer's failure is reported. It outlasts the first retries. */
+  /** The least delay before a failure to post to L1 is reported. It outlasts the first retries. */
   private static final Duration WRITER_RETRY = Duration.ofSeconds(5);
 
   private final LightClient.Settings settings;

@@ -63,11 +63,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a node sign {@linkplain FinalizedState finalized states} for contracts, and keep each
- * committee's signatures on the end of its epoch. A member signs only blocks that it has decided
- * itself. Add one instance to each node, and an {@link Ethereum} with a payer to at least one of
- * them. With a DA committee, it signs the {@link #tree} from protocol version 3 on, in place of any
- * {@link Builder#root}. Thread-safe.
+ * Makes a node sign {@linkplain FinalizedState finalized states} for L1 contracts, and keep each
+ * committee's signatures on the last block of its epoch. A member signs only blocks that it has
+ * decided itself. Add one instance to each node, and an {@link Ethereum} with a paying account to
+ * at least one of them. With a data availability committee, it signs the root of the {@link #tree}
+ * from protocol version 3 on, in place of any {@link Builder#root}. Thread-safe.
  */
 public final class Settlement implements NodeExtension {
   private static final Logger LOG = LoggerFactory.getLogger(Settlement.class);
@@ -82,15 +82,18 @@ public final class Settlement implements NodeExtension {
   private volatile @Nullable Function<OwnChain, SignatureExchange> prepared;
   private volatile @Nullable RootCheck rootCheck;
 
-  /** The signature exchange of the node's latest run, which may have ended. */
+  /**
+   * The component that exchanges state signatures with peers, from the engine's latest start. It
+   * may have stopped since.
+   */
   private volatile Optional<SignatureExchange> exchange = Optional.empty();
 
   private volatile Optional<HotShotNode> latestEngine = Optional.empty();
   private volatile Optional<KeyCheck> keys = Optional.empty();
 
   /**
-   * Whether this node signs the ends of epochs. Without {@link Members} it does not, because it
-   * cannot know the addresses of later committees.
+   * Whether this node signs the last block of each epoch for L1. Without {@link Members} it does
+   * not, because it cannot know the Ethereum addresses of later committees.
    */
   private volatile boolean signsEnds;
 
@@ -115,8 +118,8 @@ public final class Settlement implements NodeExtension {
   }
 
   /**
-   * Returns a genesis with these members. Its application's part holds their Ethereum addresses, so
-   * do not replace that part.
+   * Returns a genesis with these members. Its application data holds their Ethereum addresses, so
+   * do not replace that data.
    *
    * @throws IllegalArgumentException if an address lacks a valid proof, or if the members with
    *     addresses are not a quorum
@@ -125,7 +128,10 @@ public final class Settlement implements NodeExtension {
     return Committees.genesis(new Roster(members));
   }
 
-  /** Returns the seat of a member whose Ethereum key is derived from {@link Builder#key}. */
+  /**
+   * Returns a member together with the Ethereum address that is derived from {@code source}, the
+   * key that its node passes to {@link Builder#key}.
+   */
   public static Seat seat(Member member, KeyPair source) {
     return new Seat(member, Optional.of(address(member.key(), source)));
   }
@@ -170,7 +176,10 @@ public final class Settlement implements NodeExtension {
         .or(() -> exchange.filter(type::isInstance).map(type::cast));
   }
 
-  /** Returns a member's Ethereum address with its proof. */
+  /**
+   * Returns the Ethereum address derived from {@code source}, encoded with the proof that it
+   * belongs to the member's consensus key.
+   */
   private static Bytes address(PublicKey member, KeyPair source) {
     return MemberAddress.of(member, source::deriveSecret).encoded();
   }
@@ -206,7 +215,10 @@ public final class Settlement implements NodeExtension {
     return () -> first;
   }
 
-  /** Returns the file for the daily gas of one light client's writer, if the node has a home. */
+  /**
+   * Returns the file that counts the gas spent per day on posts to a light client, or empty if the
+   * node has no data directory.
+   */
   Optional<Path> gasBudget(EthereumAddress lightClient) {
     return gasBudget.map(it -> it.resolveSibling(it.getFileName() + "-" + lightClient));
   }
@@ -267,7 +279,8 @@ public final class Settlement implements NodeExtension {
    * Builder#root root} for a recent decided block. Use it for a root that no header commits to and
    * that comes from a peer, before this node signs it.
    *
-   * @return true if they have; false at once if too few members have an address to settle at all
+   * @return true if they have; false at once if too few members have an Ethereum address to sign
+   *     for L1 at all
    * @throws IOException if too few have signed that root, or the node is not running
    */
   public boolean confirm(Block block, Hash root) throws IOException, InterruptedException {
@@ -275,10 +288,10 @@ public final class Settlement implements NodeExtension {
   }
 
   /**
-   * Waits up to 5 s until the present members have signed the root in a peer's snapshot, for {@link
-   * io.hotshot4j.api.app.SnapshotApplication#checkSnapshot}. It works while the node starts. It
-   * only logs a warning if their addresses are unknown or not a quorum, so still {@link #confirm}
-   * the root before this node signs it.
+   * Waits up to 5 s until the current members have signed the {@linkplain Builder#root root} in a
+   * peer's snapshot, for {@link io.hotshot4j.api.app.SnapshotApplication#checkSnapshot}. It works
+   * while the node starts. It only logs a warning if their Ethereum addresses are unknown or not a
+   * quorum, so still {@link #confirm} the root before this node signs it.
    *
    * @throws IOException if too few have signed that root
    */
@@ -312,11 +325,11 @@ public final class Settlement implements NodeExtension {
   }
 
   /**
-   * Returns why this node must not follow a bridge, for {@link
-   * io.hotshot4j.l1.L1Follower.Builder#allowBridge}. The bridge's address must prove that it and
-   * its light client were created with this release's code and the true committee, and every member
-   * must have an Ethereum address. Also set {@link Members#keepAddresses}. Once the bridge is
-   * active, only its own code is checked.
+   * Returns why this node must not accept a bridge contract, or empty if it may. It is meant for
+   * {@link io.hotshot4j.l1.L1Follower.Builder#allowBridge}. The bridge's address must prove that it
+   * and its light client were created with this release's code and the true committee, and every
+   * member must have an Ethereum address. Also set {@link Members#keepAddresses}. Once the chain
+   * uses the bridge, only its own code is checked.
    *
    * @param trusted the first epoch whose members may have signed for the light client; empty for
    *     the current one
@@ -330,19 +343,22 @@ public final class Settlement implements NodeExtension {
     return BridgeCheck.objection(BridgeKind.EVM, members.get(), bridge, trusted);
   }
 
-  /** Returns the tree that members sign if the network has a DA committee, once the node runs. */
+  /**
+   * Returns the Merkle tree of blocks whose root members sign for L1. Empty unless the network has
+   * a data availability committee and the node has started.
+   */
   public Optional<SettlementTree> tree() {
     return exchange.flatMap(SignatureExchange::tree);
   }
 
-  /** Returns the signatures that this node has for the end of an epoch. */
+  /** Returns the signatures for L1 that this node has on the last block of an epoch. */
   public Optional<EndSignatures> endSignatures(Epoch epoch) {
     return exchange.flatMap(it -> it.signatures(epoch));
   }
 
   /**
    * Returns why this node must keep running, or empty if it may stop permanently. This is {@link
-   * EpochStatus#neededFor}, which includes what contracts need.
+   * EpochStatus#neededFor}, which includes the signatures that L1 contracts still need from it.
    */
   public Optional<String> reasonToStay() {
     return latestEngine
@@ -351,8 +367,8 @@ public final class Settlement implements NodeExtension {
   }
 
   /**
-   * Returns a message if this node's Ethereum key does not match its seat, now or after the change
-   * that is due, or if another member reports that of its own key.
+   * Returns a message if this node's Ethereum key does not match the address that the current or
+   * the pending next committee lists for it, or if another member reports that of its own key.
    */
   public Optional<String> keyProblem() {
     return keys.flatMap(KeyCheck::problem);
@@ -362,7 +378,7 @@ public final class Settlement implements NodeExtension {
     return keys.flatMap(it -> it.problemOf(seat));
   }
 
-  /** Returns why this node delays the change of members that is due, if it does. */
+  /** Returns why this node delays the pending change of members, or empty if it does not. */
   Optional<String> heldBack() {
     // Ask the engine only with a due change or a wrong key: on an observer, that sends requests.
     boolean isPossible =
@@ -375,10 +391,10 @@ public final class Settlement implements NodeExtension {
   }
 
   /**
-   * Stops {@linkplain EpochStatus.Change#heldBack holding back} the end of one epoch. <b>Contracts
-   * cannot pass an end that too few members sign, so a bridge's funds may stay locked for good.</b>
-   * Call it on all current and next members, and again after a restart. It replaces an earlier
-   * call.
+   * Lets one epoch end even if too few members can sign its last block for L1, which normally
+   * {@linkplain EpochStatus.Change#heldBack delays} the change. <b>The light client cannot advance
+   * past such a block, so a bridge's funds may stay locked for good.</b> Call it on all current and
+   * next members, and again after a restart. It replaces an earlier call.
    *
    * @param epoch the epoch that is to end, which is normally the current one
    */
@@ -394,15 +410,18 @@ public final class Settlement implements NodeExtension {
         KeyCheck.UNCERTIFIED_END);
   }
 
-  /** Returns false while this node must sign nothing for contracts, as after a forced rejoin. */
+  /**
+   * Returns whether this node may sign states for L1 contracts. It may not while its chain could
+   * lack blocks that L1 has accepted, as after a forced rejoin.
+   */
   public boolean maySign() {
     return guard.reason().isEmpty();
   }
 
   /**
-   * Call this before you give this node's signature on a state to a writer outside the network.
-   * After a forced rejoin or a recovery from backups, the node is then held until it has compared
-   * its chain with a light client.
+   * Durably records that this node signs states for an outside program that posts them to L1. Call
+   * it before you hand out such a signature. After a forced rejoin or a recovery from backups, the
+   * node then signs nothing until it has compared its chain with a light client.
    *
    * @throws IOException if that cannot be recorded in the node's home
    */
@@ -427,7 +446,10 @@ public final class Settlement implements NodeExtension {
     return hasRoot;
   }
 
-  /** Returns the blocks of whichever run is the latest. */
+  /**
+   * Returns a source of decided blocks and their Merkle paths that stays valid across restarts of
+   * the engine.
+   */
   Confirmations.Chain blocks() {
     return new Confirmations.Chain() {
       @Override
@@ -454,7 +476,10 @@ public final class Settlement implements NodeExtension {
     };
   }
 
-  /** Returns the signature exchange of the node's latest run, which may have ended. */
+  /**
+   * Returns the component that exchanges state signatures with peers, from the engine's latest
+   * start. It may have stopped since.
+   */
   SignatureExchange exchange() {
     return exchange.orElseThrow(
         () -> new IllegalStateException("Start the node with this Settlement first"));
@@ -476,7 +501,7 @@ public final class Settlement implements NodeExtension {
     private Builder() {}
 
     /**
-     * Sets the node's extension for changes of members, which knows the addresses of later
+     * Sets the node's extension for changes of members, which knows the Ethereum addresses of later
      * committees. Without it, settlement stops at the end of the first epoch.
      */
     public Builder members(Members changes) {
@@ -485,8 +510,8 @@ public final class Settlement implements NodeExtension {
     }
 
     /**
-     * Derives the Ethereum key from this key instead of the node's own, which an HSM does not
-     * reveal. {@link Settlement#seat} returns the seat of such a member.
+     * Derives the node's Ethereum key from {@code source} instead of from its consensus key, which
+     * an HSM does not reveal. {@link Settlement#seat} returns the committee entry of such a member.
      */
     public Builder key(KeyPair source) {
       key = Optional.of(source);
@@ -505,11 +530,12 @@ public final class Settlement implements NodeExtension {
     }
 
     /**
-     * Sets the source of audit paths, if the {@link #root} is that of the tree over all lower
-     * blocks. Given a block's height and a greater one, the function returns the block's path to
-     * the root at the greater height, as {@code BlockTree.path} of {@code hotshot-light} does, or
-     * empty if it cannot. It must be thread-safe. Without it, {@link LightClient.Builder#inbox}
-     * works only when the header of the newest state's own block has an L1 position.
+     * Sets the source of Merkle paths, if the {@link #root} is that of the Merkle tree over all
+     * lower blocks. Given a block's height and a greater one, the function returns the block's path
+     * to the root at the greater height, as {@code BlockTree.path} of {@code hotshot-light} does,
+     * or empty if it cannot. It must be thread-safe. Without it, {@link LightClient.Builder#inbox}
+     * works only when the header of the newest state's own block records how far the chain has read
+     * the inbox.
      */
     public Builder paths(BiFunction<BlockHeight, BlockHeight, Optional<List<Hash>>> pathOf) {
       paths = Objects.requireNonNull(pathOf, "pathOf");

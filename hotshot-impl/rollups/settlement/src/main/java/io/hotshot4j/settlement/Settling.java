@@ -20,9 +20,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a {@link LightClient} in each run of a node. Unless the operator has named the light
- * client's contract, it starts only once the chain follows the inbox: a quorum has then checked a
- * bridge and its light client, so the payer never pays for calls of a forged one. Thread-safe.
+ * Runs a {@link LightClient} each time the node's engine starts. Unless the operator has named the
+ * light client's contract, it waits until the chain has begun to read the inbox or bridge contract.
+ * A quorum has then checked a bridge and its light client, so the node never pays for calls of a
+ * forged one. Thread-safe.
  */
 final class Settling implements NodeExtension {
   private static final Logger LOG = LoggerFactory.getLogger(Settling.class);
@@ -35,9 +36,10 @@ final class Settling implements NodeExtension {
   private volatile boolean hasStarted;
 
   /**
-   * The constants of the inbox that the chain follows.
+   * The fixed settings of the inbox or bridge contract from which the chain reads L1 messages.
    *
-   * @param lightClient empty if nothing is ever confirmed to it
+   * @param lightClient empty if the contract takes no proofs of delivery
+   * @param window the time limit for such a proof
    */
   record Terms(
       MessageQueue queue,

@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Adds the certified settlement tree to an application's snapshots, and accepts none without. */
+/**
+ * A {@link TreeApplication} that appends the quorum-signed Merkle tree of blocks to the
+ * application's snapshots, and rejects snapshots that lack it.
+ */
 final class SnapshotTreeApplication extends TreeApplication implements SnapshotApplication {
   private final SnapshotApplication inner;
 

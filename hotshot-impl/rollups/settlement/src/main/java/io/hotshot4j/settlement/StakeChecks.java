@@ -8,7 +8,10 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
 
-/** Finds what a stake table would refuse from an account, and says what to do instead. */
+/**
+ * Checks before a transaction whether the {@link StakeTable} contract would refuse it from this
+ * account. If so, it throws an exception that says what to do instead.
+ */
 record StakeChecks(
     StakeTableContract contract, StakeTableContract.Terms terms, EthereumAddress account) {
   void requireAdmitted(long added) throws IOException {

@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * One node's view of how far the network's members match the stake table.
+ * One node's view of how far the network's members match the {@link StakeTable} contract.
  *
- * @param seal the number of the latest seal (snapshot of the table) that this node has read
- * @param seats the number of valid seats in that seal
- * @param notReady the sealed keys that this node has not recently heard to be ready
- * @param isCurrent whether the members and their stakes are exactly those of the seal
+ * @param seal the number of the latest snapshot of the table that this node has read
+ * @param seats the number of valid validator entries in that snapshot
+ * @param notReady the snapshot's keys whose nodes have not recently announced that they are ready
+ * @param isCurrent whether the members and their stakes are exactly those of the snapshot
  * @param detail what is happening, or why nothing is, as a clause for operators
  * @param problem why this node cannot read or must not follow the table
  */
@@ -22,7 +22,7 @@ public record StakeStatus(
     boolean isCurrent,
     String detail,
     Optional<String> problem) {
-  /** Copies the list. */
+  /** Creates a status with an unmodifiable copy of {@code notReady}. */
   public StakeStatus {
     notReady = List.copyOf(notReady);
   }

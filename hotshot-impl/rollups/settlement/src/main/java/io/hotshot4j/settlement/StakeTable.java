@@ -39,15 +39,16 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * A client of the contract that holds the stakes of a network's members, for stakers and for the
- * admitter. Nodes follow that contract with {@link StakedMembers}.
+ * A client of the L1 contract that holds the stakes of a network's members, for stakers and for the
+ * admitter (the account that sets their limits). Nodes follow that contract with {@link
+ * StakedMembers}.
  *
  * <p>A stake belongs to the account that paid it, and is named by the {@linkplain #addressOf
  * member's address}. Methods that send a transaction wait until it is mined. If the contract would
  * refuse it, they send nothing and throw an {@link IOException} that says what to do. They wait for
  * the account's other pending transactions, log each hash before sending, and name it in any later
- * exception. Messages contain neither the payer's secret nor more of a URL than its host and port.
- * Not thread-safe.
+ * exception. Logs and errors contain neither the payer's secret nor more of a URL than its host and
+ * port. Not thread-safe.
  */
 public final class StakeTable implements AutoCloseable {
   private static final BigInteger GWEI = BigInteger.TEN.pow(9);
@@ -60,9 +61,9 @@ public final class StakeTable implements AutoCloseable {
   private final KnownCommittees known;
 
   /**
-   * A seat in the table.
+   * A validator's entry (seat) in the stake table.
    *
-   * @param member the member's address
+   * @param member the member's Ethereum address
    * @param owner the account that has paid the stake
    * @param url the member's API; empty if it has none that is valid
    * @param counts false if members ignore the seat: a signature is invalid, or the key is repeated
@@ -71,19 +72,21 @@ public final class StakeTable implements AutoCloseable {
       PublicKey key, String member, String owner, long gwei, String url, boolean counts) {}
 
   /**
-   * An unclaimed stake.
+   * A stake that the contract holds and has not paid back yet.
    *
    * @param owner the account that has paid it
-   * @param isSeated false once it has left or has been outbid
-   * @param claimableAt when its delay ends; empty until the first seal without it
+   * @param isSeated false once its validator has left the table or has been outbid
+   * @param claimableAt when it can be claimed at the earliest; empty until the first {@linkplain
+   *     StakeTable#seal snapshot} without it
    */
   public record Stake(String owner, long gwei, boolean isSeated, Optional<Instant> claimableAt) {}
 
   /**
-   * A seal: a stored snapshot of the table's seats, from which the members choose their successors.
+   * A seal: a stored snapshot of the table's validator entries, from which the members choose their
+   * successors.
    *
    * @param number counts from 1
-   * @param members the seats that count, with their stakes in gwei
+   * @param members the valid entries, with their stakes in gwei
    */
   public record Sealed(long number, long l1Block, Instant time, List<Member> members) {}
 
@@ -104,7 +107,8 @@ public final class StakeTable implements AutoCloseable {
   }
 
   /**
-   * Creates a table unless it exists, and returns its address, which follows from the arguments.
+   * Deploys a stake table contract unless it exists, and returns its address, which follows from
+   * the arguments.
    *
    * @param payer as for {@link Builder#payer}
    * @param lightClient the address of the light client to which the network's states are posted, or
@@ -154,7 +158,7 @@ public final class StakeTable implements AutoCloseable {
     }
   }
 
-  /** Returns a builder for the table at an address. */
+  /** Returns a builder for a client of the stake table contract at an address. */
   public static Builder builder(String address, URI provider) {
     return builder(address, Collections.singletonList(provider));
   }
@@ -171,15 +175,18 @@ public final class StakeTable implements AutoCloseable {
         EthereumAddress.parse("the stake table", address), () -> L1Client.borrow(l1));
   }
 
-  /** Returns the address with which the member with this key signs for contracts. */
+  /**
+   * Returns the Ethereum address that is derived from a member's consensus key. The member signs
+   * for L1 contracts with it, and it identifies the member's stake.
+   */
   public static String addressOf(KeyPair key) {
     return EthereumKey.ofMember(key::deriveSecret).address().toString();
   }
 
   /**
-   * Returns the address of the account with a secret, which is as for {@link Builder#payer}. For a
-   * mnemonic, it is the account that wallets derive. If earlier releases derived another from this
-   * spelling, a warning names it; that one pays if it is in use.
+   * Returns the Ethereum address for a private key in hex or a mnemonic. For a mnemonic, it is the
+   * first account that wallets derive. If earlier releases derived a different account from the
+   * same text, a warning names that account, and it is the one that pays if it is in use.
    *
    * @throws IllegalArgumentException also if a mnemonic's words or checksum are wrong
    */
@@ -187,7 +194,7 @@ public final class StakeTable implements AutoCloseable {
     return Payer.of(secret).requireKey().address().toString();
   }
 
-  /** Returns the table's terms. */
+  /** Returns the contract's fixed settings. */
   public StakeTerms terms() {
     Optional<String> admitter =
         terms.isOpen() ? Optional.empty() : Optional.of(terms.admitter().toString());
@@ -199,22 +206,23 @@ public final class StakeTable implements AutoCloseable {
     return terms.genesis();
   }
 
-  /** Returns the light client's address. */
+  /** Returns the address of the light client contract from which the table learns the committee. */
   public String lightClient() {
     return terms.lightClient().toString();
   }
 
   /**
-   * Compares the light client with the builder's genesis, members and nodes. Call it before paying.
+   * Checks that the table's light client belongs to the network, by comparing it with the
+   * committees from the builder's genesis, members and nodes. Call it before paying.
    *
    * @return what cannot be verified; empty if the light client is proven to be the network's
-   * @throws IOException also if it is found to be false
+   * @throws IOException also if the light client has another committee than the network
    */
   public Optional<String> verifyLightClient() throws IOException {
     return new LightClientCheck(provider, terms.lightClient(), terms.genesis(), known).doubt();
   }
 
-  /** Returns the table's current seats, which the next seal would store. */
+  /** Returns the current validator entries, which the next {@link #seal} would store. */
   public List<Entry> list() throws IOException {
     List<Registration> all = contract.registrations("latest");
     List<Registration> counted = Registration.counted(terms.genesis(), all);
@@ -227,7 +235,7 @@ public final class StakeTable implements AutoCloseable {
         it.key(), it.member().toString(), it.owner().toString(), it.gwei(), url, counts);
   }
 
-  /** Returns the unclaimed stake of a member's address, if it has one. */
+  /** Returns the stake of a member's Ethereum address, or empty if it has none or was paid back. */
   public Optional<Stake> stake(String member) throws IOException {
     EthereumAddress address = EthereumAddress.parse(member);
     StakeTableContract.Stake stake = contract.stakeOf("latest", address);
@@ -239,7 +247,9 @@ public final class StakeTable implements AutoCloseable {
         new Stake(owner, stake.gwei(), !stake.hasLeft(), contract.claimableAt(address)));
   }
 
-  /** Returns the latest seal, whether or not its L1 block is final. */
+  /**
+   * Returns the latest snapshot that {@link #seal} has stored, even if its L1 block is not final.
+   */
   public Optional<Sealed> lastSeal() throws IOException {
     return contract.lastSeal(genesis()).map(StakeTable::sealed);
   }
@@ -253,8 +263,9 @@ public final class StakeTable implements AutoCloseable {
   }
 
   /**
-   * Sets the most that an account may have staked, over all its unclaimed stakes. Only the admitter
-   * may do this. A lower limit removes no seat.
+   * Sets the most that an account may have staked, over all its unclaimed stakes. Only the
+   * {@linkplain StakeTerms#admitter admitter} may do this. A lower limit removes no registered
+   * validator.
    *
    * @throws IllegalArgumentException if the limit is above {@link StakeTerms#toleratedGwei}
    */
@@ -263,8 +274,8 @@ public final class StakeTable implements AutoCloseable {
   }
 
   /**
-   * Like {@link #admit}, but with any limit. With a third of the floor, this account alone could
-   * halt the network or take it over, together with a bridge's funds.
+   * Like {@link #admit}, but with any limit. With a third of {@link StakeTerms#floorGwei}, this
+   * account alone could halt the network or take it over, together with a bridge's funds.
    */
   public void admitAcceptingTakeover(String account, long limitGwei)
       throws IOException, InterruptedException {
@@ -302,14 +313,18 @@ public final class StakeTable implements AutoCloseable {
     send(call, 0);
   }
 
-  /** Like {@link #register(KeyPair, long, String)}, but a key that has a seat keeps its URL. */
+  /**
+   * Like {@link #register(KeyPair, long, String)}, but a key that is listed in the table keeps its
+   * URL.
+   */
   public void register(KeyPair key, long gwei) throws IOException, InterruptedException {
     register(key, gwei, Optional.empty());
   }
 
   /**
-   * Takes a seat for a key. If the payer already has a stake for it, this pays only the difference,
-   * replaces the URL, and takes the seat again if it has left. Repeating a call is therefore safe.
+   * Registers a key as a validator, and pays its stake. If the paying account already has a stake
+   * for the key, this pays only the difference, replaces the URL, and lists the key again if it has
+   * left the table. Repeating a call is therefore safe.
    *
    * @param gwei the whole stake
    * @param url the node's API, which becomes public; empty if it has none
@@ -360,9 +375,10 @@ public final class StakeTable implements AutoCloseable {
   }
 
   /**
-   * Gives up the seat of the payer's stake, unless it has none. The delay starts with the next
-   * seal. Keep the node and its key until the network has removed it and the light client has the
-   * end of its last epoch. Otherwise the light client, and so a bridge, may be stuck for good.
+   * Removes a member that the paying account has staked for from the table, unless it has left
+   * already. The delay before {@link #claim} starts with the next {@link #seal}. Keep the node and
+   * its key until the network has removed it and the light client has the last block of its last
+   * epoch. Otherwise the light client, and so a bridge, may be stuck for good.
    */
   public void leave(String member) throws IOException, InterruptedException {
     EthereumAddress address = EthereumAddress.parse(member);
@@ -372,8 +388,8 @@ public final class StakeTable implements AutoCloseable {
   }
 
   /**
-   * Stores a snapshot of the current seats, from which the members choose their successors. Anyone
-   * may do this, once per period.
+   * Makes the contract store a snapshot (seal) of its validator entries, from which the members
+   * choose their successors. Anyone may do this, once per {@link StakeTerms#period}.
    */
   public Sealed seal() throws IOException, InterruptedException {
     checks().requireReached(contract.nextSeal(), "the table can be sealed again");
@@ -386,8 +402,9 @@ public final class StakeTable implements AutoCloseable {
   }
 
   /**
-   * Pays a stake back to the payer, and returns its amount in gwei. The light client's committee is
-   * taken from the builder's sources, or else from L1.
+   * Has the contract repay the stake of a member that has left to the paying account, and returns
+   * the amount in gwei. The call needs the light client's committee, which is taken from the
+   * builder's genesis, members or nodes, or else from L1.
    */
   public long claim(String member) throws IOException, InterruptedException {
     EthereumAddress address = EthereumAddress.parse(member);
@@ -463,7 +480,8 @@ public final class StakeTable implements AutoCloseable {
 
     /**
      * Sets the account that sends transactions and owns stakes. Without one, the client only reads.
-     * Do not use a writer's account, from which nothing else may send.
+     * Do not use an account with which a node posts states to L1, because nothing else may send
+     * from that.
      *
      * @param secret a private key in hex, or a mnemonic, whose first account is used
      */
@@ -472,7 +490,10 @@ public final class StakeTable implements AutoCloseable {
       return this;
     }
 
-    /** Like {@link #payer(String)}, with a journal or another limit on the gas price. */
+    /**
+     * Like {@link #payer(String)}, with options such as a file that records payments across
+     * crashes, or another limit on the gas price.
+     */
     public Builder payer(String secret, PaymentOptions options) {
       this.options = options;
       return payer(secret);
@@ -484,15 +505,15 @@ public final class StakeTable implements AutoCloseable {
       return this;
     }
 
-    /** Takes later committees from a node in this process. */
+    /** Sets a node in this process as the source of the committees after the first epoch. */
     public Builder members(Members node) {
       members = Optional.of(node);
       return this;
     }
 
     /**
-     * Takes later committees from the APIs of sequencers or nodes of an EVM chain. {@link
-     * #verifyLightClient} trusts their answers, and {@link #claim} does not.
+     * Sets the API URLs of sequencers or EVM chain nodes to ask for the committees after the first
+     * epoch. {@link #verifyLightClient} trusts their answers, and {@link #claim} does not.
      */
     public Builder nodes(List<URI> urls) {
       nodes = List.copyOf(urls);
@@ -500,7 +521,7 @@ public final class StakeTable implements AutoCloseable {
     }
 
     /**
-     * Reads the table's terms.
+     * Reads the contract's fixed settings from L1, and returns the client.
      *
      * @throws IOException also unless the address proves that the table has this release's code, or
      *     if it belongs to another genesis

@@ -7,15 +7,16 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The terms of a {@link StakeTable}, which never change.
+ * The settings of a {@link StakeTable} contract, which never change.
  *
  * @param admitter the account that limits each staker's stakes; empty if anyone may register
- * @param minimumGwei the least stake of a seat
- * @param floorGwei the least total stake of the seats with which members approve a change. Stakers
- *     with a third of it can halt the network, and with all of it take it over. Choose more than
- *     three times what may be faulty together, and no more than the running seats will have
- * @param period the least time between two seals
- * @param claimDelay the time from a seal until the stakes that it omits can be claimed, and the
+ * @param minimumGwei the least stake of a validator
+ * @param floorGwei the least total stake that the next validators need for members to approve a
+ *     change. Stakers with a third of it can halt the network, and with all of it take it over.
+ *     Choose more than three times what may be faulty together, and no more than the running
+ *     validators will have
+ * @param period the least time between two {@linkplain StakeTable#seal snapshots} of the table
+ * @param claimDelay the time from a snapshot until the stakes that it omits can be claimed, and the
  *     longest lifetime of a change of members
  */
 public record StakeTerms(
@@ -40,7 +41,10 @@ public record StakeTerms(
     requireSeconds("claim delay", claimDelay);
   }
 
-  /** Returns terms with an admitter, a period of 1 day and a claim delay of 7 days. */
+  /**
+   * Returns terms under which the account {@code admitter} sets how much each staker may stake,
+   * with a {@link #period} of 1 day and a {@link #claimDelay} of 7 days.
+   */
   public static StakeTerms admittedBy(String admitter, long minimumGwei, long floorGwei) {
     return new StakeTerms(Optional.of(admitter), minimumGwei, floorGwei, PERIOD, CLAIM_DELAY);
   }
@@ -54,14 +58,16 @@ public record StakeTerms(
   }
 
   /**
-   * Returns the most that faulty stakers may have together: 33.3333% of the floor. The rest of a
-   * third is a margin for rounding.
+   * Returns the most that faulty stakers may have together: 33.3333% of {@link #floorGwei}. The
+   * rest of a third is a margin for rounding.
    */
   public long toleratedGwei() {
     return floorGwei / 1_000_000 * 333_333 + floorGwei % 1_000_000 * 333_333 / 1_000_000;
   }
 
-  /** Returns a copy with this period, in whole seconds up to 365 days. */
+  /**
+   * Returns a copy with this {@link #period} between snapshots, in whole seconds up to 365 days.
+   */
   public StakeTerms withPeriod(Duration time) {
     return new StakeTerms(admitter, minimumGwei, floorGwei, time, claimDelay);
   }

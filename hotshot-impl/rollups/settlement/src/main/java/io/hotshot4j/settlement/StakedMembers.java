@@ -44,18 +44,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes a network's members and their stakes from a stake table on L1. The members approve ordinary
- * {@linkplain Change changes}, each of which moves less than a third of the stake, until they are
- * the sealed seats whose nodes run. Add one instance to each member, and to the node of each
- * registered key, together with its {@link Members} and its follower, or use {@link
- * Ethereum.Builder#stakeTable}. Thread-safe.
+ * Takes a network's members and their stakes from a {@link StakeTable} contract on L1. The members
+ * approve ordinary {@linkplain Change changes}, each of which moves less than a third of the stake,
+ * until the members are those validators of the table's latest snapshot whose nodes run. Add one
+ * instance to each member, and to the node of each registered key, together with its {@link
+ * Members} and its {@link L1Follower}, or use {@link Ethereum.Builder#stakeTable}. Thread-safe.
  *
- * <p>The node does not start with a bridge and a table that is open or has another light client.
- * Until it has an L1 position, it also does not start with the table of another network. It waits
- * for the provider's answers about that, and goes on without them if the first takes over 5
- * seconds, or 2 with a stored chain that has an L1 position. Later, these findings and an address
- * without a table are {@linkplain #status problems}. A provider that is down affects neither
- * consensus nor readiness.
+ * <p>The node does not start with a bridge and a table that anyone may join or that has another
+ * light client. Until its chain has read from L1, it also does not start with the table of another
+ * network. It waits for the provider's answers about that, and goes on without them if the first
+ * takes over 5 seconds, or 2 with a stored chain that has read from L1. Later, these findings and
+ * an address without a table are {@linkplain #status problems}. A provider that is down affects
+ * neither consensus nor readiness.
  */
 public final class StakedMembers implements NodeExtension {
   private static final Logger LOG = LoggerFactory.getLogger(StakedMembers.class);
@@ -104,7 +104,7 @@ public final class StakedMembers implements NodeExtension {
         follower);
   }
 
-  /** Returns how far the members are from the table, and why. Does not block. */
+  /** Returns how far the members match the stake table contract, and why. Does not block. */
   public StakeStatus status() {
     return status;
   }
@@ -178,7 +178,10 @@ public final class StakedMembers implements NodeExtension {
     }
   }
 
-  /** Runs the agreement for one engine, and logs what changes. */
+  /**
+   * Runs the periodic rounds in which members agree on the next change from the stake table, until
+   * the engine stops. It logs changes of the status.
+   */
   private final class Rounds implements Scheduler.Round, Agreement.Host {
     private final HotShotNode engine;
     private final SeatChannel transport;
@@ -285,8 +288,8 @@ public final class StakedMembers implements NodeExtension {
   }
 
   /**
-   * Returns why the node cannot work as a member, or empty if it can. Retrieving lost payloads is
-   * no obstacle: such a node votes, and may be needed to replace a dead member.
+   * Returns why the node cannot work as a committee member, or empty if it can. Retrieving lost
+   * payloads is no obstacle: such a node votes, and may be needed to replace a dead member.
    */
   static Optional<String> obstacleIn(NodeReadiness readiness) {
     return readiness.isReady() || readiness.reason() == NodeReadiness.Reason.RETRIEVING
@@ -314,9 +317,9 @@ public final class StakedMembers implements NodeExtension {
     }
 
     /**
-     * Sets the time between reads of the table, from 100 ms to a minute. The default follows the
-     * pace of L1. Nodes exchange frames at this interval, but at least every second. Members should
-     * use the same.
+     * Sets the time between reads of the stake table, from 100 ms to a minute. The default follows
+     * the pace of L1. Nodes exchange readiness and approval messages at this interval, but at least
+     * every second. Members should use the same.
      */
     public Builder pollInterval(Duration interval) {
       pollInterval = Optional.of(MessageQueue.requirePollInterval(interval));

@@ -35,9 +35,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the settlement tree beside an application in a network with a DA committee. It makes the
- * engine retrieve the payloads that the tree lacks, and retain the blocks that no certified tree
- * covers yet.
+ * Wraps an application in a network with a data availability committee, and maintains the Merkle
+ * tree of blocks that members sign for L1 ({@link OwnTree}). It makes the engine retrieve the
+ * payloads that the tree lacks, and retain the blocks that no quorum-signed tree covers yet.
  */
 class TreeApplication extends ForwardingApplication implements DispersedApplication, OwnTree.Log {
   private final DispersedApplication inner;
@@ -47,8 +47,8 @@ class TreeApplication extends ForwardingApplication implements DispersedApplicat
   private volatile @Nullable HotShotNode engine;
 
   /**
-   * The start of the range of blocks, up to {@code requestUntil}, that were applied before this run
-   * and whose payloads have not been requested yet.
+   * The first height of the range, up to {@code requestUntil}, of blocks that were applied before
+   * the engine started and whose payloads have not been requested yet.
    */
   private long requestFrom;
 
@@ -65,7 +65,9 @@ class TreeApplication extends ForwardingApplication implements DispersedApplicat
     return Objects.requireNonNull(tree);
   }
 
-  /** Sets the engine, from which the tree learns whether each decided block is valid or void. */
+  /**
+   * Sets the running engine, from which {@link #settled} reads decided blocks and their payloads.
+   */
   final void use(HotShotNode running) {
     engine = running;
   }
@@ -125,9 +127,9 @@ class TreeApplication extends ForwardingApplication implements DispersedApplicat
   }
 
   /**
-   * Returns the heights whose payloads the tree lacks, followed by those that the application
-   * lacks. The tree asks for itself, because the application may have a payload that the log has
-   * lost, or may not want it.
+   * Returns the heights whose payloads the {@link OwnTree} lacks, followed by those that the
+   * application lacks. The tree needs its own requests, because the application may have a payload
+   * that the node's storage has lost, or may not want it.
    */
   @Override
   public final List<BlockHeight> missingPayloads(int most) {

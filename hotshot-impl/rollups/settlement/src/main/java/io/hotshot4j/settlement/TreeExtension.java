@@ -19,9 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the settlement tree in each run of a node whose network has a DA committee. It is added
- * after all other extensions, because their parts of a snapshot must be taken at once and cannot
- * wait for the tree's certificate.
+ * Maintains the Merkle tree of blocks that members sign for L1 ({@link OwnTree}), if the network
+ * has a data availability committee. It is added after all other extensions, because their parts of
+ * a snapshot must be taken at once and cannot wait for a quorum to sign the tree.
  */
 final class TreeExtension implements NodeExtension {
   private static final Logger LOG = LoggerFactory.getLogger(TreeExtension.class);
@@ -45,7 +45,10 @@ final class TreeExtension implements NodeExtension {
     return wrapped;
   }
 
-  /** Starts to grow the tree, and returns a chain whose states come from it. */
+  /**
+   * Starts the thread that appends decided blocks to the {@link OwnTree}, and returns a copy of
+   * {@code chain} that takes the roots to sign from that tree.
+   */
   OwnChain start(NodeRun run, HotShotNode engine, OwnChain chain) {
     TreeApplication application = Objects.requireNonNull(current);
     OwnTree tree = application.tree();

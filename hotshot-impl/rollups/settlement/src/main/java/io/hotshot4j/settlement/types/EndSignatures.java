@@ -11,7 +11,7 @@ import java.util.List;
  * @param complete whether they are a quorum, which contracts accept
  */
 public record EndSignatures(FinalizedState state, List<Bytes> signatures, boolean complete) {
-  /** Copies the list. */
+  /** Creates an instance with an unmodifiable copy of {@code signatures}. */
   public EndSignatures {
     signatures = List.copyOf(signatures);
   }

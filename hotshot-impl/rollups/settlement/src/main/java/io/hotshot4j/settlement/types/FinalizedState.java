@@ -8,8 +8,8 @@ import io.hotshot4j.ethereum.internal.types.StateHashes;
 import java.util.List;
 
 /**
- * The statement that members sign for contracts: a block is final, and so are all below it. Each
- * height has exactly one correct state. The contracts fix the components.
+ * The statement that members sign for L1 contracts: a block is final, and so are all below it. Each
+ * height has exactly one correct state. The components must match the contracts' struct.
  *
  * @param epoch the epoch whose committee signs the state
  * @param height the height of the block
@@ -45,7 +45,7 @@ public record FinalizedState(
         nextCommittee);
   }
 
-  /** Returns the epoch of the height above a block. */
+  /** Returns the epoch of the block that follows this one. */
   public static Epoch epochAfter(Block block) {
     Epoch epoch = block.leaf().epoch();
     return block.header().end().isPresent() ? epoch.next() : epoch;

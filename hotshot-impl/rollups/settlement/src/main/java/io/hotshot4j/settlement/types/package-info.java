@@ -1,4 +1,7 @@
-/** What members sign for contracts. Any thread may use these types. */
+/**
+ * The types of the states that members sign for L1 contracts, and of their signatures. Any thread
+ * may use these types.
+ */
 @NullMarked
 package io.hotshot4j.settlement.types;
 

@@ -14,10 +14,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A light client's newest state, as the proofs for other contracts need it.
+ * The newest state that the light client contract has accepted, with the data that proofs for other
+ * contracts need.
  *
- * @param l1Block the block in which it was read
- * @param slot its place in the light client's history
+ * @param l1Block the L1 block in which it was read
+ * @param slot its index in the contract's ring buffer of accepted states
  */
 public record AcceptedState(
     Contract contract,
@@ -27,7 +28,10 @@ public record AcceptedState(
     long slot) {
   private static final long HISTORY = 8192;
 
-  /** Reads the state in an L1 block, if the light client of this network has one. */
+  /**
+   * Reads the light client's newest state as of an L1 block; empty if it has none. Throws if the
+   * contract belongs to another genesis.
+   */
   public static Optional<AcceptedState> read(
       Rpc provider, EthereumAddress address, Hash genesis, long l1Block) throws IOException {
     String block = Json.quantity(l1Block);
@@ -57,8 +61,8 @@ public record AcceptedState(
   }
 
   /**
-   * Returns a state's slot in the light client's history, if it is the newest state or one of the
-   * {@code earlier} states before that.
+   * Returns a state's index in the light client's ring buffer, if it is the newest state or one of
+   * the {@code earlier} states before that.
    */
   OptionalLong slotOf(FinalizedState state, int earlier) throws IOException {
     String function = "isFinalized(" + LightClientContract.STATE + ",uint256)";
@@ -74,7 +78,10 @@ public record AcceptedState(
     return OptionalLong.empty();
   }
 
-  /** Returns a block or its stand-in, whichever this state names. */
+  /**
+   * Returns the block if this state commits to it, or its empty replacement if the state commits to
+   * that (see {@link OwnTree#forms}); otherwise empty.
+   */
   Optional<Block> formOf(Block block) throws IOException {
     for (Block form : OwnTree.forms(block)) {
       if (slotOf(state(form), 0).isPresent()) {

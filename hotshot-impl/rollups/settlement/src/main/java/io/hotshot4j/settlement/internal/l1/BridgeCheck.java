@@ -17,10 +17,10 @@ import java.util.function.Function;
 import java.util.stream.LongStream;
 
 /**
- * Decides whether a member may activate a bridge, or sign its deposits.
+ * Decides whether a member may accept a bridge contract for the chain, or sign its deposits.
  *
- * @param due the members that an approved change names
- * @param rosters the members of the current epoch and of earlier ones
+ * @param due the next members, if a change is pending
+ * @param rosters gives the members of the current epoch and of earlier ones
  */
 public record BridgeCheck(
     BridgeKind kind,
@@ -28,11 +28,14 @@ public record BridgeCheck(
     Epoch current,
     Optional<Roster> due,
     Function<Epoch, Optional<Roster>> rosters) {
-  /** How many epochs before the trusted one to search for a bridge's start, for a better error. */
+  /**
+   * How many epochs before the first trusted epoch to search for the one in which a bridge's light
+   * client starts. Finding it only improves the error message.
+   */
   private static final int SEARCHED_EPOCHS = 16;
 
   /**
-   * Returns why a node must not follow a bridge.
+   * Returns why a node must not accept a bridge contract, or empty if it may.
    *
    * @param trusted the first epoch whose members the operator trusts; empty for the current one
    */
@@ -48,8 +51,8 @@ public record BridgeCheck(
   }
 
   /**
-   * Returns why a node must not follow a bridge, or empty if it may. {@code trusted} is the first
-   * epoch whose members the operator trusts.
+   * Returns why a node must not accept a bridge contract, or empty if it may. {@code trusted} is
+   * the first epoch whose members the operator trusts.
    */
   public Optional<String> objectionTo(L1Bridge bridge, Epoch trusted) {
     try {
@@ -94,7 +97,7 @@ public record BridgeCheck(
     return forged(bridge);
   }
 
-  /** Returns whether no epoch from this one up to the trusted one had other members. */
+  /** Returns whether all epochs from {@code epoch} to {@code trusted} had the same members. */
   private boolean isTrusted(long epoch, Epoch trusted) {
     Optional<List<Seat>> members = rosters.apply(trusted).map(Roster::seats);
     return LongStream.range(epoch, trusted.value())
@@ -121,7 +124,7 @@ public record BridgeCheck(
         .equals(bridge.address());
   }
 
-  /** The reason to refuse a bridge for a committee in which a member has no address. */
+  /** Returns the message that refuses a bridge because a member has no Ethereum address. */
   public static String noAddress() {
     return "a member has no Ethereum address, so less than a third of the stake could freeze a bridge;"
         + " first change the members, with entries from "

@@ -19,22 +19,28 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The creation of a bridge and its light client. Both are made with CREATE2 (EIP-1014), so their
- * addresses prove their code and arguments. Anyone may create them, with the same result.
+ * Computes the addresses of a bridge contract and its light client, and deploys them. Both are made
+ * with CREATE2 (EIP-1014), so their addresses prove their code and arguments. Anyone may create
+ * them, with the same result.
  *
  * @param epoch the light client's first epoch
  * @param committee the hash of that epoch's committee
  */
 public record BridgeCreation(
     BridgeKind kind, Hash genesis, Epoch epoch, Hash committee, long step, Duration window) {
-  /** The keyless deployment proxy. Its input is a salt and the creation code. */
+  /**
+   * The address of the well-known CREATE2 deployment proxy. Its input is a salt and creation code.
+   */
   public static final EthereumAddress PROXY =
       EthereumAddress.parse("0x4e59b44847b379578588920ca78fbf26c0b4956c");
 
   private static final Hash SALT = Hash.ZERO;
   private static final EthereumAddress SHA_256 = EthereumAddress.parse("0x%040x".formatted(2));
 
-  /** The SHA-256 of the selector of {@code genesis()}. */
+  /**
+   * The SHA-256 of the selector of {@code genesis()}: what that call returns when the SHA-256
+   * precompile replaces the light client in a gas estimate.
+   */
   private static final Hash HASH_OF_GENESIS_CALL =
       Hash.parse("0xac7b72f438c335c9de4db0b29c9d6b044384e1b5e2b4a880f9b2d6fdeb99d26f");
 
@@ -55,7 +61,7 @@ public record BridgeCreation(
     return addressOf(bridgeCode());
   }
 
-  /** Returns whether a bridge's address proves its code and its constants. */
+  /** Returns whether a bridge has the CREATE2 address of this release's code with its settings. */
   public static boolean isGenuine(BridgeKind kind, Hash genesis, L1Bridge bridge)
       throws IOException {
     EthereumAddress lightClient = new EthereumAddress(bridge.lightClient());
@@ -68,7 +74,7 @@ public record BridgeCreation(
     return !l1.call("eth_getCode", address.toString(), "latest").bytes().isEmpty();
   }
 
-  /** Throws unless L1 has the proxy, and members could follow its contracts. */
+  /** Throws unless L1 has the deployment {@link #PROXY}, and is a chain that members can follow. */
   static void requireUsable(Rpc l1) throws IOException {
     if (!exists(l1, PROXY)) {
       throw new IOException(
@@ -79,7 +85,7 @@ public record BridgeCreation(
     ParentChain.requireFollowable(l1);
   }
 
-  /** Creates those of the contracts that do not exist yet, without funds. */
+  /** Deploys the light client and the bridge, unless they exist. It does not fund the bridge. */
   public void create(PaymentRunner payment) throws IOException, InterruptedException {
     Rpc l1 = payment.provider();
     requireUsable(l1);
@@ -104,7 +110,9 @@ public record BridgeCreation(
     CreationGas.require(l1, payer, kind.contract(), Optional.of(PROXY), input);
   }
 
-  /** Creates a contract that does not exist yet. */
+  /**
+   * Deploys a new contract through the {@link #PROXY}, and throws if its address then has no code.
+   */
   static void create(PaymentRunner payment, String contract, Bytes code)
       throws IOException, InterruptedException {
     String mined;
@@ -125,8 +133,8 @@ public record BridgeCreation(
   }
 
   /**
-   * Adds ether to the existing bridge, which mints nothing. The bridge refuses plain transfers, so
-   * the ether comes from a contract that destroys itself while it is created.
+   * Adds ether to the existing bridge, without minting any on the chain. The bridge refuses plain
+   * transfers, so the ether comes from a contract that destroys itself while it is created.
    *
    * @param balance what the bridge had; nothing is paid if that has changed
    */

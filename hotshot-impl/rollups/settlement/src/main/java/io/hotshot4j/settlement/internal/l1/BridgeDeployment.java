@@ -19,7 +19,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** Chooses the bridge of an EVM chain that members would accept. It may exist already. */
+/**
+ * Plans the deployment of an EVM chain's bridge contract so that the members would accept it. The
+ * bridge may exist already.
+ */
 public final class BridgeDeployment {
   private static final SettingName EVM_BRIDGE_EPOCH =
       new SettingName("EVM_BRIDGE_EPOCH", "L1Contracts.planBridge's first epoch");
@@ -32,7 +35,10 @@ public final class BridgeDeployment {
 
   private BridgeDeployment() {}
 
-  /** Returns the contracts, if they can be created and the chain could still activate them. */
+  /**
+   * Returns the bridge and light client to deploy. Throws if they cannot be created, or if the
+   * chain could no longer start to use them.
+   */
   public static BridgeCreation plan(
       Rpc l1,
       List<Membership> epochs,
@@ -79,8 +85,8 @@ public final class BridgeDeployment {
   }
 
   /**
-   * Throws if the bridge has already opened. It may then have paid withdrawals, and ether that
-   * topped it up again would stay locked.
+   * Throws if the bridge has already opened, that is, a chain has confirmed its first message. It
+   * may then have paid withdrawals, and ether that topped it up again would stay locked.
    */
   public static void requireUnopened(Rpc l1, EthereumAddress bridge) throws IOException {
     if (BridgeCreation.exists(l1, bridge) && new InboxContract(l1, bridge).next() > 0) {
@@ -91,9 +97,10 @@ public final class BridgeDeployment {
   }
 
   /**
-   * Estimates the gas for the missing contracts, the funding and one other contract. Only the light
-   * client can be simulated before the others exist. Most of the cost is for storing code, so its
-   * estimate is scaled by the size, with a fifth added for the rest.
+   * Estimates the gas to deploy the bridge and light client if they are missing, fund the bridge,
+   * and deploy the {@code other} contract. Only the light client can be simulated before the others
+   * exist. Most of the cost is for storing code, so its estimate is scaled by the size, with a
+   * fifth added for the rest.
    */
   public static BigInteger gas(Rpc l1, L1Bridge plan, Bytes other) throws IOException {
     Hash any = Keccak.hash(plan.address());
@@ -116,8 +123,8 @@ public final class BridgeDeployment {
   }
 
   /**
-   * Throws if the bridge of an earlier epoch has funds. A bridge's address depends on the epoch, so
-   * a repeated command could otherwise fund a second one.
+   * Throws if a bridge that was planned in an earlier epoch has funds. A bridge's address depends
+   * on the epoch, so a repeated command could otherwise fund a second one.
    */
   private static void requireUnfunded(Rpc l1, List<Membership> epochs, long step, Duration window)
       throws IOException {

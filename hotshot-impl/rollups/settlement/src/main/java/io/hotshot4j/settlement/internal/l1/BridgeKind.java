@@ -13,12 +13,12 @@ import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
- * What differs between the bridge of an EVM chain and that of a state machine.
+ * The type of a bridge contract: that of an EVM chain, or that of a state machine.
  *
- * @param contract the name of its code
- * @param chainId that of L1, if the constructor takes it
- * @param deployer the operation that deploys it, for messages
- * @param trustSetting the setting that trusts the members from an epoch on, for messages
+ * @param contract the contract's name
+ * @param chainId L1's chain ID, if the constructor takes it
+ * @param deployer the operation that deploys it, for error messages
+ * @param trustSetting the setting that names the first trusted epoch, for error messages
  */
 public record BridgeKind(
     String contract, OptionalLong chainId, SettingName deployer, SettingName trustSetting) {
@@ -47,7 +47,9 @@ public record BridgeKind(
     return PaymentRunner.creation(ContractCode.code(contract), arguments);
   }
 
-  /** Returns the contracts whose light client starts with these members. */
+  /**
+   * Returns the deployment of a bridge whose light client starts with the committee {@code first}.
+   */
   public BridgeCreation startingWith(Membership first, long step, Duration window) {
     Hash committee = Committees.hashOf(first);
     return new BridgeCreation(this, first.genesis().hash(), first.epoch(), committee, step, window);

@@ -13,24 +13,32 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds out whether the bridge of an EVM chain has opened, without the state of old blocks. */
+/**
+ * Finds out whether an EVM chain's bridge has opened, that is, has had its first message confirmed.
+ * It works with providers that lack the state of old L1 blocks.
+ */
 public final class BridgeOpening {
   private static final Hash OPENED = Keccak.hash(Bytes.ofUtf8("Opened(uint64)"));
 
-  /** How far below the head the search for logs ends, so that even a lagging server has them. */
+  /**
+   * How many blocks below L1's head the log search ends, so that even a lagging server has them.
+   */
   private static final int DEPTH = 8;
 
   private static final int MAX_BLOCKS = 100_000;
 
   private BridgeOpening() {}
 
-  /** Returns whether the bridge is open in the block with this tag or number. */
+  /**
+   * Returns whether the bridge has had its first message confirmed, as of the L1 block with this
+   * tag or number.
+   */
   public static boolean isOpen(Contract bridge, String block) throws IOException {
     Optional<Bytes> next = bridge.readAt(block, "next()", new AbiWriter(), 1);
     return next.isPresent() && Contract.number(next.get(), 0) > 0;
   }
 
-  /** Returns whether the bridge is open in the finalized block. */
+  /** Returns whether the bridge has had its first message confirmed, as of L1's finalized block. */
   public static boolean isFinal(L1Client l1, Contract bridge) throws IOException {
     try {
       return isOpen(bridge, "finalized");

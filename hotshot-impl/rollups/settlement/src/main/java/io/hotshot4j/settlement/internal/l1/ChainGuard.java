@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
  * Keeps a node from signing on a chain that L1 contradicts. After a forced rejoin or a recovery
  * from backups, the node is <em>held</em>: it signs nothing until L1's latest state is found in its
  * chain. Any other node keeps voting, because a provider must not be able to stop blocks, but signs
- * nothing for contracts while it seems to be on a second chain. A {@link GuardRounds} reads L1. One
- * instance serves all runs of a node. Thread-safe.
+ * nothing for contracts while a light client seems to have a different chain. A {@link GuardRounds}
+ * reads L1. One instance serves a node across restarts of its engine. Thread-safe.
  */
 public final class ChainGuard implements SigningHold {
   private static final Logger LOG = LoggerFactory.getLogger(ChainGuard.class);
@@ -49,12 +49,15 @@ public final class ChainGuard implements SigningHold {
   private volatile Optional<String> contradiction = Optional.empty();
 
   /**
-   * Whether the engine started after a forced rejoin without being held, because the node was not
-   * yet known to read L1.
+   * Whether the engine started after a forced rejoin and was allowed to sign without a comparison
+   * with L1, because the node was not yet known to read L1.
    */
   private volatile boolean hasMissedHold;
 
-  /** Loads the node's files on light clients and signed states, before its engine starts. */
+  /**
+   * Loads the node's records of known light clients and of whether it has signed states for an
+   * outside program. Call it before the engine starts.
+   */
   public void open(NodeRun next) {
     run = Optional.of(next);
     hasSigned =
@@ -70,7 +73,10 @@ public final class ChainGuard implements SigningHold {
     }
   }
 
-  /** Durably records that the node reads L1, so that a start without a provider is held too. */
+  /**
+   * Durably records that the node reads L1. After a later forced rejoin, it then signs nothing
+   * until it has checked L1, even if it is started without a provider.
+   */
   public void connect() {
     try {
       if (hasMissedHold && !known.exists()) {
@@ -85,8 +91,8 @@ public final class ChainGuard implements SigningHold {
   }
 
   /**
-   * Durably records that this node has signed a state for an outside writer, so a light client that
-   * it does not know may have this chain's states.
+   * Durably records that this node has signed a state for an outside program that posts to L1, so a
+   * light client that it does not know may have this chain's states.
    */
   public synchronized void recordSignedState() throws IOException {
     Optional<Path> file = run.flatMap(it -> it.file(HomeFileNames.SIGNED_STATES));
@@ -97,8 +103,8 @@ public final class ChainGuard implements SigningHold {
   }
 
   /**
-   * Returns the advice for a held node that has signed states for an outside writer, and so needs a
-   * light client to end its hold. Empty if it has signed none.
+   * Returns advice for a node that has signed states for an outside program, and so needs a light
+   * client to compare with before it may sign again. Empty if it has signed none.
    */
   Optional<String> needForLightClient() {
     return run.filter(any -> hasSigned)
@@ -153,7 +159,7 @@ public final class ChainGuard implements SigningHold {
     return reason;
   }
 
-  /** Returns why the node signs nothing for contracts. */
+  /** Returns why the node must sign nothing for L1 contracts, or empty if it may sign. */
   public Optional<String> reason() {
     return reason.or(() -> contradiction);
   }
@@ -162,19 +168,25 @@ public final class ChainGuard implements SigningHold {
     return reason.isPresent();
   }
 
-  /** Returns the node's durable record of light clients. */
+  /**
+   * Returns the node's durable record of the light clients that matched or contradicted its chain.
+   */
   public KnownLightClients known() {
     return known;
   }
 
-  /** Returns the roots of the states on L1 that have ended the last hold. */
+  /**
+   * Returns, by height, the roots that the light clients on L1 had when the node was last allowed
+   * to sign again after a forced rejoin or a recovery from backups.
+   */
   public Map<BlockHeight, Hash> rootsAfterHold() {
     return rootsAfterHold;
   }
 
   /**
-   * Returns the height of the highest decided or locked block when the last hold ended: {@code
-   * Long.MAX_VALUE} during a hold, and empty if there was none.
+   * Returns the height of the highest decided or locked block when the node was last allowed to
+   * sign again after a forced rejoin or a recovery. It is {@code Long.MAX_VALUE} while the node
+   * still waits for that, and empty if it never had to.
    */
   public OptionalLong restoredHeight() {
     return isHeld() ? OptionalLong.of(Long.MAX_VALUE) : restored;
@@ -184,7 +196,7 @@ public final class ChainGuard implements SigningHold {
     return locked;
   }
 
-  /** Updates the reason why the node is held, unless the hold has ended. */
+  /** Updates the reason why the node may sign nothing, unless it may sign again by now. */
   synchronized void update(String why) {
     if (reason.isPresent()) {
       explain(why);
@@ -209,7 +221,10 @@ public final class ChainGuard implements SigningHold {
     return before.filter(old -> FailureText.isSame(old, now)).isEmpty();
   }
 
-  /** Restarts the engine if it should have been held, because a hold begins only at a start. */
+  /**
+   * Handles the finding that L1 has blocks that this chain lacks. It restarts an engine that should
+   * have been barred from signing, because that bar takes effect only at a start.
+   */
   void onBlocksMissing() {
     if (hasMissedHold) {
       reason.ifPresent(run.orElseThrow()::restart);

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The parts of the extension {@code Ethereum} that differ between a state machine and a chain with
- * a block tree, for one inbox or bridge.
+ * The parts of the extension {@code Ethereum} that differ between a state machine and a chain whose
+ * contracts verify a Merkle tree of blocks, for one inbox or bridge contract.
  */
 public interface ChainKind {
   /**
@@ -23,18 +23,27 @@ public interface ChainKind {
    */
   record Withdrawals(long made, long confirmed) {}
 
-  /** Returns why a member must not sign a bridge's first batch, or a deposit. May ask L1. */
+  /**
+   * Returns why a member must not sign the first batch of messages from a bridge contract, or a
+   * deposit; empty if it may. May send requests to L1.
+   */
   Optional<String> objectionTo(L1Bridge bridge, Optional<Epoch> trusted);
 
-  /** Throws if L1 shows that the chain can never follow the bridge. Waits a few seconds at most. */
+  /**
+   * Checks the bridge contract when the node starts, and throws if L1 shows that the chain can
+   * never use it. Waits a few seconds at most.
+   */
   default void checkAtStart(Duration limit) {}
 
-  /** Returns a writer that posts these updates and proves them with {@code confirm}. */
+  /**
+   * Returns a writer that posts {@code updates} to the light client, and then proves the posted
+   * states to the inbox or bridge with its function {@code confirm}.
+   */
   BatchWriter writer(Hash genesis, StateUpdates updates, Function<Destination, BatchWriter> create);
 
   /**
-   * Updates what this node knows of the bridge. Called every few seconds while the chain follows
-   * it. On an idle chain, it sends no request.
+   * Updates what this node knows of the bridge. Called every few seconds while the chain reads that
+   * contract. On an idle chain, it sends no request.
    */
   default void poll() throws IOException, InterruptedException {}
 

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds the committee of which a light client has the hash. Each candidate is checked against that
- * hash, so no source is trusted.
+ * Finds the full committee behind the hash that a light client stores, which the claim of a stake
+ * needs. Each candidate is checked against that hash, so no source is trusted.
  */
 public record CommitteeSearch(
     Rpc provider, EthereumAddress lightClient, StakeTableContract table, KnownCommittees known) {
@@ -28,8 +28,8 @@ public record CommitteeSearch(
       Keccak.hash(Bytes.ofUtf8("Finalized(uint64,bytes32,uint256)"));
 
   /**
-   * How many L1 blocks to search for the latest update. They span more than 180 days of Ethereum,
-   * after which a claim needs no committee.
+   * How many L1 blocks to search for the light client's latest update. They span more than 180 days
+   * of Ethereum, after which a stake can be claimed without the committee.
    */
   private static final long MAX_BLOCKS = 1_400_000;
 
@@ -45,7 +45,10 @@ public record CommitteeSearch(
     return false;
   }
 
-  /** Returns the encoded committee, from the staker's sources, a seal or the latest update. */
+  /**
+   * Returns the light client's encoded committee. It tries the {@link KnownCommittees}, the stake
+   * table's recent snapshots, and the transaction that posted the newest state.
+   */
   public Bytes find() throws IOException {
     LightClientContract contract = new LightClientContract(provider, lightClient);
     long head = provider.head();
@@ -80,7 +83,7 @@ public record CommitteeSearch(
                         problems.isEmpty() ? "" : ". " + String.join("; ", problems))));
   }
 
-  /** Returns the input of the transaction that brought the newest state. */
+  /** Returns the input of the L1 transaction that posted the light client's newest state. */
   private Optional<Bytes> latestUpdate(long head) throws IOException {
     Contract contract = new Contract(provider, lightClient);
     List<Json> logs =
@@ -113,8 +116,8 @@ public record CommitteeSearch(
   }
 
   /**
-   * Finds the committee with this hash among the recent seals. An epoch in which no state has been
-   * posted often has exactly the seats of one of them.
+   * Finds the committee with this hash among the stake table's recent snapshots. An epoch in which
+   * no state has been posted often has exactly the members of one of them.
    */
   private Optional<Bytes> sealed(Hash hash) throws IOException {
     Hash genesis = table.terms().genesis();

@@ -22,7 +22,10 @@ import java.util.Optional;
 public final class Committees {
   private Committees() {}
 
-  /** Returns a roster as contracts know it, whether or not it can sign. */
+  /**
+   * Converts a list of members to the Ethereum addresses and stakes that contracts use, even if too
+   * few members have an address to form a quorum.
+   */
   public static EthereumCommittee of(Roster roster) {
     return EthereumCommittee.ofAddresses(roster.committee(), roster.addresses());
   }
@@ -44,7 +47,10 @@ public final class Committees {
     }
   }
 
-  /** Returns the hash of an epoch's committee, from the genesis or the previous epoch's end. */
+  /**
+   * Returns the hash by which contracts know an epoch's committee, from the genesis or the previous
+   * epoch's last block.
+   */
   public static Hash hashOf(Membership membership) {
     requireStates(membership);
     Epoch epoch = membership.epoch();
@@ -58,7 +64,7 @@ public final class Committees {
                     "the block before epoch " + epoch + " names no Ethereum addresses"));
   }
 
-  /** Throws if the members of an epoch sign no states. */
+  /** Throws if an epoch's protocol version does not let its members sign states for L1. */
   public static void requireStates(Membership membership) {
     if (!membership.supportsSettlement()) {
       throw new IllegalArgumentException(
@@ -84,7 +90,7 @@ public final class Committees {
     }
   }
 
-  /** Returns the hash of a committee that can sign. */
+  /** Returns a committee's hash, or throws if its members with Ethereum addresses are no quorum. */
   public static Hash hashOf(EthereumCommittee committee, Epoch epoch) {
     if (!committee.canSign()) {
       throw new IllegalArgumentException(

@@ -33,15 +33,15 @@ public record Comparison(
     long nowMillis) {
 
   /**
-   * Decides whether a state belongs to a block that has the same height and time, when this node
-   * does not know the block's root.
+   * Decides whether a light client's state belongs to a block with the same height and time, when
+   * this node does not know the root that members sign for that block.
    */
   @FunctionalInterface
   interface WithoutRoot {
     boolean matches(Block block) throws IOException;
   }
 
-  /** Returns the comparison with a node's decided chain. */
+  /** Returns an instance that compares light client states with a node's decided chain. */
   public static Comparison of(OwnChain chain, KnownLightClients known, long nowMillis) {
     return new Comparison(
         chain.genesis(),
@@ -52,7 +52,10 @@ public record Comparison(
         nowMillis);
   }
 
-  /** Returns a comparison whose chain ends at an undecided block. It stores no conflicts. */
+  /**
+   * Returns an instance that compares states with one undecided block, as if the chain ended there.
+   * It does not record the conflicts that it finds.
+   */
   Comparison upTo(Block undecided) {
     return new Comparison(
         genesis,
@@ -64,9 +67,9 @@ public record Comparison(
   }
 
   /**
-   * Throws unless a writer may post on top of this state, which is from L1's latest block. After a
-   * recorded conflict, the state must also match in an L1 block newer than the conflict, or a
-   * lagging provider could hide it.
+   * Throws unless the light client's state in L1's latest block is in this chain, so that a later
+   * one may be posted. After a recorded conflict, the state must also match in an L1 block newer
+   * than the conflict, or a lagging provider could hide it.
    */
   public void requireBeforePosting(LightClientContract contract, Newest state) throws IOException {
     require(contract, state);
@@ -81,7 +84,10 @@ public record Comparison(
     }
   }
 
-  /** Returns the tag of a provider's latest block, which must not be older than an event. */
+  /**
+   * Returns the hex number of a provider's latest block, or throws unless that block is newer than
+   * {@code millis}, the time of the {@code event}.
+   */
   static String blockSince(Rpc provider, long millis, String event) throws IOException {
     L1Header head = L1Header.read(provider, "latest");
     if (head.timeSeconds() <= millis / 1000) {

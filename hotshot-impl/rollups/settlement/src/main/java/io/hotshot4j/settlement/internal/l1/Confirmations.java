@@ -21,23 +21,27 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Builds the calls of an inbox's {@code confirm}: for message 0 at once, and otherwise when the
- * oldest unconfirmed message has used half of the window. Not thread-safe.
+ * Builds the {@code confirm} calls that prove to an inbox contract which messages the chain has
+ * delivered. Message 0 is confirmed at once, and later ones when the oldest unconfirmed message has
+ * used half of the contract's time limit. Not thread-safe.
  */
 public final class Confirmations implements ConfirmCalls {
   /**
-   * The most blocks to search backwards for a header with an L1 position. It exceeds the empty
-   * blocks of an EVM chain's longest idle period, at 25 blocks per second.
+   * The most blocks to search backwards for a header with an {@link L1Position}. It exceeds the
+   * empty blocks of an EVM chain's longest idle period, at 25 blocks per second.
    */
   private static final int MAX_SEARCHED = 100_000;
 
   /**
-   * The time limit for searching in one round. A longer search continues in the next round, which
-   * may ask another source.
+   * The time limit for searching backwards through blocks in one call of {@link #next}. A longer
+   * search continues in the next call, which may ask another source.
    */
   private static final Duration SEARCH_TIME = Duration.ofSeconds(10);
 
-  /** After this many failed rounds in a row a search starts over, as its blocks may be pruned. */
+  /**
+   * How often in a row an unfinished search through the blocks may resume and fail before it starts
+   * over, because its blocks may be pruned.
+   */
   private static final int MAX_RESUMED = 8;
 
   private final EthereumAddress address;
@@ -45,7 +49,10 @@ public final class Confirmations implements ConfirmCalls {
   private final Chain chain;
   private final Scheduler scheduler;
 
-  /** The verified block that an unfinished search has reached, and the height where it must end. */
+  /**
+   * The verified block from which an unfinished backward search for an {@link L1Position} resumes.
+   * The search ends at the height {@code lowest}.
+   */
   private Optional<Block> reached = Optional.empty();
 
   private long lowest;
@@ -56,11 +63,13 @@ public final class Confirmations implements ConfirmCalls {
     /** Returns the block at a height. */
     Block block(long height) throws IOException;
 
-    /** Returns the audit path of a block in the tree of the blocks below {@code until}. */
+    /**
+     * Returns the Merkle path of a block in the tree of the blocks below the height {@code until}.
+     */
     List<Hash> path(long height, long until) throws IOException;
   }
 
-  /** Creates the confirmations of the inbox at an address. */
+  /** Creates a builder of {@code confirm} calls for the inbox contract at an address. */
   public Confirmations(EthereumAddress address, Hash genesis, Chain chain, Scheduler scheduler) {
     this.scheduler = scheduler;
     this.address = address;
@@ -111,8 +120,8 @@ public final class Confirmations implements ConfirmCalls {
   }
 
   /**
-   * Returns a proof of the latest header at or below the state that has an L1 position, if that
-   * position is past message {@code next}.
+   * Returns a proof of the latest header at or below {@code top} that has an {@link L1Position}, if
+   * that position shows that message {@code next} was delivered.
    */
   private Optional<SettledBlock> proof(AcceptedState state, Block top, long next)
       throws IOException {
@@ -150,8 +159,8 @@ public final class Confirmations implements ConfirmCalls {
   }
 
   /**
-   * Searches backwards from {@code top} for the latest block whose header has an L1 position. It
-   * stops early at a header that would have one if the chain followed L1.
+   * Searches backwards from {@code top} for the latest block whose header has an {@link
+   * L1Position}. It stops early at a header that would have one if the chain followed L1.
    */
   private Block latestWithPosition(Block top) throws IOException {
     reached =

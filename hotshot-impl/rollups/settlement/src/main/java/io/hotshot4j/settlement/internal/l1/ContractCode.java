@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The contracts whose code is in this jar. */
+/** Provides the creation code of the contracts that are bundled in this jar. */
 public final class ContractCode {
   /** Each contract's creation code, cached because nodes often check addresses against it. */
   private static final Map<String, Bytes> CODES =

@@ -11,15 +11,16 @@ import java.math.BigInteger;
 import java.util.Optional;
 
 /**
- * Keeps deposits out of the bridge of a chain that has stopped. The contracts notice that only when
- * a message is overdue, which is a window after the first lost deposit.
+ * Keeps deposits out of the bridge of a chain that has stopped. The contract itself notices that
+ * only when its time limit for confirming the first lost deposit has passed.
  */
 public final class Deposits {
   private Deposits() {}
 
   /**
-   * Returns a message if the newest state is older than the bridge's window, by L1's clock. A
-   * bridge without a state has not opened, and refuses deposits by itself.
+   * Returns why a deposit is unsafe if, by L1's clock, the light client's newest state is older
+   * than the bridge's time limit for confirmations. Empty if there is no state, because the bridge
+   * then refuses deposits by itself.
    */
   public static Optional<String> whyStale(MessageQueue bridge) throws IOException {
     Rpc l1 = bridge.contract().provider();
@@ -40,8 +41,8 @@ public final class Deposits {
   }
 
   /**
-   * Sends a deposit, unless the bridge is {@linkplain #whyStale stale}. One that L1 already has is
-   * resumed in any case, so that its sender learns the outcome.
+   * Sends a deposit, unless the bridge is {@linkplain #whyStale stale}. A deposit that was already
+   * sent to L1 is resumed in any case, so that its sender learns the outcome.
    */
   public static Json send(PaymentRunner payment, MessageQueue bridge, Bytes call, BigInteger wei)
       throws IOException, InterruptedException {

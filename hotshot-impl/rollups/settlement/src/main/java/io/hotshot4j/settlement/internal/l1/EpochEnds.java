@@ -12,14 +12,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the calls that post the ends of epochs to a light client, in order. They come before any
- * other call: until the light client has an end, it still trusts the former committee.
+ * Builds the calls that post each epoch's last block to a light client, in order. They come before
+ * any other call: until the light client has that block, it still trusts the former committee.
  */
 public final class EpochEnds {
   /** Chooses the height to post while the light client is in the network's latest epoch. */
   @FunctionalInterface
   public interface Within {
-    /** Returns the height to post, which is ignored unless it is above the light client's. */
+    /**
+     * Returns the height to post, which is ignored unless it is above {@code newest}, the light
+     * client's height.
+     */
     long height(long newest) throws IOException, InterruptedException;
   }
 
@@ -27,20 +30,20 @@ public final class EpochEnds {
   private final Certificates certificates;
 
   /**
-   * The epoch history, fetched once. It stays current, because its source adds the ends of epochs
-   * as it verifies later blocks.
+   * The epoch history, fetched once. It stays current, because its source adds new epochs as it
+   * verifies later blocks.
    */
   private @Nullable EpochHistory epochs;
 
-  /** Creates an instance; {@code fetchEpochs} asks a node for further ends. */
+  /** Creates an instance; {@code fetchEpochs} asks a node for its current epoch history. */
   public EpochEnds(Supplier<EpochHistory> fetchEpochs, Certificates certificates) {
     this.fetchEpochs = fetchEpochs;
     this.certificates = certificates;
   }
 
   /**
-   * Returns the call that posts the end of the light client's epoch if that has ended, or else one
-   * for the height that {@code within} chooses.
+   * Returns the call that posts the last block of the light client's epoch if that epoch has ended,
+   * or else one for the height that {@code within} chooses.
    */
   public Optional<Batch> next(LightClientContract lightClient, Within within)
       throws IOException, InterruptedException {

@@ -25,8 +25,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Compares the light clients on L1 with the node's chain for a {@link ChainGuard}, in rounds, until
- * no question is left open. Not thread-safe.
+ * Repeatedly compares the light clients on L1 with the node's chain, and tells the {@link
+ * ChainGuard} whether the node may sign, until nothing is left to check. Not thread-safe.
  */
 public final class GuardRounds {
   private static final String MISSING =
@@ -39,7 +39,7 @@ public final class GuardRounds {
   /**
    * The contracts that a node is configured with.
    *
-   * @param payer the account from which it posts
+   * @param payer the account from which it posts states to L1
    * @param isStateBridge whether the inbox is a state machine's bridge
    * @param position gives how far the chain has followed L1
    */
@@ -65,7 +65,9 @@ public final class GuardRounds {
 
   private boolean hasMatched;
 
-  /** Creates the rounds for one set of providers. */
+  /**
+   * Creates an instance that compares the node's chain with what the providers of {@code l1} show.
+   */
   public GuardRounds(
       ChainGuard guard, L1Client l1, Contracts contracts, SettledHeights.Source node) {
     this.guard = guard;
@@ -76,7 +78,10 @@ public final class GuardRounds {
     startMillis = l1.scheduler().currentTimeMillis();
   }
 
-  /** Runs a round, and returns whether this run of the node needs another. */
+  /**
+   * Compares the light clients with the node's chain once, and returns whether another comparison
+   * is needed.
+   */
   public boolean run() {
     try {
       if (guard.isHeld()) {
@@ -104,9 +109,9 @@ public final class GuardRounds {
   }
 
   /**
-   * Holds the node again if L1 now shows a state that its chain lacks. This runs from the end of a
-   * hold until the next block, because the other members may take long to end their holds, and
-   * anyone can post a state meanwhile.
+   * Bars the node from signing again if L1 now shows a state that its chain lacks. This runs from
+   * the time when it resumed signing until the next block, because the other members may take long
+   * to resume, and anyone can post a state meanwhile.
    */
   private void lookForLostState() throws IOException {
     for (Rpc provider : l1.providers()) {
@@ -125,8 +130,8 @@ public final class GuardRounds {
   }
 
   /**
-   * Ends the hold if at least one up-to-date provider shows that the chain lacks no settled block,
-   * and no provider shows the opposite.
+   * Lets the node sign again if at least one up-to-date provider shows that the chain has every
+   * block that the light clients have accepted, and no provider shows the opposite.
    */
   private void tryToRelease() throws IOException {
     List<String> failures = new ArrayList<>();
@@ -157,7 +162,7 @@ public final class GuardRounds {
 
   /**
    * Throws unless a provider shows that every state on L1, mined or pending, is in this node's
-   * chain. It reads in the order in which a transaction moves, so as to miss none: the pool, the
+   * chain. It reads in the order in which a transaction moves, so as to miss none: the mempool, the
    * pending block, the latest block.
    */
   private void requireNothingMissing(Rpc provider) throws IOException {
@@ -243,9 +248,9 @@ public final class GuardRounds {
   }
 
   /**
-   * Returns the comparison for a state: up to a locked block with the state's height and time if
-   * there is one, and otherwise with the decided chain. A held member cannot decide the blocks that
-   * it is locked on, but would extend no others.
+   * Returns the chain to compare a light client's state with: one that ends at a locked block with
+   * the state's height and time if there is one, and otherwise the decided chain. A member that is
+   * barred from signing cannot decide the blocks that it is locked on, but would extend no others.
    */
   private Comparison comparisonFor(Newest state) throws IOException {
     Comparison decided = node.comparison();
@@ -259,8 +264,8 @@ public final class GuardRounds {
   }
 
   /**
-   * Compares the light clients with the chain of a node that is not held. The node stops signing
-   * states only if a provider shows a contradiction and none shows a match.
+   * Compares the light clients with the chain of a node that is allowed to vote. The node stops
+   * signing states only if a provider shows a contradiction and none shows a match.
    */
   private void lookForSecondChain() throws IOException {
     Optional<IOException> evidence = Optional.empty();
@@ -287,8 +292,9 @@ public final class GuardRounds {
   }
 
   /**
-   * Returns whether the light client is known only from a state machine's bridge that has not
-   * opened. Such a bridge has no funds, and no quorum has checked that its light client is genuine.
+   * Returns whether the light client is known only from a state machine's bridge that has never
+   * accepted deposits. Such a bridge has no funds, and no quorum has checked that its light client
+   * is genuine.
    */
   private boolean isUnopened(Rpc provider, EthereumAddress lightClient) throws IOException {
     return contracts.isStateBridge()
@@ -307,7 +313,7 @@ public final class GuardRounds {
 
   /**
    * Returns the configured light client and that of the inbox. The inbox contract is asked
-   * directly, because a backup may be older than the chain's first batch.
+   * directly, because a backup may be older than the first block with data from L1.
    */
   private Set<EthereumAddress> configured(Rpc provider) throws IOException {
     Set<EthereumAddress> all = new LinkedHashSet<>();

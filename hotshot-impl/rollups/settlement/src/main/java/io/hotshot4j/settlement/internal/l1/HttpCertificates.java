@@ -78,13 +78,13 @@ public final class HttpCertificates implements Certificates, AutoCloseable {
   private final Http http = new Http("hotshot-settlement-http", MAX_ANSWER);
   private Optional<EthereumCommittee> known = Optional.empty();
 
-  /** Reads a node's response, and returns the result if it is complete now. */
+  /** Parses one node's response, and returns the result once the responses so far complete it. */
   private interface Reading<T> {
     Optional<T> read(Json response) throws IOException, DecodeException;
   }
 
   /**
-   * Creates an instance for a network.
+   * Creates a client that fetches a network's state signatures from its nodes.
    *
    * @param nodes gives API URLs, which must include a quorum of the current members
    */
@@ -102,7 +102,7 @@ public final class HttpCertificates implements Certificates, AutoCloseable {
     return Committees.hashOf(members(membership), membership.epoch());
   }
 
-  /** Returns an epoch's committee as contracts know it. */
+  /** Returns an epoch's committee as Ethereum addresses and stakes, from the genesis or a node. */
   public EthereumCommittee members(Membership membership) throws IOException {
     return committee(new Signers(membership.epoch().value(), Committees.hashOf(membership)));
   }
@@ -135,7 +135,10 @@ public final class HttpCertificates implements Certificates, AutoCloseable {
                 .formatted(L1AdviceNames.NODE_URLS, signers.epoch()));
   }
 
-  /** Returns a source that asks the sequencers only for what another source lacks. */
+  /**
+   * Returns a source of signatures that tries {@code first}, and asks the sequencers only for what
+   * that lacks.
+   */
   public Certificates after(Certificates first) {
     return new Certificates() {
       @Override
@@ -189,8 +192,8 @@ public final class HttpCertificates implements Certificates, AutoCloseable {
   }
 
   /**
-   * Fetches the certificate for the end of an epoch. One answer can be enough, because every node
-   * stores the whole certificate.
+   * Fetches a quorum's signatures on an epoch's last block. One answer can be enough, because every
+   * node stores the whole certificate.
    */
   @Override
   public AbiWriter atEnd(Signers signers) throws IOException {
@@ -214,7 +217,10 @@ public final class HttpCertificates implements Certificates, AutoCloseable {
                 .formatted(signers.epoch(), L1AdviceNames.NODE_URLS, tally.progress()));
   }
 
-  /** Asks one node after the other until there is a result, without waiting for slow ones. */
+  /**
+   * Sends a GET request to one node after another, without waiting for slow ones, until {@code
+   * reading} returns a result.
+   */
   private <T> T ask(String path, Reading<T> reading, Supplier<String> failure) throws IOException {
     List<URI> current = nodes.get();
     order.retainAll(current);
@@ -301,7 +307,9 @@ public final class HttpCertificates implements Certificates, AutoCloseable {
     threads.shutdownNow();
   }
 
-  /** Counts signatures for each state separately, because a faulty node may return a false one. */
+  /**
+   * Counts signatures for each state separately, because a faulty node may return a false state.
+   */
   private final class Tally {
     private final long epoch;
     private final EthereumCommittee committee;

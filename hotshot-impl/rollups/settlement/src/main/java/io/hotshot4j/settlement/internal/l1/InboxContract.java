@@ -24,7 +24,10 @@ public final class InboxContract extends MessageQueue {
     super(provider, address);
   }
 
-  /** Returns the data that creates an inbox. The light client may be address zero. */
+  /**
+   * Returns the creation code of an inbox contract with its arguments. The light client may be
+   * address zero.
+   */
   public static Bytes inbox(Hash genesis, EthereumAddress lightClient, long step, Duration window)
       throws IOException {
     return PaymentRunner.creation(
@@ -40,7 +43,10 @@ public final class InboxContract extends MessageQueue {
         .number(window.toSeconds());
   }
 
-  /** Returns the exit address that a bridge at this address has, also before it is deployed. */
+  /**
+   * Returns the address on the EVM chain to which withdrawals through this bridge are sent. It can
+   * be computed before the bridge is deployed.
+   */
   public static EthereumAddress exitOf(long l1ChainId, EthereumAddress bridge) {
     CanonicalWriter preimage = new CanonicalWriter(128).raw(Bytes.ofUtf8("hotshot4j/exit"));
     preimage.raw(new AbiWriter().number(l1ChainId).toBytes()).raw(bridge.bytes());
@@ -52,12 +58,15 @@ public final class InboxContract extends MessageQueue {
     return new AbiWriter().number(namespace).bytes(data).call("send(uint64,bytes)");
   }
 
-  /** Returns the call that deposits the transaction's value, which must be whole gwei. */
+  /** Returns the call data that deposits the transaction's value, in whole gwei, for {@code to}. */
   public static Bytes deposit(EthereumAddress to) {
     return new AbiWriter().address(to).call("deposit(address)");
   }
 
-  /** Returns the call that confirms the L1 position in a block's header. */
+  /**
+   * Returns the call data that proves to the inbox, with a block's header, how many of its messages
+   * the chain has delivered.
+   */
   public static Bytes confirm(SettledBlock settled) {
     return new AbiWriter()
         .structure(settled.write(new AbiWriter()))
@@ -65,7 +74,8 @@ public final class InboxContract extends MessageQueue {
   }
 
   /**
-   * Returns the call that pays a transfer to the exit address.
+   * Returns the call data that makes the bridge pay out a withdrawal: a transfer on the EVM chain
+   * to the address from {@link #exitOf}.
    *
    * @param proof the entry's encoded {@code TransactionProof}
    * @param entry the payload's entry, which starts with its namespace
@@ -78,7 +88,10 @@ public final class InboxContract extends MessageQueue {
         .call("withdraw(" + SettledBlock.TYPE + ",bytes,bytes)");
   }
 
-  /** Returns whether a bridge has paid the transfer with this Ethereum hash. */
+  /**
+   * Returns whether a bridge has paid out the withdrawal whose transfer on the EVM chain has this
+   * transaction hash.
+   */
   public boolean isPaid(Hash transaction) throws IOException {
     AbiWriter hash = new AbiWriter().word(transaction);
     return Contract.number(contract().read("paid(bytes32)", hash, 1), 0) != 0;

@@ -14,15 +14,15 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * A staker's own sources of a network's committees.
+ * The sources, other than L1, from which a staker can learn a network's committees.
  *
- * @param members those of a node in this process
+ * @param members the membership extension of a node in this process
  * @param nodes API URLs of sequencers or nodes of an EVM chain
  */
 public record KnownCommittees(
     Optional<Genesis> genesis, Optional<Members> members, List<URI> nodes, Http http) {
   /**
-   * Returns the first source's committee of an epoch that passes a test.
+   * Returns an epoch's committee from the first source whose answer passes {@code test}.
    *
    * @param problems gets a line for each node that does not answer
    */

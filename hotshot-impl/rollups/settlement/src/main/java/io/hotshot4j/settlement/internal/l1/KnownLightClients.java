@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 
 /**
  * A node's durable record of which light clients have matched or contradicted its chain, and of
- * whether it is held. The file exists once the node has been connected to L1. Thread-safe.
+ * whether {@link ChainGuard} bars it from signing. The file exists once the node has been connected
+ * to L1. Thread-safe.
  */
 public final class KnownLightClients {
   private static final String HELD = "held";
@@ -36,12 +37,12 @@ public final class KnownLightClients {
   private List<String> lines = List.of();
   private boolean exists;
 
-  /** Creates notes that are kept only in memory. */
+  /** Creates an empty record that is kept only in memory. */
   public KnownLightClients() {
     file = Optional.empty();
   }
 
-  /** Reads the file, if it exists. */
+  /** Creates a record that is stored in a file, and loads that file if it exists. */
   public KnownLightClients(Path path) throws IOException {
     file = Optional.of(path);
     exists = !Files.notExists(path);
@@ -62,20 +63,21 @@ public final class KnownLightClients {
   }
 
   /**
-   * Returns whether the node must start held, although it may have voted since its forced rejoin.
+   * Returns whether the node must start barred from signing until it has checked L1, although it
+   * may have voted since its forced rejoin.
    */
   public synchronized boolean isHeld() {
     return lines.contains(HELD);
   }
 
-  /** Changes {@link #isHeld}. */
+  /** Durably sets whether the node must start barred from signing; see {@link #isHeld}. */
   public void setHeld(boolean isHeld) throws IOException {
     replace(HELD, Optional.of("").filter(any -> isHeld));
   }
 
   /**
-   * Returns whether the node seems to be on a second chain: its first comparison with a light
-   * client found a contradiction, and none has matched since.
+   * Returns whether the node seems to be on a different chain than L1: its first comparison with a
+   * light client found a contradiction, and none has matched since.
    */
   synchronized boolean isSecondChain() {
     return lines.contains(SECOND_CHAIN);
@@ -90,17 +92,20 @@ public final class KnownLightClients {
     return values("matched ").map(EthereumAddress::parse).toList();
   }
 
-  /** Adds to {@link #matched}. */
+  /** Durably records that this light client's state has matched the node's chain. */
   public void addMatch(EthereumAddress address) throws IOException {
     replace("matched " + address, Optional.of(""));
   }
 
-  /** Empties {@link #matched}. */
+  /** Durably forgets which light clients have matched the node's chain. */
   public void clearMatches() throws IOException {
     replace("matched ", Optional.empty());
   }
 
-  /** Records a state that contradicts the chain, because this node's block may be pruned later. */
+  /**
+   * Records a light client's state that contradicts the chain, because this node's block may be
+   * pruned later.
+   */
   synchronized void addConflict(EthereumAddress address, Newest state, long nowMillis)
       throws IOException {
     replace(

@@ -14,15 +14,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Compares a stake table's light client with what a staker knows of the network.
+ * Checks that the light client which a stake table contract uses is genuine, by comparing it with
+ * the committees that a staker knows.
  *
  * @param genesis the genesis hash that the table reports
  */
 public record LightClientCheck(
     Rpc provider, EthereumAddress address, Hash genesis, KnownCommittees known) {
   /**
-   * How many epochs back from its current one to search for the light client's starting epoch. The
-   * network's first epoch is always tried too.
+   * How many epochs back from the light client's current epoch to search for the one in which it
+   * started. The network's first epoch is always tried too.
    */
   private static final int MAX_EPOCHS = 256;
 

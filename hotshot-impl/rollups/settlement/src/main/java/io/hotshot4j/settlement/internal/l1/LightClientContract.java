@@ -11,19 +11,20 @@ import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Reads a {@code LightClient} contract. Blocks are named by a tag or a hex number. */
+/** Reads a {@code LightClient} contract. L1 blocks are named by a tag or a hex number. */
 public record LightClientContract(Contract contract) {
-  /** The type of a finalized state in a function's signature. */
+  /** The Solidity ABI type of a finalized state, for function signatures. */
   public static final String STATE = "(uint64,uint64,bytes32,bytes32,uint64,uint64,bytes32)";
 
-  /** The parameters of the functions that take a state with its certificate. */
+  /** The ABI parameter list of the functions that take a state, a committee and its signatures. */
   public static final String ARGUMENTS = "(" + STATE + ",bytes,bytes)";
 
   /**
    * The newest state that the contract has accepted. Before the first, all but the epoch is zero.
    *
    * @param epoch the epoch whose committee signs the next state
-   * @param blocks the state's {@code blocks}
+   * @param blocks the root that members signed: the state commitment, or that of the Merkle tree of
+   *     earlier blocks
    */
   public record Newest(long epoch, long height, long timestampMillis, Hash blocks) {}
 
@@ -78,7 +79,10 @@ public record LightClientContract(Contract contract) {
     return hashAt(contract.read(block, "committee()", new AbiWriter(), 1), 0);
   }
 
-  /** Returns the call that gives the contract a state with its certificate. */
+  /**
+   * Returns the {@code update} call that posts a state with a quorum's signatures. {@code
+   * moreWaits} says whether further calls are waiting to be sent.
+   */
   public Batches.Batch update(AbiWriter certificate, boolean moreWaits) {
     return new Batches.Batch(
         certificate.call("update" + ARGUMENTS), moreWaits, Optional.of(address()));

@@ -32,14 +32,15 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * A seat as a stake table stores it. The contract has verified only that the address signed.
+ * A validator's entry as the stake table contract stores it. The contract has verified only the
+ * signature of the member's Ethereum address.
  *
  * @param member the address with which the member signs for contracts
  * @param owner the account that has paid the stake
  * @param digest what the address has signed
- * @param signature the key's signature of the digest
+ * @param signature the consensus key's signature of the digest
  * @param proof the address's proof that it belongs to the key
- * @param url any bytes, of which the contract limits the number
+ * @param url the member's API URL, of which the contract checks only the length
  */
 public record Registration(
     EthereumAddress member,
@@ -50,19 +51,19 @@ public record Registration(
     Signature signature,
     Bytes proof,
     Bytes url) {
-  /** The longest URL, in bytes. */
+  /** The maximum length of a member's API URL, in bytes. */
   public static final int MAX_URL = 128;
 
-  /** The highest stake of a seat, in gwei. */
+  /** The highest stake of one validator, in gwei. */
   public static final long MAX_STAKE = 1L << 55;
 
-  /** The longest encoding. */
+  /** The maximum length of an {@link #encoded} registration, in bytes. */
   static final int MAX_BYTES = 241 + MAX_URL;
 
   private static final String TAG = "hotshot4j/stake-registration";
 
   /**
-   * What a registration is valid for.
+   * The context that a registration's signatures cover, so that they cannot be replayed elsewhere.
    *
    * @param genesis the hash of the network's genesis
    * @param owner the account that will send it
@@ -71,7 +72,10 @@ public record Registration(
   public record Scope(
       Hash genesis, long l1ChainId, EthereumAddress table, EthereumAddress owner, long nonce) {}
 
-  /** Signs a registration for a whole stake, with a key and with the address derived from it. */
+  /**
+   * Creates a registration, signed by a consensus key and with the proof of the Ethereum address
+   * that is derived from it. {@code gwei} is the total stake, not an increase.
+   */
   public static Registration sign(
       Scope scope, Signer key, Function<String, byte[]> deriveSecret, long gwei, String url) {
     MemberAddress address = MemberAddress.of(key.publicKey(), deriveSecret);
@@ -108,7 +112,10 @@ public record Registration(
     return Hash.of(key.encoded().toByteArray());
   }
 
-  /** Returns the call that makes this registration, signed by the member's address. */
+  /**
+   * Returns the call data that submits this registration to the stake table, signed with the
+   * member's Ethereum key.
+   */
   public Bytes call(EthereumKey address) {
     CanonicalWriter signatures = new CanonicalWriter(256).raw(address.sign(digest).encoded());
     return new AbiWriter()
@@ -119,7 +126,7 @@ public record Registration(
         .call("register(address,bytes32,bytes,bytes)");
   }
 
-  /** Returns the form in which the contract lists it. */
+  /** Returns this registration in the encoding in which the stake table contract lists it. */
   public Bytes encoded() {
     CanonicalWriter writer = new CanonicalWriter(MAX_BYTES).raw(member.bytes()).i64(gwei);
     writer.raw(owner.bytes()).raw(key.encoded()).hash(digest).raw(signature.encoded());
@@ -149,8 +156,9 @@ public record Registration(
   }
 
   /**
-   * Returns the registrations that count. Invalid ones are dropped first, so that nobody displaces
-   * a key by naming it. Of those with the same key or address, the first then wins.
+   * Returns the registrations that are valid and do not repeat a key or an address. Invalid ones
+   * are dropped first, so that nobody displaces a key by naming it. Of those with the same key or
+   * address, the first then wins.
    */
   public static List<Registration> counted(Hash genesis, List<Registration> all) {
     Verifier verifier = Ed25519.verifier();
@@ -180,7 +188,10 @@ public record Registration(
     return new CanonicalWriter(MemberAddress.LENGTH).raw(member.bytes()).raw(proof).toBytes();
   }
 
-  /** Returns the seat, without its URL unless that {@linkplain #isUrl is one}. */
+  /**
+   * Returns this registration as a committee entry. Its URL is empty unless it passes {@link
+   * #isUrl}.
+   */
   public StakedSeat seat() {
     String text = new String(url.toByteArray(), StandardCharsets.ISO_8859_1);
     return new StakedSeat(

@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads the URLs in a table's recent seals. A seat that has left is a member until a change removes
- * it, so the latest seal is not enough. Seals need not be final, because no node is trusted. Not
- * thread-safe.
+ * Reads the members' API URLs from a stake table's recent {@linkplain Seal snapshots}. A validator
+ * that has left the table is a member until a change removes it, so the latest snapshot is not
+ * enough. Snapshots need not be final, because no node is trusted. Not thread-safe.
  */
 public final class SealedUrls {
   private static final int MAX_SEALS = 8;
@@ -26,14 +26,14 @@ public final class SealedUrls {
   private Optional<Seal> known = Optional.empty();
   private List<String> urls = List.of();
 
-  /** Creates a reader of the table of the network with this genesis hash. */
+  /** Creates a reader for a stake table contract, which must belong to this genesis hash. */
   public SealedUrls(Rpc l1, EthereumAddress table, Hash genesis) {
     this.l1 = l1;
     this.table = new StakeTableContract(l1, table);
     this.genesis = genesis;
   }
 
-  /** Returns the URLs as they were registered, those of the latest seal first. */
+  /** Returns the members' API URLs, those of the stake table's latest snapshot first. */
   public List<String> read() throws IOException {
     return l1.fromOne(one -> read(one.head()));
   }

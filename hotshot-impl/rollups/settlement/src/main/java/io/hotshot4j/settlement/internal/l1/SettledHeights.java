@@ -25,18 +25,24 @@ public final class SettledHeights implements FinalityPoller.Reader {
   private final FinalizedValue<LightClientContract.Newest> finalized = new FinalizedValue<>();
   private final Consumer<BlockHeight> onSettled;
 
-  /** Gives the chain of the node's current run. */
+  /** Gives access to the node's current chain, across restarts of its engine. */
   @FunctionalInterface
   public interface Source {
     /** Returns the node's chain, or throws if the node is not running. */
     OwnChain chain() throws IOException;
 
-    /** Returns {@link ChainGuard#restoredHeight}. */
+    /**
+     * Returns the chain's height when the node resumed signing after a forced rejoin or a recovery;
+     * see {@link ChainGuard#restoredHeight}.
+     */
     default OptionalLong restoredHeight() {
       return OptionalLong.empty();
     }
 
-    /** Returns a comparison with that chain as it is now. By default it remembers no conflict. */
+    /**
+     * Returns an object that compares light client states with {@link #chain} as it is now. By
+     * default it remembers no conflict.
+     */
     default Comparison comparison() throws IOException {
       return Comparison.of(chain(), new KnownLightClients(), 0);
     }

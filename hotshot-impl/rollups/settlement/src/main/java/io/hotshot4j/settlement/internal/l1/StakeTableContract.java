@@ -21,34 +21,43 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads a {@code StakeTable} contract, without logs. Thread-safe. */
+/** Reads a {@code StakeTable} contract, without using event logs. Thread-safe. */
 public final class StakeTableContract {
-  /** The most seats that a table has. */
+  /** The maximum number of validators that a stake table lists. */
   public static final int MAX_SEATS = 100;
 
-  /** How long past the claim delay a stake stays locked while the light client lists its member. */
+  /**
+   * How much longer than the usual claim delay a stake can stay locked because the light client's
+   * committee still includes its member.
+   */
   public static final Duration MAX_HOLD = Duration.ofDays(180);
 
   private static final int WORD = Hash.LENGTH;
 
-  /** The limit on times read from L1: far beyond any block's time, and far from overflowing. */
+  /**
+   * The highest timestamp or duration to accept from L1, in seconds: far beyond any block's time,
+   * and far from overflowing.
+   */
   private static final long MAX_SECONDS = 1L << 40;
 
   private final Contract contract;
   private volatile Verified verified = new Verified(Hash.ZERO, Bytes.EMPTY, List.of());
 
-  /** The last list of seats that was verified, cached because verifying one takes milliseconds. */
+  /**
+   * The last list of validator entries whose signatures were verified, with the contract's raw
+   * answer. It is cached because verifying a list takes milliseconds.
+   */
   private record Verified(Hash genesis, Bytes answer, List<StakedSeat> seats) {}
 
   /**
-   * The constants of a table. Amounts are in gwei.
+   * The fixed settings of a stake table contract. Amounts are in gwei.
    *
-   * @param period the least time between two seals
-   * @param minimum the least stake of a seat
+   * @param period the least time between two {@linkplain Seal snapshots}
+   * @param minimum the least stake of a validator
    * @param floor the least total stake with which members approve a change
-   * @param admitter zero for an open table
-   * @param delay the time from a seal until the stakes that it omits are due
-   * @param isGenuine whether the address proves the code and these values
+   * @param admitter the account that sets each staker's limit; zero if anyone may register
+   * @param delay the time from a snapshot until the stakes that it omits can be claimed
+   * @param isGenuine whether the CREATE2 address proves the code and these values
    */
   public record Terms(
       Hash genesis,
@@ -66,9 +75,9 @@ public final class StakeTableContract {
   }
 
   /**
-   * The stake of a member's address.
+   * The stake that the contract holds for a member's Ethereum address.
    *
-   * @param owner zero if there is none
+   * @param owner the account that paid it; zero if there is no stake
    * @param nonce what the address's next registration signs
    */
   public record Stake(EthereumAddress owner, long gwei, long nonce, boolean hasLeft) {}
@@ -78,7 +87,7 @@ public final class StakeTableContract {
     contract = new Contract(provider, address);
   }
 
-  /** Returns the data that creates a table. */
+  /** Returns the creation code of a stake table contract with its arguments; see {@link Terms}. */
   public static Bytes creation(
       EthereumAddress lightClient,
       Duration period,
@@ -92,7 +101,10 @@ public final class StakeTableContract {
     return PaymentRunner.creation(ContractCode.code("StakeTable"), arguments);
   }
 
-  /** Returns the light client at an address, or the one that the contract there uses. */
+  /**
+   * Returns the light client that the contract at {@code named} uses, or {@code named} if that is a
+   * light client itself.
+   */
   public static EthereumAddress lightClientOf(Rpc provider, EthereumAddress named)
       throws IOException {
     EthereumAddress lightClient = named;
@@ -112,7 +124,7 @@ public final class StakeTableContract {
     return lightClient;
   }
 
-  /** Creates a table from its {@link #creation} unless it exists, and returns its address. */
+  /** Deploys a stake table from its {@link #creation} unless it exists, and returns its address. */
   public static EthereumAddress create(PaymentRunner payment, Bytes code)
       throws IOException, InterruptedException {
     BridgeCreation.requireUsable(payment.provider());
@@ -128,7 +140,7 @@ public final class StakeTableContract {
     return contract.address();
   }
 
-  /** Returns the table's constants. */
+  /** Reads the contract's fixed settings. */
   public Terms terms() throws IOException {
     Bytes words;
     try {
@@ -150,7 +162,10 @@ public final class StakeTableContract {
     return new Terms(genesis, lightClient, period, minimum, floor, admitter, delay, proven);
   }
 
-  /** Returns the table's constants, if its address proves them and its code. */
+  /**
+   * Reads the contract's fixed settings, and throws unless its CREATE2 address proves them and its
+   * code.
+   */
   public Terms genuineTerms() throws IOException {
     Terms terms = terms();
     if (!terms.isGenuine()) {
@@ -170,8 +185,8 @@ public final class StakeTableContract {
   }
 
   /**
-   * Returns the latest seal. It reads at an explicit block number, because "latest" may be an older
-   * block on a lagging server.
+   * Returns the latest snapshot of the validator entries, if there is one. It reads at an explicit
+   * block number, because "latest" may be an older block on a lagging server.
    */
   public Optional<Seal> lastSeal(Hash genesis) throws IOException {
     long head = contract.provider().head();
@@ -179,9 +194,10 @@ public final class StakeTableContract {
   }
 
   /**
-   * Returns the latest seal in the L1 blocks up to a number, if there is one.
+   * Returns the latest snapshot of the validator entries that was taken at or before an L1 block,
+   * if there is one.
    *
-   * @param genesis that of the table's {@link #terms}, for which the seats have signed
+   * @param genesis the hash from {@link #terms}, which the entries' signatures cover
    * @throws IOException also if the provider does not have that block yet
    */
   public Optional<Seal> sealed(long untilL1Block, Hash genesis) throws IOException {
@@ -208,12 +224,12 @@ public final class StakeTableContract {
     return Optional.of(new Seal(number, l1Block, time, last.seats()));
   }
 
-  /** Returns what a seal would store in a block, including invalid and repeated seats. */
+  /** Returns all validator entries as of an L1 block, including invalid and repeated ones. */
   public List<Registration> registrations(String block) throws IOException {
     return list(call(block, "seats()", new AbiWriter(), 2), 1);
   }
 
-  /** Returns the stake of a member's address in a block. */
+  /** Returns the stake of a member's Ethereum address as of an L1 block. */
   public Stake stakeOf(String block, EthereumAddress member) throws IOException {
     Bytes words = contract.read(block, "stakes(address)", new AbiWriter().address(member), 4);
     return new Stake(
@@ -223,18 +239,21 @@ public final class StakeTableContract {
         Contract.number(words, 3) != 0);
   }
 
-  /** Returns when the delay of a member's stake ends, if it has started. */
+  /**
+   * Returns the earliest time at which a member's stake can be claimed back. Empty until the member
+   * has left and a {@link Seal} without it has been stored.
+   */
   public Optional<Instant> claimableAt(EthereumAddress member) throws IOException {
     Bytes word = contract.read("claimableAt(address)", new AbiWriter().address(member), 1);
     return Optional.of(seconds(word, 0)).filter(time -> time != 0).map(Instant::ofEpochSecond);
   }
 
-  /** Returns the earliest time of the next seal. */
+  /** Returns the earliest time at which the contract will store another snapshot of its entries. */
   public Instant nextSeal() throws IOException {
     return Instant.ofEpochSecond(seconds(contract.read("nextSeal()", 2), 1));
   }
 
-  /** Returns the most that the admitter lets an account stake, in gwei. */
+  /** Returns the most that an account may stake, in gwei, as set by {@link Terms#admitter}. */
   public long limitOf(EthereumAddress owner) throws IOException {
     Bytes word = contract.read("limits(address)", new AbiWriter().address(owner), 1);
     long limit = word.asReadOnlyBuffer().getLong(WORD - Long.BYTES);
@@ -246,7 +265,10 @@ public final class StakeTableContract {
     return Contract.number(contract.read("staked(address)", new AbiWriter().address(owner), 1), 0);
   }
 
-  /** Calls a function whose result has at least so many words. */
+  /**
+   * Calls a contract function as of an L1 block, and throws if the result is shorter than {@code
+   * words} ABI words.
+   */
   private Bytes call(String block, String function, AbiWriter arguments, int words)
       throws IOException {
     Bytes result;

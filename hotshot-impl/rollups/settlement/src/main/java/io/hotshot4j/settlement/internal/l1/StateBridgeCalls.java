@@ -21,15 +21,16 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /**
- * Gives the writer of a state machine's bridge the states to post and the {@code confirm} calls. It
- * proves the latest state first and has the members sign that height, so it needs no old version of
- * the state. It stores nothing: after any failure, the next round starts from what L1 shows. Not
+ * Builds the L1 calls for a state machine's bridge: those that post states to the light client, and
+ * the {@code confirm} calls that prove delivered messages and withdrawals in them. It proves the
+ * node's latest state first and has the members sign that height, so it needs no old version of the
+ * state. It stores nothing: after any failure, the next round starts from what L1 shows. Not
  * thread-safe.
  */
 public final class StateBridgeCalls implements Destination, ConfirmCalls {
   /**
-   * How many older states of the light client to search for this writer's own. Other writers may
-   * post that many between its state and its {@code confirm} call.
+   * How many older states of the light client to search for the one that this node posted. Other
+   * nodes may post that many between its state and its {@code confirm} call.
    */
   static final int SEARCHED_SLOTS = 32;
 
@@ -40,28 +41,36 @@ public final class StateBridgeCalls implements Destination, ConfirmCalls {
 
   private final StateUpdates updates;
 
-  /** The proofs of the node's latest state for this round, or the failure to make them. */
+  /**
+   * The Merkle proofs for the bridge from the node's latest state, or the failure to make them.
+   * They are renewed in each round of posting.
+   */
   private CompletableFuture<BridgeAccess.Account> latest = new CompletableFuture<>();
 
-  /** The proofs of the last height that the members have signed for this writer. */
+  /**
+   * The Merkle proofs for the bridge at the last height that this node has prepared for posting.
+   */
   private Optional<BridgeAccess.Account> offered = Optional.empty();
 
-  /** Why a proof has failed in this round. */
+  /** Why making a state proof has failed in the current round of posting, if it has. */
   private Optional<String> unproved = Optional.empty();
 
-  /** What the bridge had recorded at the start of the last round. */
+  /** What the bridge contract had confirmed at the start of the last round of posting. */
   private Optional<Confirmed> recorded = Optional.empty();
 
-  /** The oldest state that needed a {@code confirm} call in some round, and still does. */
+  /** The oldest state that the bridge needed a {@code confirm} call for, and still does. */
   private Optional<BridgeAccess.Account> unconfirmed = Optional.empty();
 
-  /** The last settled height that this node could prove from its history. */
+  /** The last light client height at which this node could still prove its state, or -1. */
   private long retained = -1;
 
-  /** The last settled height that this node could once prove, but has since pruned. */
+  /**
+   * The last light client height whose state this node could once prove but has since pruned, or
+   * -1.
+   */
   private long dropped = -1;
 
-  /** Creates the calls for one node. */
+  /** Creates the builder of one node's calls to a bridge and its light client. */
   public StateBridgeCalls(StateBridgeContract bridge, BridgeAccess node, StateUpdates updates) {
     this.bridge = bridge;
     this.node = node;
@@ -69,8 +78,8 @@ public final class StateBridgeCalls implements Destination, ConfirmCalls {
   }
 
   /**
-   * Returns whether the writer can skip this round. It checks the state as well as the blocks,
-   * because a state machine may withdraw in a block without requests.
+   * Returns whether there is nothing to post to L1 in this round. It checks the state as well as
+   * the blocks, because a state machine may withdraw in a block without requests.
    */
   @Override
   public boolean isIdle() throws IOException, InterruptedException {
@@ -84,9 +93,9 @@ public final class StateBridgeCalls implements Destination, ConfirmCalls {
   }
 
   /**
-   * Returns whether this node could prove the settled height earlier but has since pruned it, so
-   * that {@code Rollup.proveSettled} needs a new state. Always false on a node that keeps no
-   * history.
+   * Returns whether this node could prove its state at the light client's height earlier but has
+   * since pruned it, so that {@code Rollup.proveSettled} needs a new state. Always false on a node
+   * that keeps no history.
    */
   private boolean hasLeftHistory(long settled, BridgeAccess.Account top)
       throws IOException, InterruptedException {
@@ -227,9 +236,10 @@ public final class StateBridgeCalls implements Destination, ConfirmCalls {
   }
 
   /**
-   * What the bridge has recorded.
+   * The progress that the bridge contract has confirmed.
    *
-   * @param isLate whether message {@code next} has used half of the window
+   * @param next the index of the first message whose delivery is not confirmed
+   * @param isLate whether that message has used half of the bridge's time limit for confirmation
    */
   private record Confirmed(
       Bytes bridge, boolean isOpen, long withdrawals, long next, boolean isLate) {
@@ -244,8 +254,8 @@ public final class StateBridgeCalls implements Destination, ConfirmCalls {
     }
 
     /**
-     * Returns whether a state is worth the gas of a {@code confirm} call: it opens the bridge, adds
-     * withdrawals, or delivers a late message.
+     * Returns whether a state is worth the gas of a {@code confirm} call: it opens the bridge for
+     * deposits, adds withdrawals, or delivers a late message.
      */
     boolean lacks(BridgeAccess.Account state) {
       return state

@@ -23,10 +23,12 @@ import org.jspecify.annotations.Nullable;
 public final class StateBridgeContract extends MessageQueue {
   private volatile @Nullable Terms verified;
 
-  /** The contract's constants, which its address proves. */
+  /** The bridge contract's fixed settings, which its CREATE2 address proves. */
   public record Terms(BridgeKind code, Hash genesis, L1Bridge bridge) {}
 
-  /** The provider's answers show that the address is not that of a {@code StateBridge}. */
+  /**
+   * Thrown if the provider's answers show that the address is not that of a {@code StateBridge}.
+   */
   static final class NotGenuineException extends L1Fault {
     private static final long serialVersionUID = 1L;
 
@@ -44,7 +46,10 @@ public final class StateBridgeContract extends MessageQueue {
     super(provider, address);
   }
 
-  /** Returns the call that deposits. */
+  /**
+   * Returns the call data that deposits the transaction's value, with {@code data} for the state
+   * machine.
+   */
   public static Bytes deposit(Bytes data) {
     return new AbiWriter().bytes(data).call("deposit(bytes)");
   }
@@ -64,7 +69,10 @@ public final class StateBridgeContract extends MessageQueue {
     return arguments.bytes(path.toBytes()).call("claim(bytes,uint64,bytes)");
   }
 
-  /** Returns the constants. They are kept once the address has proved them. */
+  /**
+   * Returns the bridge's fixed settings, or throws if its CREATE2 address does not prove them. They
+   * are cached after the first success.
+   */
   public Terms terms() throws IOException {
     Terms known = verified;
     if (known == null) {
@@ -79,7 +87,7 @@ public final class StateBridgeContract extends MessageQueue {
     return known;
   }
 
-  /** Returns the chain id of L1, if the constants have been read. Does not block. */
+  /** Returns the chain id of L1, or empty until {@link #terms} has succeeded. Does not block. */
   public OptionalLong chainId() {
     Terms known = verified;
     return known == null ? OptionalLong.empty() : known.code().chainId();
@@ -111,17 +119,20 @@ public final class StateBridgeContract extends MessageQueue {
     }
   }
 
-  /** Returns whether it has ever accepted deposits. */
+  /** Returns whether the bridge has ever accepted deposits. */
   public boolean isOpen() throws IOException {
     return contract().number("isOpen()") != 0;
   }
 
-  /** Returns the highest number of withdrawals whose root is stored. */
+  /** Returns the number of withdrawals that the latest Merkle root in the bridge covers. */
   long withdrawals() throws IOException {
     return contract().number("withdrawals()");
   }
 
-  /** Returns the stored root over so many withdrawals, or zero. */
+  /**
+   * Returns the Merkle root that the bridge stores for the first {@code count} withdrawals, or zero
+   * if it has none.
+   */
   public Hash root(long count) throws IOException {
     return Hash.of(
         contract().read("roots(uint64)", new AbiWriter().number(count), 1).toByteArray());

@@ -13,15 +13,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds out from a node's own blocks whether the light client of a chain with a bridge needs a
- * state. It sends no request. Not thread-safe.
+ * Finds out from a node's own blocks whether the light client of a chain with a bridge needs a new
+ * state posted. It sends no request. Not thread-safe.
  */
 public final class StateDemand {
   private static final Duration MAX_HEARTBEAT = Duration.ofHours(1);
 
   /**
-   * The namespace of the entry with an execution block's fields. An EVM chain's payload has that
-   * entry even without transactions.
+   * The namespace of the payload entry that holds an EVM block's header fields. An EVM chain's
+   * payload has that entry even without transactions.
    */
   private static final long FIELDS_NAMESPACE = 1;
 
@@ -41,12 +41,17 @@ public final class StateDemand {
     this.idle = idle;
   }
 
-  /** Returns the time between the states of an idle chain whose bridge has this window. */
+  /**
+   * Returns how often an idle chain posts a state to L1: a quarter of {@code window}, the bridge's
+   * time limit for confirmations, and at most an hour.
+   */
   public static Duration heartbeat(Duration window) {
     return Collections.min(List.of(window.dividedBy(4), MAX_HEARTBEAT));
   }
 
-  /** Returns whether an EVM chain's payload is {@link Idle}. */
+  /**
+   * Returns whether an EVM chain's payload has neither a user's transaction nor a message from L1.
+   */
   public static boolean isIdleEvm(Payload payload) throws DecodeException {
     for (Transaction entry : payload.transactions()) {
       Bytes bytes = entry.bytes();
@@ -60,8 +65,8 @@ public final class StateDemand {
   }
 
   /**
-   * Returns the height of the last block that is not idle, or ends an epoch. Blocks that this node
-   * lacks count too, and so do all that were decided before the first call.
+   * Returns the height of the last block that has a transaction or an L1 message, or ends an epoch.
+   * Blocks that this node lacks count too, and so do all that were decided before the first call.
    */
   public long lastActivity(OwnChain chain) {
     long decided = chain.decidedHeight().getAsLong();
@@ -86,7 +91,8 @@ public final class StateDemand {
 
   /**
    * Returns whether a light client at the height {@code settled} needs a new state: the chain has
-   * had activity since, or that block is pruned or a heartbeat older than the latest one.
+   * had activity since, or that block is pruned or at least {@code heartbeat} older than the latest
+   * one.
    */
   boolean isDue(OwnChain chain, long settled, Duration heartbeat) {
     if (lastActivity(chain) > settled || settled > scanned) {

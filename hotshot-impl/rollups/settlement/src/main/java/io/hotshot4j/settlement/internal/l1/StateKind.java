@@ -103,7 +103,7 @@ public final class StateKind implements ChainKind {
     return confirmed;
   }
 
-  /** Returns the bridge. */
+  /** Returns the reader of the bridge contract. */
   public StateBridgeContract contract() {
     return contract;
   }

@@ -16,9 +16,9 @@ import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
 /**
- * The {@link Destination} of a writer that posts to a light client directly, without a rollup
- * contract. It posts the ends of all epochs, and then a state whenever the chain has grown, or only
- * on {@link StateDemand}. Not thread-safe.
+ * Tells a writer which states to post when it calls the light client directly, without a rollup
+ * contract. It posts the last block of each epoch, and then a state whenever the chain has grown,
+ * or only when {@link StateDemand} finds one needed. Not thread-safe.
  */
 public final class StateUpdates implements Destination {
   /**
@@ -27,7 +27,10 @@ public final class StateUpdates implements Destination {
    */
   private static final Duration HEAD_START = Duration.ofMillis(250);
 
-  /** How often per heartbeat an idle writer checks L1 for due confirmations and reorganizations. */
+  /**
+   * How often an idle node checks L1 for due confirmations and reorganizations, in each {@link
+   * StateDemand#heartbeat} period.
+   */
   private static final int READS_PER_HEARTBEAT = 4;
 
   private final Scheduler scheduler;
@@ -43,9 +46,10 @@ public final class StateUpdates implements Destination {
   private long readMillis;
 
   /**
-   * Creates the destination of a node.
+   * Creates the source of one node's light client updates.
    *
-   * @param onDemand states are posted on demand if this is a bridge that uses the light client
+   * @param onDemand if this is a bridge that uses the light client, states are posted only when
+   *     needed
    */
   public StateUpdates(
       Scheduler scheduler,
@@ -58,7 +62,9 @@ public final class StateUpdates implements Destination {
     this.onDemand = onDemand;
   }
 
-  /** Sets which blocks are idle, in place of those of an EVM chain, and returns this. */
+  /**
+   * Replaces the test for blocks without activity, whose default suits an EVM chain. Returns this.
+   */
   public StateUpdates idleIf(StateDemand.Idle idle) {
     demand = new StateDemand(idle);
     return this;
@@ -69,12 +75,12 @@ public final class StateUpdates implements Destination {
     return node.chain();
   }
 
-  /** Returns the scheduler that provides the writer's clock. */
+  /** Returns the scheduler whose clock times the posts to L1. */
   public Scheduler scheduler() {
     return scheduler;
   }
 
-  /** Returns the light client's height at the start of the last round. */
+  /** Returns the light client's height as {@link #next(Contract)} last saw it. */
   public long settled() {
     return settled;
   }
@@ -92,8 +98,9 @@ public final class StateUpdates implements Destination {
   }
 
   /**
-   * Makes posting urgent after a hold, until the light client is past the restored height. Until
-   * then, anyone could post a signed state of the lost blocks.
+   * Returns how urgent a post is. It is urgent after a forced rejoin or a recovery, until the light
+   * client is past {@link ChainGuard#restoredHeight}. Until then, anyone could post a signed state
+   * of the lost blocks.
    */
   @Override
   public Urgency urgency(long written) {
@@ -173,8 +180,8 @@ public final class StateUpdates implements Destination {
 
   /**
    * Returns the time between an idle chain's states if the inbox is a bridge that uses this light
-   * client. Otherwise it returns empty, and every round posts, because other contracts' escape
-   * hatches may rely on regular states.
+   * client. Otherwise it returns empty, and states are posted at every interval, because other
+   * contracts' escape hatches may rely on regular states.
    */
   private static Optional<Duration> readHeartbeat(Contract lightClient, EthereumAddress inbox)
       throws IOException {

@@ -31,49 +31,61 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * One node's part in agreeing on the next change of members from the stake table. In each round the
- * node announces that it is ready. A member also offers the change that follows from the keys that
- * it has heard to be ready, and approves others' offers that are based on nearly the same keys. Not
- * thread-safe.
+ * One node's part in agreeing on the next change of members from the stake table contract on L1. In
+ * each round the node announces that it is ready to be a member. A member also offers the change
+ * that follows from the keys that it has heard to be ready, and approves others' offers that are
+ * based on nearly the same keys. Not thread-safe.
  */
 public final class Agreement {
   /**
-   * The expiry of a change that cancels a due one. It needs no real expiry: it adds no member, and
-   * the next sequence number supersedes it anyway.
+   * The expiry time of a change of members that only cancels a pending one. It needs no real
+   * expiry: it adds no member, and the next sequence number supersedes it anyway.
    */
   private static final Instant NEVER = Instant.ofEpochMilli(View.MAX_VALUE);
 
   private static final int REMEMBERED = 256;
   private static final long SIGNER_SECONDS = 5;
 
-  /** What a round needs from its node. */
+  /** The node's services that an {@link Agreement} needs to approve changes of members. */
   public interface Host {
-    /** Returns the keys of the due change that the engine has not heard to be ready. */
+    /**
+     * Returns the keys in the pending change of members whose nodes have not reported to the
+     * consensus engine that they are ready.
+     */
     List<PublicKey> awaited();
 
-    /** Returns why the node could not work as a member now, apart from being out of date. */
+    /**
+     * Returns why the node could not work as a committee member now, apart from lagging behind the
+     * chain; empty if it could.
+     */
     Optional<String> obstacle();
 
-    /** Returns why the node could not sign for L1 with a seat. */
+    /**
+     * Returns a message if the node's Ethereum key does not match the address in this committee
+     * entry, so that it could not sign for L1.
+     */
     Optional<String> keyProblem(Seat seat);
 
-    /** Returns why the due change is held back, as {@code EpochStatus.Change.heldBack} does. */
+    /**
+     * Returns why the pending change of members is delayed; see {@code
+     * EpochStatus.Change.heldBack}.
+     */
     Optional<String> heldBack();
 
     /** Returns why the node must keep running, as {@code EpochStatus.neededFor} does. */
     Optional<String> neededFor();
 
-    /** Submits an approved change, as {@code Members.submit} does. */
+    /** Submits a change of members that a quorum has approved, as {@code Members.submit} does. */
     void submit(Change change);
   }
 
   /**
-   * The result of a round: the sealed keys that are not ready, whether the members match the seal,
-   * and a description for operators.
+   * The result of a round: the keys in the stake table's snapshot whose nodes are not ready,
+   * whether the members match that snapshot, and a description for operators.
    */
   public record Report(List<PublicKey> notReady, boolean isCurrent, String detail) {}
 
-  /** Sends frames to other nodes. */
+  /** Sends readiness statements, offers and approvals to other nodes. */
   interface Peers {
     void send(PublicKey to, Frame frame);
 
@@ -91,8 +103,8 @@ public final class Agreement {
   private final Map<Hash, Signature> signed = new LinkedHashMap<>();
 
   /**
-   * The expiry times that this node has derived from the table. A due change with one of them came
-   * from the table, not from operators.
+   * The expiry times that this node has derived from the stake table. A pending change of members
+   * with one of them came from the table, not from operators.
    */
   private final Set<Instant> expiries = new LinkedHashSet<>();
 
@@ -101,7 +113,10 @@ public final class Agreement {
   private long seal;
   private boolean wasMember;
 
-  /** The rounds that this node has been up to date in this epoch and with this seal. */
+  /**
+   * For how many rounds in a row this node has been up to date, with the same epoch and stake table
+   * snapshot. It approves no change until it has had time to hear which keys are ready.
+   */
   private int listened;
 
   Agreement(
@@ -123,10 +138,11 @@ public final class Agreement {
   }
 
   /**
-   * Runs a round.
+   * Runs one round: processes the received messages, announces this node's readiness, and offers
+   * and approves changes of members.
    *
-   * @param sealed the latest seal that has been read
-   * @param problem why that seal may not be the one to follow
+   * @param sealed the latest stake table snapshot that has been read
+   * @param problem why that snapshot may not be the one to follow
    * @param now this node's clock, in milliseconds
    */
   public Report round(
@@ -185,9 +201,9 @@ public final class Agreement {
   }
 
   /**
-   * Returns the problem with this node's Ethereum key if it is sealed but not yet a member, which
-   * keeps it from getting a seat. A member with a wrong key stays ready, so that it can be
-   * replaced.
+   * Returns the problem with this node's Ethereum key if the node is in the stake table's snapshot
+   * but not yet a member, which keeps it from joining. A member with a wrong key stays ready, so
+   * that it can be replaced.
    */
   private Optional<String> wrongKey(Membership in, Optional<SealAtPosition> sealed) {
     return sealed.stream()
@@ -244,7 +260,7 @@ public final class Agreement {
     }
   }
 
-  /** The offers and approvals of one round. */
+  /** Handles the offers and approvals of changes of members during one call of {@link #round}. */
   private final class Round {
     private final ChangeStatus chain;
     private final Membership in;
@@ -261,7 +277,10 @@ public final class Agreement {
       trim(expiries);
     }
 
-    /** Returns what is happening, or why nothing is. */
+    /**
+     * Answers the received offers, broadcasts this node's own, and submits a change that a quorum
+     * has approved. Returns a description for operators of what is happening, or why nothing is.
+     */
     String run(SeatMailbox.Batch batch) throws InterruptedException {
       List<Frame.Ready> own = readiness.offered();
       Set<PublicKey> ready = Readiness.keysOf(own);
@@ -298,7 +317,10 @@ public final class Agreement {
       }
     }
 
-    /** Returns why this node neither offers nor approves. */
+    /**
+     * Returns why this node must neither offer nor approve a change of members now; empty if it
+     * may.
+     */
     private Optional<String> pause() {
       if (in.committee().indexOf(self).isEmpty()) {
         return Optional.of("the members have yet to approve the next change");
@@ -346,7 +368,10 @@ public final class Agreement {
           ready, any -> Plan.of(in.genesis(), chain.roster(), sealed.get(), ready));
     }
 
-    /** Returns the change to approve if these keys are ready. */
+    /**
+     * Returns the change of members to approve if the nodes of these keys are ready, if there is
+     * one.
+     */
     private Optional<Change> change(Set<PublicKey> ready) {
       Optional<Roster> next = plan(ready).next();
       if (next.isPresent()) {
@@ -357,8 +382,9 @@ public final class Agreement {
     }
 
     /**
-     * Returns whether the due change with this expiry should be cancelled: it has expired, or it
-     * came from the table. One that operators have approved by hand stays until it expires.
+     * Returns whether the pending change of members with this expiry should be cancelled: it has
+     * expired, or it came from the stake table. One that operators have approved by hand stays
+     * until it expires.
      */
     private boolean isObsolete(Instant expiry) {
       return chain.time().isAfter(expiry)

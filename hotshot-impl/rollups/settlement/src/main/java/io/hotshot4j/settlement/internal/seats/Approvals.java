@@ -12,11 +12,16 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** The approvals of the changes that a member has offered in its last rounds. Not thread-safe. */
+/**
+ * Collects the approvals of the changes of members that this node has recently offered to the
+ * others. Not thread-safe.
+ */
 final class Approvals {
   private final Verifier verifier;
 
-  /** The offered changes by hash, oldest first. */
+  /**
+   * The changes of members that this node has offered, with their approvals, by hash, oldest first.
+   */
   private final Map<Hash, Change> offered = new LinkedHashMap<>();
 
   private record Received(PublicKey publicKey, Signature signature) implements Signer {
@@ -34,7 +39,10 @@ final class Approvals {
     return Statement.approval(change.domain(), change.epoch(), change.hash());
   }
 
-  /** Starts collecting approvals for a change, and drops the changes that it makes obsolete. */
+  /**
+   * Starts collecting approvals for a change of members, and drops the changes that it makes
+   * obsolete.
+   */
   void open(Change change) {
     Change known = offered.remove(change.hash());
     offered
@@ -63,7 +71,9 @@ final class Approvals {
     }
   }
 
-  /** Returns the latest change that a quorum has approved, or else the latest. */
+  /**
+   * Returns the latest offered change that a quorum has approved, or else the latest one offered.
+   */
   Change best() {
     return offered.values().stream()
         .reduce((older, newer) -> hasQuorum(older) && !hasQuorum(newer) ? older : newer)

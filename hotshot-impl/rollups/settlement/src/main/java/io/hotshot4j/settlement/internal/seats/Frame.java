@@ -13,7 +13,10 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A message between seats and members. Decoding verifies no signature. */
+/**
+ * A message with which members and candidates from the stake table agree on a change of members.
+ * Decoding verifies no signature.
+ */
 sealed interface Frame {
   int MARK = 0xE8;
   int KEY_BYTES = 32;
@@ -22,7 +25,10 @@ sealed interface Frame {
   int OFFER = 2;
   int CONSENT = 3;
 
-  /** A key's statement that its node was up to date at a time, in milliseconds by its clock. */
+  /**
+   * A signed statement that a key's node was up to date and could act as a member at {@code time},
+   * in milliseconds by its own clock.
+   */
   record Ready(PublicKey key, long time, Signature signature) implements Frame {
     static Statement statement(Membership in, Bytes table, long time) {
       Hash hash = CanonicalWriter.tagged("hotshot4j/seat-ready", 28).raw(table).i64(time).sha256();
@@ -44,7 +50,10 @@ sealed interface Frame {
     }
   }
 
-  /** A member's request to approve the change that follows from these keys being ready. */
+  /**
+   * A member's request to approve a change of members, with the {@link Ready} statements from which
+   * the receiver can compute that change.
+   */
   record Offer(Hash change, List<Ready> ready) implements Frame {
     @Override
     public ByteBuffer encoded() {
@@ -54,7 +63,7 @@ sealed interface Frame {
     }
   }
 
-  /** The sender's approval of a change that the receiver has offered. */
+  /** The sender's approval of a change of members that the receiver has offered. */
   record Consent(Hash change, Signature signature) implements Frame {
     @Override
     public ByteBuffer encoded() {

@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The next change of members on the way to the seats of a seal. It is a pure function of the
- * current members, the seal and the keys that are ready.
+ * The next change of members on the way to the validators in a stake table snapshot. It is a pure
+ * function of the current members, the snapshot and the keys whose nodes are ready.
  *
  * @param next empty if no change is needed or allowed
  * @param reason why there is none, as a clause for operators
@@ -29,20 +29,20 @@ record Plan(Optional<Roster> next, String reason) {
   static final int MIN_SEATS = 4;
 
   /**
-   * The highest total stake that a step may have: a committee's limit, less a margin for rounding.
-   * No seal reaches it.
+   * The highest total stake of a planned committee: the limit for any committee, less a margin for
+   * rounding. No stake table reaches it.
    */
   private static final long LARGEST_TOTAL = Long.MAX_VALUE / 2 - (1 << 16);
 
   /**
-   * The least total of the target's part in an intermediate step. Stakes are scaled up to it, so
-   * that rounding errors cannot outweigh that part.
+   * The least total stake that the target committee contributes to an intermediate committee.
+   * Stakes are scaled up to it, so that rounding errors cannot outweigh that contribution.
    */
   private static final long FINE_TOTAL = 1_000_000_000_000L;
 
   /**
-   * The most parts into which the way to the target is divided. Times {@link #FINE_TOTAL}, it is
-   * still below {@link #LARGEST_TOTAL}.
+   * The largest n for which a change may move the stakes 1/n of the way to the target committee.
+   * Times {@link #FINE_TOTAL}, it is still below {@link #LARGEST_TOTAL}.
    */
   private static final long MAX_PARTS = 1 << 22;
 
@@ -97,8 +97,8 @@ record Plan(Optional<Roster> next, String reason) {
   }
 
   /**
-   * Returns the sealed seats whose keys are ready or are already members. A seat whose Ethereum
-   * address another current member uses is left out.
+   * Returns the entries of a stake table snapshot whose keys are ready or are already members. An
+   * entry whose Ethereum address another current member uses is left out.
    */
   private static Map<PublicKey, Seat> eligible(
       Roster current, SealAtPosition seal, Set<PublicKey> ready) {
@@ -116,8 +116,9 @@ record Plan(Optional<Roster> next, String reason) {
   }
 
   /**
-   * Returns the table's stakes, except that a member that is not ready has at most its current
-   * share. All stakes are doubled repeatedly while one would round to zero.
+   * Returns the stakes to move towards: those of {@code seats}, except that a member whose node is
+   * not ready has at most its current share of the total. All stakes are doubled repeatedly while
+   * one would round to zero.
    */
   private static Map<PublicKey, Long> target(
       Committee now, Collection<Seat> seats, Set<PublicKey> ready) {
@@ -136,8 +137,9 @@ record Plan(Optional<Roster> next, String reason) {
   }
 
   /**
-   * Returns what the whole target would cost, in gwei, at the lowest rate that a seat has paid for
-   * its share. No share is more than the seat's stake divided by this, however it was rounded.
+   * Returns what all voting power in {@code target} would cost, in gwei, at the lowest rate that
+   * any validator has paid for its share. No share is more than the validator's stake in the
+   * contract divided by this, however it was rounded.
    */
   private static BigInteger price(Map<PublicKey, Long> target, Collection<Seat> seats) {
     BigInteger total = sum(target.values());
@@ -152,8 +154,9 @@ record Plan(Optional<Roster> next, String reason) {
   }
 
   /**
-   * Returns the table's stakes, with each member that is not ready capped at its current share.
-   * Lowering one stake raises the other shares, so this repeats until none is too high.
+   * Returns the stakes in {@code table}, with each member whose node is not ready capped at its
+   * current share of the total. Lowering one stake raises the other shares, so this repeats until
+   * none is too high.
    */
   private static Map<PublicKey, Long> capped(
       Committee now, Map<PublicKey, Long> table, Set<PublicKey> ready) {
@@ -215,7 +218,10 @@ record Plan(Optional<Roster> next, String reason) {
             >= next.quorum();
   }
 
-  /** Returns the keys whose share rises, and by how much, times the product of both totals. */
+  /**
+   * Returns the keys whose share of the total stake is higher in {@code next}, each with the
+   * increase multiplied by the total stakes of both committees.
+   */
   static Map<PublicKey, BigInteger> gains(Committee now, Committee next) {
     Map<PublicKey, Long> before = stakes(now);
     Map<PublicKey, BigInteger> gains = new HashMap<>();

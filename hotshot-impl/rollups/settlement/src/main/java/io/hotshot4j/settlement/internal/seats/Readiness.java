@@ -15,15 +15,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Tracks which keys this member has recently heard to be ready. A faulty key chooses who hears from
- * it and when, so members never know exactly the same. Each therefore uses three age limits: it
- * requires the freshest statements in others' offers, includes older ones in its own offer, and
- * accepts still older ones. Not thread-safe.
+ * Tracks which keys have recently announced that their nodes are ready to be members. A faulty key
+ * chooses who hears from it and when, so members never know exactly the same. Each therefore uses
+ * three age limits: it requires the freshest statements in the changes that others offer, includes
+ * older ones in its own offer, and accepts still older ones. Not thread-safe.
  */
 final class Readiness {
   /**
-   * The number of rounds within which a statement that one member has heard reaches another, and
-   * that member's offer comes back.
+   * The number of {@link Agreement} rounds within which a readiness statement that one member has
+   * heard reaches another, and that member's offer of a change comes back.
    */
   static final int SPREAD_ROUNDS = 4;
 
@@ -38,8 +38,8 @@ final class Readiness {
   static final long ACCEPTED_MILLIS = 35_000;
 
   /**
-   * How long an epoch's changes may wait for a key whose share would rise. After that, the key is
-   * ignored for {@code PAUSE_MILLIS}.
+   * How long, in one epoch, changes of members may wait for the node of a key whose share of the
+   * stake would rise. After that, the key is ignored for {@code PAUSE_MILLIS}.
    */
   static final long WAIT_MILLIS = 60_000;
 
@@ -52,7 +52,10 @@ final class Readiness {
   /** For each key, for how many rounds in a row this member has counted it as ready. */
   private final Map<PublicKey, Integer> rounds = new HashMap<>();
 
-  /** For each key, how long changes have waited for it in this epoch, since it was last paused. */
+  /**
+   * For each key, how long changes of members have waited for its node in this epoch, since the
+   * wait last reached {@link #WAIT_MILLIS}.
+   */
   private final Map<PublicKey, Long> awaitedMillis = new HashMap<>();
 
   private final Map<PublicKey, Long> pausedSince = new HashMap<>();
@@ -67,11 +70,12 @@ final class Readiness {
   }
 
   /**
-   * Begins a round.
+   * Begins an {@link Agreement} round: updates the clock, drops obsolete statements, and starts to
+   * ignore keys that have delayed a change for too long.
    *
-   * @param concerned the members and the sealed keys
-   * @param awaited the keys whose share the due change raises, and that the engine has not heard to
-   *     be ready
+   * @param concerned the keys of the members and of the stake table's snapshot
+   * @param awaited the keys whose share the pending change raises, and that the engine has not
+   *     heard to be ready
    */
   void begin(Membership in, Set<PublicKey> concerned, Collection<PublicKey> awaited, long time) {
     if (!in.epoch().equals(membership.epoch())) {
@@ -97,7 +101,10 @@ final class Readiness {
     offered.forEach(key -> rounds.merge(key, 1, (sum, one) -> Math.min(sum + one, SPREAD_ROUNDS)));
   }
 
-  /** Stores recent statements that are newer than the known ones, up to the first invalid one. */
+  /**
+   * Stores the recent readiness statements that are newer than the known ones. It stops at the
+   * first invalid signature.
+   */
   void learn(List<Frame.Ready> statements) {
     for (Frame.Ready each : statements) {
       Frame.Ready known = heard.get(each.key());
@@ -114,7 +121,10 @@ final class Readiness {
     }
   }
 
-  /** Returns the statements on which this member bases its own offer. */
+  /**
+   * Returns the readiness statements that are recent enough for this member's own offer of a
+   * change.
+   */
   List<Frame.Ready> offered() {
     return within(OFFERED_MILLIS).toList();
   }

@@ -9,19 +9,21 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A seal, with what a change needs from the table and from the position at which it was read.
+ * The snapshot (seal) of the stake table that applies at the last L1 block that the chain has read,
+ * with the limits that a change of members must respect.
  *
- * @param seats with their stakes in gwei
- * @param floor the least stake, in gwei, to which the network may be entrusted
+ * @param seats the validators, with their stakes in gwei
+ * @param floor the least total stake, in gwei, to which the network may be entrusted
  * @param expires the expiry of a change that is approved now
- * @param l1Time the time of the position's L1 block
+ * @param l1Time the time of that L1 block
  */
 public record SealAtPosition(
     long number, List<Seat> seats, long floor, Instant expires, Instant l1Time) {
   /**
-   * Returns the expiry for a seal that is still the latest at an L1 time. A stake that it lists
-   * cannot be claimed before that time plus the delay. The expiry moves in halves of the delay, so
-   * that members whose positions differ a little agree on it.
+   * Returns when a change of members expires if it is based on a stake table snapshot from the time
+   * {@code sealed} that is still the latest at {@code l1Time}. A stake that the snapshot lists
+   * cannot be claimed before {@code l1Time} plus {@code delay}. The expiry moves in halves of the
+   * delay, so that members who have read L1 to slightly different blocks agree on it.
    */
   static Instant expiry(Instant sealed, Instant l1Time, Duration delay) {
     long half = Math.max(1, delay.toSeconds() / 2);

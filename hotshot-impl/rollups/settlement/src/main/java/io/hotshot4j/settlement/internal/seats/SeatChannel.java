@@ -17,11 +17,12 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Carries the frames of an {@link Agreement} over the engine's transport. It also names the sealed
- * keys to that transport, which then lets them connect and catch up before any change is due.
+ * Carries the frames of an {@link Agreement} over the engine's transport. It also lets the keys in
+ * the stake table's snapshot connect to that transport, so that their nodes can catch up before
+ * they become members.
  */
 public final class SeatChannel implements Agreement.Peers {
-  /** The topic for these frames. Nodes without a stake table do not subscribe to it. */
+  /** The broadcast topic for {@link Frame}s. Nodes without a stake table do not subscribe to it. */
   private static final Topic TOPIC = new Topic("staked-members");
 
   /** How long a former member may stay connected, to hand over its pending transactions. */
@@ -30,17 +31,17 @@ public final class SeatChannel implements Agreement.Peers {
   private final SeatMailbox mailbox = new SeatMailbox();
   private final SideChannels router;
 
-  /** Wraps a transport. */
+  /** Creates a channel that shares a transport with the consensus engine. */
   public SeatChannel(Transport transport) {
     router = SideChannels.register(transport, TOPIC, Frame.MARK, mailbox::offer);
   }
 
-  /** Returns the transport for the engine. */
+  /** Returns the wrapped transport for the consensus engine, which hides this channel's frames. */
   public Transport transport() {
     return router;
   }
 
-  /** Returns the agreement that uses this channel. Call it once. */
+  /** Creates the {@link Agreement} that sends and receives over this channel. Call it once. */
   public Agreement agreement(Bytes table, CryptoSuite crypto, Membership in, Agreement.Host host) {
     return new Agreement(table, crypto, in, host, mailbox, this);
   }
@@ -56,8 +57,9 @@ public final class SeatChannel implements Agreement.Peers {
   }
 
   /**
-   * Lets the keys of a seal, and members that have just left, connect to the transport. The mesh by
-   * itself admits former members only for one more epoch, which may last only seconds.
+   * Lets the keys in a stake table snapshot, and members that have just left, connect to the
+   * transport. The peer-to-peer transport by itself admits former members only for one more epoch,
+   * which may last only seconds.
    *
    * @param history finds the members of an earlier epoch
    */

@@ -14,11 +14,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The latest frame of each kind from each member, and the latest readiness of each sealed key,
- * unverified. Frames from other senders are dropped after one lookup. Thread-safe.
+ * Buffers the latest {@link Frame} of each kind from each member, and the latest readiness
+ * statement of each key in the stake table's snapshot, unverified. Frames from other senders are
+ * dropped after one lookup. Thread-safe.
  */
 final class SeatMailbox {
-  /** The frames that have arrived during one round. */
+  /** The frames that have arrived between two calls of {@link #take}. */
   record Batch(
       List<Frame.Ready> ready,
       Map<PublicKey, Frame.Offer> offers,

@@ -17,7 +17,10 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Reads the seal that counts at the chain's L1 position. One thread polls, and any may read. */
+/**
+ * Polls the stake table contract for the snapshot that applies at the last L1 block that the chain
+ * has read. One thread polls, and any may read.
+ */
 public final class TableReader {
   private static final int REFRESH_POLLS = 15;
   private static final String OPEN =
@@ -31,7 +34,10 @@ public final class TableReader {
           + " stakes that still control the bridge; deploy a table with the bridge's address as its"
           + " light client";
 
-  /** The provider's answers show that the node is configured for the wrong table. */
+  /**
+   * Thrown if the provider's answers show that the configured stake table is not genuine, or
+   * belongs to another network.
+   */
   public static final class WrongTable extends L1Fault {
     private static final long serialVersionUID = 1L;
 
@@ -40,18 +46,21 @@ public final class TableReader {
     }
   }
 
-  /** A provider's view of the table. */
+  /** Reads the stake table contract and block hashes from an L1 provider. */
   public interface Source {
-    /** See {@link StakeTableContract#terms}. */
+    /** Reads the stake table's fixed settings; see {@link StakeTableContract#terms}. */
     StakeTableContract.Terms terms() throws IOException;
 
-    /** See {@link StakeTableContract#sealed}. */
+    /**
+     * Reads the stake table's latest snapshot up to an L1 block; see {@link
+     * StakeTableContract#sealed}.
+     */
     Optional<Seal> sealed(long untilL1Block, Hash genesis) throws IOException;
 
     /** Returns the hash of an L1 block. */
     Hash hashOf(long block) throws IOException;
 
-    /** Returns the view of a JSON-RPC provider. */
+    /** Returns a source that reads the stake table at an address over JSON-RPC. */
     static Source of(Rpc rpc, EthereumAddress table) {
       StakeTableContract contract = new StakeTableContract(rpc, table);
       return new Source() {
@@ -74,11 +83,11 @@ public final class TableReader {
   }
 
   /**
-   * The result of a poll.
+   * The result of polling the stake table contract.
    *
-   * @param sealed the latest seal that has been read, which a failure does not remove; a refused
-   *     table has none
-   * @param problem why the seal must not be followed now
+   * @param sealed the latest snapshot that has been read, which a failure does not remove; a
+   *     refused table has none
+   * @param problem why the snapshot must not be followed now
    */
   public record Result(Optional<SealAtPosition> sealed, Optional<String> problem) {}
 
@@ -88,7 +97,7 @@ public final class TableReader {
   private Optional<L1Position> polled = Optional.empty();
   private long polls;
 
-  /** Creates a reader that has read nothing. */
+  /** Creates a reader for the stake table contract at an address, without sending a request. */
   public TableReader(EthereumAddress table) {
     this.table = table;
   }
@@ -98,7 +107,10 @@ public final class TableReader {
     return result;
   }
 
-  /** Returns why the table and a bridge must not be followed together, or that this is unknown. */
+  /**
+   * Returns why the stake table must not be used together with a bridge, or empty if it may. A
+   * table that has not been read yet is refused too.
+   */
   public Optional<String> objectionTo(L1Bridge bridge) {
     StakeTableContract.Terms terms = known.orElse(null);
     if (terms == null) {
@@ -114,7 +126,9 @@ public final class TableReader {
             OTHER_CLIENT.formatted(table, terms.lightClient(), bridge.lightClient().toHex()));
   }
 
-  /** Checks that the table is a genuine one of this network, and returns its constants. */
+  /**
+   * Reads the stake table's fixed settings, and throws unless it is genuine and of this network.
+   */
   public StakeTableContract.Terms terms(Source source, Hash genesis) throws IOException {
     StakeTableContract.Terms terms = source.terms();
     if (!terms.isGenuine()) {
@@ -134,11 +148,13 @@ public final class TableReader {
   }
 
   /**
-   * Reads the table if the position has moved, and now and then in case an answer was false.
+   * Reads the stake table if the chain's position in L1 has moved, and now and then in case an
+   * answer was false.
    *
    * @param l1 the source's client, which keeps the reads of a poll at one provider
-   * @param exit see {@code L1Follower.exit}
-   * @param bridge see {@code L1Follower.bridge}
+   * @param exit the bridge's withdrawal address, no bytes if the inbox is not a bridge, or empty if
+   *     that is unknown
+   * @param bridge the bridge's settings, once they are known
    */
   public void poll(
       Rpc l1,
@@ -172,7 +188,9 @@ public final class TableReader {
     }
   }
 
-  /** Keeps this node from following the table until a poll succeeds. */
+  /**
+   * Records a problem, which keeps this node from following the stake table until a poll succeeds.
+   */
   public void fail(String problem) {
     result = failed(problem);
   }

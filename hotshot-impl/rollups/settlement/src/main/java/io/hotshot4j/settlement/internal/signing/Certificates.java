@@ -5,8 +5,9 @@ import io.hotshot4j.ethereum.internal.types.AbiWriter;
 import java.io.IOException;
 
 /**
- * A source of signed states. Its methods return the {@linkplain StateCertificate#arguments
- * arguments} for a contract, or throw an exception that names who has not signed.
+ * A source of states that a quorum has signed for the light client on L1. Its methods return the
+ * {@linkplain StateCertificate#arguments arguments} for a contract, or throw an exception that
+ * names who has not signed.
  */
 public interface Certificates {
   /**
@@ -27,15 +28,17 @@ public interface Certificates {
       this.certificate = certificate;
     }
 
-    /** Returns the signatures that have arrived. */
+    /** Returns the incomplete certificate, with the signatures that have arrived. */
     public StateCertificate certificate() {
       return certificate;
     }
   }
 
-  /** Returns the certificate of the state at a height of the current epoch. */
+  /**
+   * Returns a quorum's signatures on the state at a height of the current epoch, as call arguments.
+   */
   AbiWriter at(Signers signers, long height) throws IOException, InterruptedException;
 
-  /** Returns the certificate of the state at the end of a past epoch. */
+  /** Returns a quorum's signatures on the state at a past epoch's last block, as call arguments. */
   AbiWriter atEnd(Signers signers) throws IOException;
 }

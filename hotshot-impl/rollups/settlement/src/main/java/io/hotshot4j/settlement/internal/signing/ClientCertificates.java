@@ -18,8 +18,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the settlement tree and its certificates to clients. All requests share the latest
- * certificate, and one round of collecting signatures at a time. Thread-safe.
+ * Serves the {@link SettlementTree}, and members' signatures on it, to clients. All requests share
+ * the latest certificate, and one round of collecting signatures at a time. Thread-safe.
  */
 final class ClientCertificates implements SettlementTree {
   private static final int MAX_TICKS = 20;

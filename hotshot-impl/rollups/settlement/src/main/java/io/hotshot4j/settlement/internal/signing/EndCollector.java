@@ -39,26 +39,39 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One node's part in the exchange of end signatures that doc/spec/proofs.md#finalized-states
- * describes. It signs the ends of its own epochs, fetches the certificates that it lacks, and
- * counts the current members that have stored them. It has no thread and no clock: one thread calls
- * {@link #tick} regularly, and any thread may call the other methods.
+ * Collects and stores each committee's signatures on the last block of its epoch (its
+ * <em>end</em>), which the light client on L1 needs; see doc/spec/proofs.md#finalized-states. It
+ * signs the ends of its own epochs, fetches the certificates that it lacks, and counts the current
+ * members that have stored them. It has no thread and no clock: one thread calls {@link #tick}
+ * regularly, and any thread may call the other methods.
  */
 final class EndCollector {
   private static final Logger LOG = LoggerFactory.getLogger(EndCollector.class);
 
-  /** Requests are repeated after 1, 2, 4 and at most this many ticks. */
+  /**
+   * The longest pause between repeated requests to peers, in calls of {@link #tick}. The pause
+   * starts at 1 and doubles.
+   */
   static final int MAX_DELAY = 32;
 
   private static final int ENDS_PER_ROUND = 8;
 
-  /** For how many ticks (10 minutes) after an epoch's end its signatures are still expected. */
+  /**
+   * For how many calls of {@link #tick} (10 minutes) after an epoch ends the signatures on its last
+   * block are still expected.
+   */
   private static final int COLLECTING_TICKS = 2_400;
 
-  /** The rate limit on answers to all non-members together. The engine's does not apply here. */
+  /**
+   * The most bytes to send to all non-members together per call of {@link #tick}. The consensus
+   * engine's rate limit does not cover these answers.
+   */
   private static final int NON_MEMBER_BYTES_PER_TICK = 32 << 10;
 
-  /** What this node has for the end of an epoch. */
+  /**
+   * The state at an epoch's last block, the verified signatures that this node has on it, and
+   * whether they are a quorum.
+   */
   record End(FinalizedState state, List<EthereumSignature> verified, boolean isComplete) {
     EndSignatures encoded() {
       return new EndSignatures(
@@ -66,7 +79,10 @@ final class EndCollector {
     }
   }
 
-  /** An epoch's end whose certificate is incomplete or not durable yet. */
+  /**
+   * The certificate for an epoch's last block while it is incomplete or not durable yet, with this
+   * node's own signature if it has signed.
+   */
   private record Open(StateCertificate certificate, Optional<EthereumSignature> own) {}
 
   /**
@@ -87,13 +103,20 @@ final class EndCollector {
   private final Map<Epoch, End> published = new ConcurrentHashMap<>();
   private volatile Status status = new Status(Epoch.FIRST, Optional.empty(), false);
 
-  /** The ended epochs that need a certificate, or may need one, and have none on disk. */
+  /**
+   * The ended epochs whose last block needs a quorum's signatures for L1, or may need them, and has
+   * no complete certificate on disk.
+   */
   private final NavigableSet<Epoch> lacking = new TreeSet<>();
 
-  /** The ends in {@code lacking} whose state is known, with the signatures collected so far. */
+  /**
+   * The epochs in {@code lacking} whose last state is known, with the signatures collected so far.
+   */
   private final NavigableMap<Epoch, Open> open = new TreeMap<>();
 
-  /** The ends for which the roots stored in the signature file have already been tried. */
+  /**
+   * The epochs for whose last block the roots in the {@link SignatureFile} have already been tried.
+   */
   private final Set<Epoch> tried = new HashSet<>();
 
   private final NavigableSet<Epoch> stored = new TreeSet<>();
@@ -103,10 +126,13 @@ final class EndCollector {
   private int delay;
   private int ticksLeft;
 
-  /** The bytes that non-members may still get. A long answer makes it negative for some ticks. */
+  /**
+   * The bytes that may still be sent to non-members in this call of {@link #tick}. A long answer
+   * makes it negative for several calls.
+   */
   private int allowance;
 
-  /** The members of the current and the previous epoch, whose answers are not limited. */
+  /** The members of the current and the previous epoch, which are answered without a rate limit. */
   private Set<PeerId> served = Set.of();
 
   EndCollector(
@@ -128,12 +154,15 @@ final class EndCollector {
     inbox.admit(membership(Epoch.FIRST).committee());
   }
 
-  /** Returns what this node has for the end of an epoch. */
+  /** Returns the signatures that this node has on an epoch's last block, if it knows that state. */
   Optional<End> signatures(Epoch epoch) {
     return Optional.ofNullable(published.get(epoch));
   }
 
-  /** Returns why contracts may still need this node's key or its copies, or empty if not. */
+  /**
+   * Returns why this node must keep running, or empty if it may stop: L1 contracts may still need
+   * its signature on an epoch's last block, or the signatures that it stores.
+   */
   Optional<String> obstacle() {
     Status last = status;
     return last.epoch().equals(epochs.latest().epoch())
@@ -141,13 +170,19 @@ final class EndCollector {
         : Optional.of("the signatures for contracts on the last epoch's end are being collected");
   }
 
-  /** Returns whether the latest end is recent and still lacks its certificate. */
+  /**
+   * Returns whether the previous epoch ended recently, and its last block still lacks a quorum's
+   * signatures for L1.
+   */
   boolean isCollecting() {
     Status last = status;
     return last.isCollecting() || !last.epoch().equals(epochs.latest().epoch());
   }
 
-  /** Runs a round. A node that may not sign still collects, stores and serves. */
+  /**
+   * Handles the received messages, signs and stores what it can, and requests missing signatures. A
+   * node that may not sign still collects, stores and serves.
+   */
   void tick(List<PeerMessageQueue.Received> messages, boolean maySign) {
     followEpochs();
     List.copyOf(lacking).stream().filter(end -> !open.containsKey(end)).forEach(this::begin);
@@ -199,8 +234,8 @@ final class EndCollector {
   }
 
   /**
-   * Starts collecting signatures for an epoch's end, beginning with the stored ones, if its root is
-   * known from the chain or the file.
+   * Starts collecting signatures on an epoch's last block, beginning with the stored ones, if the
+   * root to sign is known from the chain or the signature file.
    */
   private void begin(Epoch end) {
     Optional<EthereumCommittee> signers = chain.committees().apply(end);
@@ -232,7 +267,10 @@ final class EndCollector {
                 chain.committees().apply(end).map(it -> new StateCertificate(genesis, state, it)));
   }
 
-  /** Accepts a root that this node has not computed, if enough members have signed it. */
+  /**
+   * Accepts a root that this node has not computed for an epoch's last block, if the signatures on
+   * it pass the test {@code enough}.
+   */
   private void adopt(
       Epoch end,
       Hash root,
@@ -254,9 +292,9 @@ final class EndCollector {
 
   /**
    * Returns whether enough members have signed a root for this node to adopt it: more than a third
-   * of the stake, or this node itself. With a settlement tree it takes a quorum instead of a third,
-   * because clients trust this node's signature, so former members' keys must not be able to obtain
-   * it.
+   * of the stake, or this node itself. With an {@link OwnTree} it takes a quorum instead of a
+   * third, because clients trust this node's signature, so former members' keys must not be able to
+   * obtain it.
    */
   private boolean isCredible(StateCertificate certificate) {
     return (chain.tree().isPresent() ? certificate.isComplete() : certificate.hasHonestSigner())
@@ -271,7 +309,10 @@ final class EndCollector {
     hurry();
   }
 
-  /** Adds this node's signature, if it has a seat and the certificate needs it. */
+  /**
+   * Adds and broadcasts this node's signature on an epoch's last block, if it was a member in that
+   * epoch and the certificate is incomplete. Returns the updated entry.
+   */
   private Open signed(Epoch end, Open entry) {
     StateCertificate certificate = entry.certificate();
     if (entry.own().isPresent() || certificate.isComplete() || !mayHaveSeat(end)) {
@@ -285,9 +326,9 @@ final class EndCollector {
   }
 
   /**
-   * With a settlement tree, signs an incomplete end even if this node was not among its members;
-   * see {@link Vouchers}. The stored signature also lets this node trust the root in its file once
-   * the block is pruned.
+   * Signs an epoch's last block that lacks its certificate, even if this node was not a member
+   * then; see {@link Vouchers}. It does so only with an {@link OwnTree}. The stored signature also
+   * lets this node trust the root in its file once the block is pruned.
    */
   private void vouch(Epoch end, Open entry) {
     if (vouchers.lacksOwn(end) && !entry.certificate().isComplete()) {
@@ -385,9 +426,10 @@ final class EndCollector {
   }
 
   /**
-   * Requests missing signatures and receipts from peers. Half of the ends requested in a round are
-   * the latest ones, which departing members wait for. The other ends and the peers are chosen at
-   * random, so that an end or a peer without an answer blocks no others.
+   * Requests missing signatures on epochs' last blocks, and missing {@link Receipt}s, from peers.
+   * Half of the epochs requested at a time are the latest ones, which departing members wait for.
+   * The other epochs and the peers are chosen at random, so that one without an answer blocks no
+   * others.
    */
   private void ask() {
     List<Epoch> ends = new ArrayList<>(lacking.descendingSet());
@@ -416,8 +458,9 @@ final class EndCollector {
   }
 
   /**
-   * Returns the first stored end above the last one that is lacking. A certificate that was lost
-   * for good thus does not keep the departing members of all later epochs running.
+   * Returns the first epoch with a stored certificate after the last epoch that lacks one. A
+   * certificate that was lost for good thus does not keep the departing members of all later epochs
+   * running.
    */
   private Optional<Epoch> storedFrom() {
     return storedFrom(current);
@@ -433,8 +476,9 @@ final class EndCollector {
   }
 
   /**
-   * Returns a message if an end still lacks signatures for which this node must keep running. The
-   * latest end counts on every node, and an earlier one only if this node may have to sign it.
+   * Returns a message if an epoch's last block still lacks signatures for which this node must keep
+   * running. The previous epoch counts on every node, and an earlier one only if this node may have
+   * to sign it.
    */
   private Optional<String> missingSignatures() {
     for (Epoch end : lacking) {
@@ -449,9 +493,9 @@ final class EndCollector {
   }
 
   /**
-   * Returns whether this node can never compute an end's root, because it has pruned or skipped the
-   * block. A root that is in no header is lost with its block, and peers of release 4 do not send
-   * it.
+   * Returns whether this node can never compute the root to sign for an epoch's last block, because
+   * it has pruned or skipped that block. A root that is in no header is lost with its block, and
+   * peers of release 4 do not send it.
    */
   private boolean isOutOfReach(Epoch end) {
     Block last = membership(end.next()).root();
@@ -472,8 +516,9 @@ final class EndCollector {
   }
 
   /**
-   * Returns a message if too few current members have confirmed that they store the certificates.
-   * They must have the latest end, even if this node cannot get it.
+   * Returns a message if too few current members have confirmed that they store the certificates
+   * for past epochs' last blocks. They must have that of the previous epoch, even if this node
+   * cannot get it.
    */
   private Optional<String> missingReceipts() {
     return lackingLatest()

@@ -20,10 +20,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects members whose Ethereum key does not match the address of their seat, now or after a due
- * change. Each node checks its own key and reports a mismatch to its peers. A silent peer is thus
- * never suspected, and a member can accuse only itself. One thread calls {@link #tick}, and any may
- * read.
+ * Detects members whose Ethereum key does not match the address that the current or the pending
+ * next committee lists for them. Each node checks its own key and reports a mismatch to its peers.
+ * A silent peer is thus never suspected, and a member can accuse only itself. One thread calls
+ * {@link #tick}, and any may read.
  */
 public final class KeyCheck {
   public static final SettingName UNCERTIFIED_END =
@@ -42,14 +42,20 @@ public final class KeyCheck {
   private Optional<String> logged = Optional.empty();
   private long ticks;
 
-  /** Creates the check; {@code rosters} gives the current members, and then any that are due. */
+  /**
+   * Creates the check; {@code rosters} gives the current members, and then the next ones if a
+   * change is pending.
+   */
   public KeyCheck(PublicKey self, EthereumAddress own, Supplier<List<Roster>> rosters) {
     this.self = self;
     this.own = own;
     this.rosters = rosters;
   }
 
-  /** Returns what is wrong with this node's key or, failing that, with another member's. */
+  /**
+   * Returns a message if this node's Ethereum key does not match its listed address or, failing
+   * that, if another member's does not.
+   */
   public Optional<String> problem() {
     return ownProblem().or(() -> reports.isEmpty() ? Optional.empty() : firstProblem(seats()));
   }
@@ -66,7 +72,10 @@ public final class KeyCheck {
     return rosters.get().stream().flatMap(roster -> roster.seats().stream());
   }
 
-  /** Returns the problem and its remedy, if a seat's node is known to have another key. */
+  /**
+   * Returns the problem and its remedy if a member's node is known to use an Ethereum key that does
+   * not match the address in its entry.
+   */
   public Optional<String> problemOf(Seat seat) {
     boolean isOwn = seat.key().equals(self);
     Optional<EthereumAddress> used =

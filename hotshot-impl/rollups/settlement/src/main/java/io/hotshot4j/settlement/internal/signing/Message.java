@@ -15,30 +15,33 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A message between nodes about signatures for contracts. Its frame is {@code 0xE5 | kind u8 |
+ * A message between nodes about signatures for L1 contracts. Its frame is {@code 0xE5 | kind u8 |
  * epoch i64 | body}; the engine's frames start with a version number instead.
  */
 sealed interface Message {
   int MARK = 0xE5;
 
-  /** The size limit, set by a certified tree with each member's address, stake and signature. */
+  /**
+   * The maximum size of an encoded message. The largest is a {@link CertifiedSettlementTree} with
+   * each member's address, stake and signature.
+   */
   int MAX_BYTES =
       4096
           + Committee.MAX_MEMBERS
               * (EthereumAddress.LENGTH + Long.BYTES + EthereumSignature.LENGTH);
 
-  /** Returns the epoch whose end, or other block, the message is about. */
+  /** Returns the epoch of the block that the message is about, which is often that epoch's last. */
   Epoch epoch();
 
   /** Signatures on the state at the epoch's last block. */
   record Signatures(Epoch epoch, List<EthereumSignature> signatures) implements Message {}
 
-  /** Requests the signatures that the receiver has on the epoch's end. */
+  /** Requests the signatures that the receiver has on the epoch's last block. */
   record Fetch(Epoch epoch) implements Message {}
 
   /**
-   * A member's signed statement that it has stored the certificates of all ends from {@code from}
-   * to {@code epoch}. The signer is a member of the next epoch.
+   * A member's signed statement that it has stored the certificates for the last blocks of all
+   * epochs from {@code from} to {@code epoch}. The signer is a member of the next epoch.
    */
   record Receipt(Epoch epoch, Epoch from, EthereumSignature signature) implements Message {
     /** Returns the hash that the member signs. */
@@ -52,29 +55,47 @@ sealed interface Message {
     }
   }
 
-  /** Requests the receiver's {@link Receipt} for the epoch's end. */
+  /**
+   * Requests the receiver's {@link Receipt}, which confirms that it stores the certificate for the
+   * epoch's last block.
+   */
   record Poll(Epoch epoch) implements Message {}
 
   /** Requests the receiver's signature on the state at a height of the epoch. */
   record Sign(Epoch epoch, long height) implements Message {}
 
-  /** The answer to {@link Sign}. */
+  /** A member's signature on the state at a height, in answer to {@link Sign}. */
   record Signed(Epoch epoch, long height, EthereumSignature signature) implements Message {}
 
-  /** Requests a {@link SignedState}, for a node that cannot compute the state at the end. */
+  /**
+   * Requests a {@link SignedState}, for a node that cannot compute the state at the epoch's last
+   * block.
+   */
   record FetchState(Epoch epoch) implements Message {}
 
-  /** Signatures on an end with its root. The rest of the state follows from the ending block. */
+  /**
+   * Signatures on the state at the epoch's last block, with the root that they sign. The rest of
+   * the state follows from that block.
+   */
   record SignedState(Epoch epoch, Hash root, List<EthereumSignature> signatures)
       implements Message {}
 
-  /** The sender's Ethereum key has this address, which is not that of its seat. */
+  /**
+   * Reports that the sender's Ethereum key has this address, which is not the one that the
+   * committee lists for it.
+   */
   record WrongKey(Epoch epoch, EthereumAddress address) implements Message {}
 
-  /** Reports that the sender cannot tell whether a block is valid or void, for lack of its data. */
+  /**
+   * Reports that the sender lacks a block's payload, and so cannot tell whether it is valid or add
+   * the block to its {@link OwnTree}.
+   */
   record Lacking(Epoch epoch, long height) implements Message {}
 
-  /** The answer to {@link Lacking} from a node that is past that block and cannot serve it. */
+  /**
+   * The answer to {@link Lacking} from a node that is past that block and cannot serve it. It
+   * carries that node's latest quorum-signed tree of blocks, if it has one.
+   */
   record Pruned(Epoch epoch, long height, Optional<CertifiedSettlementTree> tree)
       implements Message {}
 

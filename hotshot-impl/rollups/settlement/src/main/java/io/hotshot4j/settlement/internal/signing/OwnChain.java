@@ -18,10 +18,10 @@ import java.util.function.LongSupplier;
  * The chain as this node knows it. Each function returns empty for what is not known yet.
  *
  * @param blocks gives the block at a height, if it is final and durable on this node
- * @param committees gives an epoch's committee as contracts know it
+ * @param committees gives an epoch's committee as Ethereum addresses and stakes
  * @param roots gives {@link FinalizedState#blocks} for a final block
  * @param payloads gives the payload of the block at a height
- * @param tree the settlement tree, if the network has a DA committee
+ * @param tree the Merkle tree of blocks to sign, if the network has a data availability committee
  */
 public record OwnChain(
     EpochHistory epochs,
@@ -32,7 +32,10 @@ public record OwnChain(
     LongFunction<Optional<Payload>> payloads,
     Optional<OwnTree> tree) {
 
-  /** Creates a chain without a DA committee. */
+  /**
+   * Creates a chain without an {@link OwnTree}, for a network without a data availability
+   * committee.
+   */
   public OwnChain(
       EpochHistory epochs,
       LongSupplier decidedHeight,
@@ -44,8 +47,8 @@ public record OwnChain(
   }
 
   /**
-   * Returns a copy that takes its roots from a settlement tree. Blocks below the tree's first
-   * height count as pruned.
+   * Returns a copy that takes the roots to sign from a Merkle tree of blocks. Blocks below the
+   * tree's first height count as pruned.
    */
   public OwnChain with(OwnTree own) {
     return new OwnChain(
@@ -58,7 +61,9 @@ public record OwnChain(
         Optional.of(own));
   }
 
-  /** Like {@link #blocks}, but with those below the settlement tree. */
+  /**
+   * Like {@link #blocks}, but also gives the blocks below the first height of the {@link #tree}.
+   */
   public LongFunction<Optional<Block>> allBlocks() {
     return tree.isPresent() ? tree.get().log::block : blocks;
   }
@@ -68,7 +73,7 @@ public record OwnChain(
     return epochs.latest().genesis().hash();
   }
 
-  /** Returns an epoch's committee, or throws if its addresses are not known. */
+  /** Returns an epoch's committee, or throws if its Ethereum addresses are not known. */
   public EthereumCommittee committee(Epoch epoch) throws IOException {
     return committees
         .apply(epoch)

@@ -18,25 +18,31 @@ import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
 /**
- * This node's settlement tree during one run. It grows by one entry for each block whose
- * <em>verdict</em>, valid or void, is in the node's log. It skips blocks only by adopting a tree
- * that a quorum has certified. See doc/spec/committee.md. Thread-safe.
+ * This node's Merkle tree of decided blocks, whose root members sign for L1 in a network with a
+ * data availability committee. It appends a block once the node has stored its payload, or evidence
+ * that it has no valid one. It skips blocks only by adopting a tree that a quorum has certified. An
+ * instance lasts until the engine stops. See doc/spec/committee.md. Thread-safe.
  */
 public final class OwnTree {
   /** The most blocks that one call of {@link #grow} reads. */
   private static final int STEP = 32;
 
-  /** The blocks between two saves of the tree, and so the most that are reread after a crash. */
+  /**
+   * The number of blocks between two saves of the tree, and so the most to reread after a crash.
+   */
   private static final int SAVE_EVERY = 256;
 
-  /** The node's log. Its methods throw an {@link UncheckedIOException} for a damaged block. */
+  /**
+   * The node's store of decided blocks. Its methods throw an {@link UncheckedIOException} for a
+   * damaged block.
+   */
   public interface Log {
-    /** Returns a decided block, whether or not it is known to be valid or void. */
+    /** Returns the decided block at a height, whether or not its payload is known to be valid. */
     Optional<Block> block(long height);
 
     /**
-     * Returns a decided block if the log has its payload, or its stand-in if the log has the
-     * evidence that it is void.
+     * Returns the decided block at a height if its payload is stored, or its empty replacement
+     * ({@link PayloadVerifier#standIn}) if there is evidence that it has no valid payload.
      */
     Optional<Block> settled(long height);
   }
@@ -57,7 +63,7 @@ public final class OwnTree {
     this.log = log;
   }
 
-  /** Returns the first height of protocol version 3, once that is known. */
+  /** Returns the first height of protocol version 3, where the tree begins, once that is known. */
   private OptionalLong start() {
     if (start.isEmpty() && epochs.latest().hasSettlementTree()) {
       Membership first =
@@ -73,7 +79,7 @@ public final class OwnTree {
     return start;
   }
 
-  /** Returns the lowest height that the tree has or will have; empty before version 3. */
+  /** Returns the lowest height that the tree has or will have; empty before protocol version 3. */
   public OptionalLong first() {
     return start().stream().map(height -> Math.max(height, files.first())).findAny();
   }
@@ -83,14 +89,17 @@ public final class OwnTree {
     return height >= first().orElse(Long.MAX_VALUE);
   }
 
-  /** Returns the height of the next entry: the lowest block not yet known to be valid or void. */
+  /**
+   * Returns the height of the next block to append: the lowest whose payload is not yet known to be
+   * valid or invalid.
+   */
   public long size() {
     return Math.max(files.size(), start().orElse(0));
   }
 
   /**
-   * Drops the entries that the log does not confirm at a start, because a restored log may continue
-   * with other blocks.
+   * Drops, when the node starts, the entries that do not match its stored blocks, because a chain
+   * that was restored from a backup may continue with other blocks.
    */
   public synchronized void resume(long lastDecided) {
     files.truncate(lastDecided + 1);
@@ -138,7 +147,9 @@ public final class OwnTree {
     return root;
   }
 
-  /** Reads a block, and treats a damaged one as missing. The engine reports and repairs it. */
+  /**
+   * Reads a block, and treats a damaged one as missing. The engine reports and repairs the damage.
+   */
   static Optional<Block> readable(LongFunction<Optional<Block>> blocks, long height) {
     try {
       return blocks.apply(height);
@@ -148,8 +159,8 @@ public final class OwnTree {
   }
 
   /**
-   * Grows the tree on the calling thread if it is only a few blocks short of a size, instead of
-   * waiting for the background task.
+   * Grows the tree on the calling thread if it is only a few blocks short of {@code size}, instead
+   * of waiting for the background task.
    */
   private void reach(long size) {
     if (files.size() < size && size - size() <= STEP) {
@@ -157,7 +168,10 @@ public final class OwnTree {
     }
   }
 
-  /** Returns a decided block or its stand-in, whichever is in the tree. */
+  /**
+   * Returns a decided block or its empty replacement (see {@link #forms}), whichever is in the
+   * tree.
+   */
   public Optional<Block> settled(Block decided) {
     reach(decided.height().value() + 1);
     return files
@@ -169,7 +183,10 @@ public final class OwnTree {
                     .findFirst());
   }
 
-  /** Returns the forms in which a contract may know a block: itself, and a possible stand-in. */
+  /**
+   * Returns the forms in which a contract may know a block: the block itself and, if its payload
+   * was dispersed as shares, the empty block that replaces it if they yield no valid payload.
+   */
   public static List<Block> forms(Block block) {
     return block.header().vidCommitment().equals(Hash.ZERO)
         ? List.of(block)
@@ -182,7 +199,10 @@ public final class OwnTree {
     return covers(height) ? files.below(height) : Optional.empty();
   }
 
-  /** Returns the audit path of a block in the tree below a greater height. */
+  /**
+   * Returns the Merkle path of the block at {@code height} in the tree of the blocks below {@code
+   * until}.
+   */
   public Optional<List<Hash>> path(long height, long until) {
     reach(until);
     return files.path(height, until);
@@ -193,17 +213,20 @@ public final class OwnTree {
     return epochs;
   }
 
-  /** Returns the source of certified trees. */
+  /** Returns the object that collects a quorum's signatures on this tree. */
   public TreeCertifier certifier() {
     return certifier;
   }
 
-  /** Stops growing, because the next run opens the same files. */
+  /** Stops appending blocks, because the engine's next start opens the same files. */
   public synchronized void close() {
     isClosed = true;
   }
 
-  /** Returns the lowest height that the log must keep. Does not block. */
+  /**
+   * Returns the lowest height that the node must not prune, because the tree may need to read that
+   * block again. Does not block.
+   */
   public OptionalLong neededFrom() {
     return certified.map(it -> OptionalLong.of(it.height())).orElseGet(this::start);
   }
@@ -212,12 +235,18 @@ public final class OwnTree {
     return certified;
   }
 
-  /** Keeps a verified tree, from which this one continues if the log lacks the blocks below it. */
+  /**
+   * Remembers a verified, quorum-signed tree, from which this tree continues if the node lacks the
+   * blocks below it.
+   */
   public synchronized void remember(CertifiedSettlementTree tree) {
     certified = certified.filter(it -> it.height() > tree.height()).or(() -> Optional.of(tree));
   }
 
-  /** Continues from a verified tree unless this one contains it, and allows pruning below it. */
+  /**
+   * Replaces this tree with a verified, quorum-signed one, unless this tree already contains it.
+   * The blocks below its height may then be pruned.
+   */
   public synchronized void adopt(CertifiedSettlementTree tree) {
     long height = tree.height();
     Hash entry = tree.certificate().leaf();

@@ -23,11 +23,15 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the members' signatures over the node's transport. The state comes from this node's own
- * chain, so a peer contributes only a signature, which is verified. Thread-safe.
+ * Collects the members' signatures on a state for L1 over the node's transport. The state comes
+ * from this node's own chain, so a peer contributes only a signature, which is verified.
+ * Thread-safe.
  */
 final class PeerCertificates implements Certificates {
-  /** The ticks between repeats of a request, which members ignore until they apply the block. */
+  /**
+   * The number of calls of {@link #tick} between repeats of a request for signatures. Members
+   * ignore a request until they have applied the block.
+   */
   static final int REPEAT_TICKS = 2;
 
   private static final Duration POLL = Duration.ofMillis(20);
@@ -40,7 +44,10 @@ final class PeerCertificates implements Certificates {
   private final Peers peers;
   private final BooleanSupplier maySign;
 
-  /** Allows one request for signatures at a time, so writers for several contracts take turns. */
+  /**
+   * The lock that allows one request for signatures at a time, so that threads which post to
+   * different contracts take turns.
+   */
   private final Lock turn = new ReentrantLock(true);
 
   private @Nullable StateCertificate pending;
@@ -71,7 +78,10 @@ final class PeerCertificates implements Certificates {
     }
   }
 
-  /** Signs the state if this node is a member, and asks the others. */
+  /**
+   * Signs the state at a height if this node is a member, asks the other members to sign it, and
+   * returns the certificate that collects their answers.
+   */
   StateCertificate request(Signers signers, long height) throws IOException {
     Optional<EthereumKey> usable = Optional.of(key).filter(any -> maySign.getAsBoolean());
     StateCertificate certificate =
@@ -80,7 +90,10 @@ final class PeerCertificates implements Certificates {
     return certificate;
   }
 
-  /** Returns a certificate of this node's own state, with its signature if it has a seat. */
+  /**
+   * Returns a new certificate for the state at a height of this node's chain. It has this node's
+   * signature if {@code own} is the key of one of the {@code signers}.
+   */
   static StateCertificate begin(
       OwnChain chain,
       Epoch epoch,
@@ -111,7 +124,11 @@ final class PeerCertificates implements Certificates {
     peers.broadcast(requestFor(certificate.state()));
   }
 
-  /** Has the members confirm a root that this node does not sign; false if they cannot sign. */
+  /**
+   * Asks the members to sign a root for a block, without signing it here, and waits for more than a
+   * third of the stake. Returns false if too few members have Ethereum addresses, and throws on a
+   * timeout.
+   */
   boolean confirm(Block block, Hash root) throws IOException, InterruptedException {
     if (!chain.committee(block.leaf().epoch()).canSign()) {
       return false;

@@ -14,17 +14,23 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The messages that have arrived since the last tick. Each current or former member has its own
- * byte budget per tick. All other peers share one, and each of them may send only a few frames.
- * Thread-safe.
+ * Queues the {@link Message}s from peers between two calls of {@link #drain}. In that time, each
+ * current or former member has its own byte budget. All other peers share one, and each of them may
+ * send only a few frames. Thread-safe.
  */
 final class PeerMessageQueue {
   private static final int BUDGET_BYTES = 64 << 10;
 
-  /** The least that a frame is charged: even a short one costs a signature check or an answer. */
+  /**
+   * The least number of bytes that a frame takes from its sender's budget: even a short one costs a
+   * signature check or an answer.
+   */
   private static final int MIN_COST = 4 << 10;
 
-  /** The most frames per tick from one non-member: an observer asks for up to this many ends. */
+  /**
+   * The most frames to accept from one non-member between two calls of {@link #drain}. A non-voting
+   * node asks for the signatures of up to this many epochs at once.
+   */
   private static final int MAX_FRAMES_OF_STRANGER = 8;
 
   record Received(PeerId from, boolean isMember, Message message) {}
@@ -34,7 +40,7 @@ final class PeerMessageQueue {
   private final Map<PeerId, Integer> frames = new HashMap<>();
   private final List<Received> received = new ArrayList<>();
 
-  /** Gives the members of a committee their own budgets. */
+  /** Gives each member of a committee its own byte budget for incoming messages. */
   synchronized void admit(Committee committee) {
     committee.members().forEach(member -> members.add(member.key().toPeerId()));
   }
@@ -55,7 +61,7 @@ final class PeerMessageQueue {
     }
   }
 
-  /** Removes all messages and renews the budgets. */
+  /** Removes and returns all queued messages, and resets the senders' byte budgets. */
   synchronized List<Received> drain() {
     List<Received> all = List.copyOf(received);
     received.clear();

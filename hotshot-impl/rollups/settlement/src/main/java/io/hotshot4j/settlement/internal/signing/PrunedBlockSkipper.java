@@ -22,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets the settlement tree skip a block whose payload the members pruned before this node could
- * retrieve it, by adopting a certified tree from a peer. It also answers such requests from others.
- * Not thread-safe.
+ * Lets the {@link OwnTree} skip a block whose payload the members pruned before this node could
+ * retrieve it, by adopting a quorum-signed tree from a peer. It also answers such requests from
+ * others. Not thread-safe.
  */
 final class PrunedBlockSkipper {
   private static final Logger LOG = LoggerFactory.getLogger(PrunedBlockSkipper.class);
@@ -32,12 +32,12 @@ final class PrunedBlockSkipper {
   static final int REPEAT_TICKS = 20;
 
   /**
-   * How long to wait before skipping a block if less than a quorum lacks its payload, so that the
-   * other members can still serve it.
+   * How many calls of {@link #tick} to wait before skipping a block if less than a quorum lacks its
+   * payload, so that the other members can still serve it.
    */
   static final int LONG_TIMEOUT_TICKS = 10 * TIMEOUT_TICKS;
 
-  /** The most requests to answer in a tick, because each costs a read of a block. */
+  /** The most peer requests to answer per call of {@link #tick}, because each reads a block. */
   private static final int ANSWERS_PER_TICK = 4;
 
   private final OwnChain chain;
@@ -46,7 +46,10 @@ final class PrunedBlockSkipper {
   private final Peers peers;
   private final Random random;
 
-  /** The current members that cannot serve the awaited block, with their unverified trees. */
+  /**
+   * The current members that cannot serve the block that this node's tree needs next, each with the
+   * unverified tree that it offers instead.
+   */
   private final Map<Member, Optional<CertifiedSettlementTree>> answers = new LinkedHashMap<>();
 
   private long awaited;
@@ -95,9 +98,9 @@ final class PrunedBlockSkipper {
   }
 
   /**
-   * Adopts the highest valid tree that peers have offered, if enough members cannot serve the
-   * awaited block. Skipping loses the proofs of older blocks, so faulty members alone must not be
-   * able to cause it.
+   * Adopts the highest valid tree of blocks that peers have offered, if enough members cannot serve
+   * the block that this node needs next. Skipping loses the proofs of older blocks, so faulty
+   * members alone must not be able to cause it.
    */
   private void skip(Membership present) {
     Committee committee = present.committee();

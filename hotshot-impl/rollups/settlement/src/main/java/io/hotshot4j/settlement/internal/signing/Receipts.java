@@ -13,20 +13,30 @@ import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 
-/** Tracks which members of one epoch have stored the certificates of earlier ends. */
+/**
+ * Tracks which members of one epoch have confirmed that they store the certificates for the last
+ * blocks of earlier epochs.
+ */
 final class Receipts {
   private final Hash genesis;
   private final Epoch end;
 
-  /** Members without an address cannot sign a receipt, so they do not count. */
+  /**
+   * The members whose receipts count. Those without an Ethereum address cannot sign one, and are
+   * left out.
+   */
   private final EthereumCommittee members;
 
-  /** For each member, the epoch from which it has stored the certificates of all ends. */
+  /**
+   * For each member, the epoch from which on it stores the certificate of each epoch's last block.
+   */
   private final Map<EthereumAddress, Epoch> holds = new HashMap<>();
 
   private Optional<Receipt> own = Optional.empty();
 
-  /** Starts with no receipts from the committee that follows this end. */
+  /**
+   * Creates a tracker without receipts for {@code next}, the committee after the epoch {@code end}.
+   */
   Receipts(Hash genesis, Epoch end, EthereumCommittee next) {
     this.genesis = genesis;
     this.end = end;
@@ -42,8 +52,8 @@ final class Receipts {
   }
 
   /**
-   * Signs and returns a receipt for the ends since {@code from}. Empty if this node is not a member
-   * or has signed that receipt before.
+   * Signs and returns a receipt which says that this node stores the certificates of all epochs
+   * since {@code from}. Empty if this node is not a member or has signed that receipt before.
    */
   Optional<Receipt> sign(EthereumKey key, Epoch from) {
     if (members.stakeOf(key.address()) == 0
@@ -55,7 +65,7 @@ final class Receipts {
     return own;
   }
 
-  /** Counts a receipt if a member has signed it for this end. */
+  /** Counts a receipt if a member has signed it for the epoch that {@link #end} returns. */
   void add(Receipt receipt) {
     receipt
         .signature()
@@ -65,7 +75,10 @@ final class Receipts {
             signer -> holds.merge(signer, receipt.from(), BinaryOperator.minBy(Epoch::compareTo)));
   }
 
-  /** Returns who is missing, or empty if a quorum has all certificates from this epoch on. */
+  /**
+   * Describes the members that have not confirmed storing the certificates of all epochs since
+   * {@code from}, or returns empty if a quorum has.
+   */
   Optional<String> missing(Epoch from) {
     Set<EthereumAddress> holders =
         holds.entrySet().stream()

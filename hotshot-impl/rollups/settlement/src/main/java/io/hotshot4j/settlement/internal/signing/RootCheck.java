@@ -23,9 +23,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the present members to sign the state at a snapshot, which shows whether its root is true.
- * It needs only a started transport, because a new node restores a snapshot before its engine runs.
- * Thread-safe, for one check at a time.
+ * Verifies the root in a peer's snapshot, by asking the current members to sign the state at its
+ * block. It needs only a started transport, because a new node restores a snapshot before its
+ * engine runs. Thread-safe, for one check at a time.
  */
 public final class RootCheck {
   private static final Duration ROUND = Duration.ofMillis(250);
@@ -46,7 +46,9 @@ public final class RootCheck {
     this.peers = peers;
   }
 
-  /** Returns a check that gets its answers from a transport. */
+  /**
+   * Returns a check that sends its requests and receives the members' signatures over a transport.
+   */
   public static RootCheck on(SharedTransport transport, Scheduler time, EthereumAddress own) {
     RootCheck check = new RootCheck(time, own, transport);
     transport.copyTo(check::offer);
@@ -69,9 +71,9 @@ public final class RootCheck {
   }
 
   /**
-   * Returns once more than a third of the stake has signed a state. If nobody has signed another
-   * state, exactly a third or all other members also suffice, for the case that most of the stake
-   * has lost its disks.
+   * Asks the members to sign a state, and returns once more than a third of the stake has. If
+   * nobody has signed another state, exactly a third or all other members also suffice, for the
+   * case that most of the stake has lost its disks.
    *
    * @throws IOException if too few have signed it within 5 s
    */

@@ -9,14 +9,16 @@ import java.util.function.BiConsumer;
 
 /** Carries {@link Message}s over the engine's transport, and hides them from the engine. */
 public final class SharedTransport implements Peers {
-  /** The topic for these messages. Nodes that do not know them do not subscribe to it. */
+  /**
+   * The broadcast topic for {@link Message}s. Nodes that do not know them do not subscribe to it.
+   */
   static final Topic TOPIC = new Topic("sequencer-ends");
 
   private final PeerMessageQueue inbox = new PeerMessageQueue();
   private final SideChannels router;
   private volatile BiConsumer<PeerId, ByteBuffer> listener = (from, frame) -> {};
 
-  /** Wraps a transport. */
+  /** Creates a channel for {@link Message}s that shares a transport with the consensus engine. */
   public SharedTransport(Transport transport) {
     router = SideChannels.register(transport, TOPIC, Message.MARK, this::onFrame);
   }
@@ -31,7 +33,7 @@ public final class SharedTransport implements Peers {
     listener = receiver;
   }
 
-  /** Returns the transport for the engine. */
+  /** Returns the wrapped transport for the consensus engine, which hides the {@link Message}s. */
   public Transport transport() {
     return router;
   }

@@ -19,11 +19,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Exchanges signatures with other nodes during one run of the engine. It sends nothing until an
- * epoch has ended or something needs a certificate, unless its key is wrong. Thread-safe.
+ * Runs the thread that exchanges state signatures for L1 with other nodes, from a start of the
+ * engine until it stops. It sends nothing until an epoch has ended or something needs a
+ * certificate, unless this node's Ethereum key is wrong. Thread-safe.
  */
 public final class SignatureExchange implements AutoCloseable {
-  /** Why a node may not leave before it has started, or after it has stopped. */
+  /**
+   * The reason given for why a node may not leave the network for good, before it has started or
+   * after it has stopped.
+   */
   public static final String NOT_RUNNING = "it is not running";
 
   private static final Logger LOG = LoggerFactory.getLogger(SignatureExchange.class);
@@ -43,7 +47,7 @@ public final class SignatureExchange implements AutoCloseable {
   private final RepeatingTaskThread worker;
   private boolean failing;
 
-  /** Starts the thread. The engine must have started the transport. */
+  /** Creates the exchange and starts its thread. The engine must have started the transport. */
   public SignatureExchange(
       Scheduler time,
       OwnChain chain,
@@ -101,7 +105,7 @@ public final class SignatureExchange implements AutoCloseable {
     return chain;
   }
 
-  /** Returns this exchange, or throws if its run of the engine has ended. */
+  /** Returns this exchange, or throws if it has been closed because the engine stopped. */
   public SignatureExchange requireRunning() throws IOException {
     if (worker.isClosed()) {
       throw new IOException("the node is not running");
@@ -109,37 +113,52 @@ public final class SignatureExchange implements AutoCloseable {
     return this;
   }
 
-  /** Returns the settlement tree, if the network has a DA committee. */
+  /**
+   * Returns the Merkle tree of blocks that members sign, if the network has a data availability
+   * committee.
+   */
   public Optional<SettlementTree> tree() {
     return clients.map(it -> it);
   }
 
-  /** Returns the source of certificates for writers. */
+  /** Returns the source of quorum-signed states to post to L1, which asks peers for signatures. */
   public Certificates certificates() {
     return certificates;
   }
 
-  /** Has the members confirm the root for a block, and returns false if they cannot sign. */
+  /**
+   * Waits until members with more than a third of the stake have signed a root for a block. Returns
+   * false if too few members have Ethereum addresses, and throws on a timeout.
+   */
   public boolean confirm(Block block, Hash root) throws IOException, InterruptedException {
     return certificates.confirm(block, root);
   }
 
-  /** Returns the signatures that this node has for the end of an epoch. */
+  /** Returns the signatures that this node has on the last block of an epoch. */
   public Optional<EndSignatures> signatures(Epoch epoch) {
     return ends.signatures(epoch).map(EndCollector.End::encoded);
   }
 
-  /** Returns why a former member must keep running for the sake of contracts, or empty if not. */
+  /**
+   * Returns why a former member must keep running, or empty if it may stop. L1 contracts may still
+   * need signatures that only it can make or serve.
+   */
   public Optional<String> obstacle() {
     return worker.isClosed() ? Optional.of(NOT_RUNNING) : ends.obstacle();
   }
 
-  /** Returns whether the latest end is recent and still lacks its certificate. */
+  /**
+   * Returns whether the previous epoch ended recently and its last block still lacks a quorum's
+   * signatures for L1. Also true once this exchange is closed.
+   */
   public boolean isCollecting() {
     return worker.isClosed() || ends.isCollecting();
   }
 
-  /** Stops the thread and waits for it, because the next run may open the same file. */
+  /**
+   * Stops the thread and waits for it, because the engine's next start may open the same signature
+   * file.
+   */
   @Override
   public void close() {
     worker.close();

@@ -25,11 +25,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The append-only file of the signatures and roots of epochs' ends. Its records are {@code epoch
- * i64 | signature (65)} and {@code -epoch i64 | root (32) | zeros (33)}. Release 4 writes no roots,
- * and skips them. Records have no checksum, because signatures and roots are verified against each
- * other when they are read. Damage therefore costs only the records that it touches. Not
- * thread-safe.
+ * The append-only file of the signatures on each epoch's last block, and of the roots that they
+ * sign. Its records are {@code epoch i64 | signature (65)} and {@code -epoch i64 | root (32) |
+ * zeros (33)}. Release 4 writes no roots, and skips them. Records have no checksum, because
+ * signatures and roots are verified against each other when they are read. Damage therefore costs
+ * only the records that it touches. Not thread-safe.
  */
 public final class SignatureFile {
   private static final Logger LOG = LoggerFactory.getLogger(SignatureFile.class);
@@ -40,12 +40,15 @@ public final class SignatureFile {
   private final Map<Epoch, List<Hash>> roots = new HashMap<>();
   private final List<Bytes> unsaved = new ArrayList<>();
 
-  /** The length of the records that are known to be durable. */
+  /** The length in bytes of the records that are known to be durable. */
   private long length;
 
   private boolean failing;
 
-  /** Reads the file if it exists. A node without storage passes none, and keeps nothing. */
+  /**
+   * Reads the file if it exists. A node without storage passes no path, and nothing is then
+   * written.
+   */
   public SignatureFile(Optional<Path> file) throws IOException {
     this.file = file;
     if (file.isEmpty() || Files.notExists(file.get())) {
@@ -69,12 +72,15 @@ public final class SignatureFile {
     }
   }
 
-  /** Returns the roots that are stored for an end, which may be damaged. */
+  /**
+   * Returns the roots that are stored for an epoch's last block. They are unverified, and may be
+   * damaged.
+   */
   List<Hash> roots(Epoch epoch) {
     return roots.computeIfAbsent(epoch, any -> new ArrayList<>());
   }
 
-  /** Adds the root of an end, unless it is stored. */
+  /** Adds the signed root of an epoch's last block, unless it is stored already. */
   void addRoot(Epoch epoch, Hash root) {
     if (!roots(epoch).contains(root)) {
       roots(epoch).add(root);
@@ -99,7 +105,10 @@ public final class SignatureFile {
     unsaved.add(new CanonicalWriter(RECORD).i64(epoch.value()).raw(signature.encoded()).toBytes());
   }
 
-  /** Returns whether everything that was added is durable now. If not, call it again later. */
+  /**
+   * Writes the added records to disk, and returns whether all are durable now. If not, call it
+   * again later.
+   */
   boolean save() {
     try {
       if (file.isPresent() && !unsaved.isEmpty()) {

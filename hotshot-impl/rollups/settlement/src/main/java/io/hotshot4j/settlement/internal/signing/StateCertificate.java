@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects a committee's signatures on a finalized state until contracts accept them. Not
- * thread-safe.
+ * Collects a committee's signatures on a finalized state until they are a quorum, which L1
+ * contracts accept. Not thread-safe.
  */
 public final class StateCertificate {
   private final FinalizedState state;
@@ -41,7 +41,7 @@ public final class StateCertificate {
     this.signed = state.signingHash(genesis);
   }
 
-  /** Returns the state. */
+  /** Returns the state that the members sign. */
   public FinalizedState state() {
     return state;
   }
@@ -77,7 +77,7 @@ public final class StateCertificate {
     return committee.hasHonest(signatures.keySet());
   }
 
-  /** Returns whether contracts accept it. */
+  /** Returns whether the signers are a quorum, so that contracts accept this certificate. */
   public boolean isComplete() {
     return committee.isQuorum(signatures.keySet());
   }

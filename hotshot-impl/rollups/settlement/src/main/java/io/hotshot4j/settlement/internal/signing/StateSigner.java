@@ -18,9 +18,9 @@ import java.util.Random;
 import java.util.stream.Stream;
 
 /**
- * Answers requests to sign the state at a height. Each height has one correct state, so signatures
- * need no record. A request costs a read of a block and a signature, so a tick serves at most one
- * for each peer, and a limited number in total. Not thread-safe.
+ * Answers peers' requests to sign the state at a height. Each height has one correct state, so
+ * signatures need no record. A request costs a read of a block and a signature, so each call of
+ * {@link #tick} serves at most one for each peer, and a limited number in total. Not thread-safe.
  */
 final class StateSigner {
   static final int FOR_MEMBERS_PER_TICK = 8;
@@ -33,8 +33,8 @@ final class StateSigner {
   private final Random random;
 
   /**
-   * The recent answers, cached because with a DA committee, all nodes that serve clients ask for
-   * the same few states.
+   * The recent signatures, by request. They are cached because with a data availability committee,
+   * all nodes that serve clients ask for the same few states.
    */
   private final Map<Sign, Signed> recent = new LinkedHashMap<>();
 

@@ -19,13 +19,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Collects a quorum's signatures on the settlement tree, for a snapshot or before pruning. Any
+ * Collects a quorum's signatures on the {@link OwnTree}, for a snapshot or before pruning. Any
  * thread may call {@link #certify}, also before the engine runs. One thread calls {@code tick}.
  */
 public final class TreeCertifier {
   private static final Logger LOG = LoggerFactory.getLogger(TreeCertifier.class);
 
-  /** The time limit for a round, because the members of an ended epoch may never answer. */
+  /**
+   * How many calls of {@link #tick} to wait for a quorum's signatures, because the members of an
+   * ended epoch may never answer.
+   */
   private static final int MAX_TICKS = 240;
 
   private record Request(long height, CompletableFuture<CertifiedSettlementTree> result) {}
@@ -35,14 +38,17 @@ public final class TreeCertifier {
   private long lastHeight;
   private @Nullable TreeRound round;
 
-  /** Certifies the tree after so many blocks, for a node that prunes without snapshots. */
+  /**
+   * Has a quorum sign the tree each time it has grown by this many blocks, for a node that prunes
+   * without snapshots.
+   */
   public void repeatEvery(long blocks) {
     every = blocks;
   }
 
   /**
-   * Returns the certified tree up to a decided height. It completes once this node and a quorum
-   * know of each block up to there whether it is valid or void.
+   * Returns the tree of blocks up to a decided height, with a quorum's signatures. It completes
+   * once this node and a quorum know of each block up to there whether its payload is valid.
    */
   public CompletionStage<CertifiedSettlementTree> certify(long height) {
     Request request = new Request(height, new CompletableFuture<>());

@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Collects one epoch's signatures on one state of the settlement tree. Not thread-safe. */
+/**
+ * Collects the signatures of one epoch's members on the {@link OwnTree} at one height. Not
+ * thread-safe.
+ */
 final class TreeRound {
   private final StateCertificate signed;
   private final Epoch signers;
@@ -28,7 +31,7 @@ final class TreeRound {
   private int ticks;
 
   /**
-   * Asks for the signatures.
+   * Starts a round by broadcasting a request to sign the state at a height.
    *
    * @param own this node's key, if it may sign
    */
@@ -48,7 +51,10 @@ final class TreeRound {
     peers.broadcast(request);
   }
 
-  /** Returns the certificate once it suffices, or throws after so many ticks. */
+  /**
+   * Adds the received signatures, and returns the certificate once it passes {@code suffices}. It
+   * repeats the request to silent members, and throws after {@code maxTicks} calls.
+   */
   Optional<TreeCertificate> tick(
       List<PeerMessageQueue.Received> messages, Predicate<StateCertificate> suffices, int maxTicks)
       throws IOException {

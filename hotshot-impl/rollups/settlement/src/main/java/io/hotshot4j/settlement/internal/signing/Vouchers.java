@@ -14,15 +14,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Keeps the signatures with which members of later epochs vouch for the root of an epoch's end that
- * lacks its certificate. A member that must sign that end, but has skipped that part of the
- * settlement tree, learns the root from them. Not thread-safe.
+ * Keeps the signatures with which members of later epochs vouch for the root at an epoch's last
+ * block, while that block lacks its certificate. A member that must sign the block, but has skipped
+ * that part of its {@link OwnTree}, learns the root from them. Not thread-safe.
  */
 final class Vouchers {
   private final OwnChain chain;
   private final Map<Epoch, EthereumSignature> own = new HashMap<>();
 
-  /** For each end, the root that each member has signed last. */
+  /**
+   * For each ended epoch, the root that each member has most recently signed for its last block.
+   */
   private final Map<Epoch, Map<EthereumAddress, Hash>> roots = new HashMap<>();
 
   Vouchers(OwnChain chain) {
@@ -37,12 +39,15 @@ final class Vouchers {
     own.put(end, signature);
   }
 
-  /** Returns the signatures of an end's own members, followed by this node's if it has one. */
+  /**
+   * Returns {@code signatures}, followed by this node's own signature on the epoch's last block if
+   * it has vouched for that.
+   */
   List<EthereumSignature> after(Epoch end, List<EthereumSignature> signatures) {
     return Stream.concat(signatures.stream(), Stream.ofNullable(own.get(end))).toList();
   }
 
-  /** Returns whether one of some signatures on a state is by this address. */
+  /** Returns whether any of the signatures on a state is by {@code signer}. */
   boolean isSignedBy(
       EthereumAddress signer, FinalizedState state, List<EthereumSignature> signatures) {
     Hash signed = state.signingHash(chain.genesis());
@@ -50,8 +55,9 @@ final class Vouchers {
   }
 
   /**
-   * Records the last signature in the list, which is the sender's own if it has vouched. Returns
-   * whether current members with more than a third of the stake have now signed the state.
+   * Counts the last signature in a peer's list, which is that peer's own if it vouches for the
+   * state. Returns whether current members with more than a third of the stake have now signed the
+   * state.
    */
   boolean add(FinalizedState state, List<EthereumSignature> signatures) {
     Optional<EthereumCommittee> current = chain.committees().apply(chain.epochs().latest().epoch());
