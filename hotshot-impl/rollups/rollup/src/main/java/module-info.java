@@ -1,4 +1,4 @@
-/** A state machine as a rollup on Ethereum. */
+/** Runs a replicated state machine as a rollup on Ethereum. */
 module io.hotshot4j.rollup {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.settlement;

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Decodes a node's answers to questions. Whatever is wrong with one causes an IOException. */
+/** Decodes a node's JSON responses to read requests. Any malformed one causes an IOException. */
 final class Answers {
   private Answers() {}
 

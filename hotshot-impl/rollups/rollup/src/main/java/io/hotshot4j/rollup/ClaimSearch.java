@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Collects an account's claims from all nodes, and keeps those that lead to a root on L1. */
+/**
+ * Collects an account's withdrawal claims from all nodes, and keeps those whose Merkle path leads
+ * to a root that the bridge on L1 has stored.
+ */
 final class ClaimSearch {
   private final NodeRotation nodes;
   private final L1Wallet wallet;

@@ -16,9 +16,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
 
-/** Reads server-sent events, and resumes after the last complete message at any node. */
+/**
+ * Streams the state machine's events from a node as server-sent events. After a failure, it resumes
+ * after the last complete message, at any node.
+ */
 final class EventStream {
-  /** How long a stream may be silent: the time of three heartbeats. */
+  /**
+   * How long an event stream may be silent before it counts as failed: 3 of the node's heartbeats.
+   */
   private static final Duration SILENCE = Duration.ofSeconds(15);
 
   /**
@@ -103,7 +108,7 @@ final class EventStream {
     throw new IOException("the stream has no new blocks");
   }
 
-  /** Returns the events of a block or a call. */
+  /** Parses the {@code events} field in the JSON of a block or a call. */
   static List<Event> events(Json parent) throws IOException {
     List<Event> events = new ArrayList<>();
     for (Json each : parent.field("events").items()) {

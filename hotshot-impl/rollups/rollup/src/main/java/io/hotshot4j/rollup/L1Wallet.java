@@ -34,9 +34,9 @@ import java.util.Optional;
  * An account on Ethereum (L1) that deposits into a {@link Rollup}'s bridge and claims withdrawals.
  * It waits up to 2 minutes for the account's other pending transactions, and never replaces them.
  * It logs each transaction's hash before sending, and names it in any later exception. It pays at
- * most 500 gwei for gas and writes no file, unless it has other {@link PaymentOptions}. Messages
- * contain neither the secret nor more of the URL than its host and port. Thread-safe; transactions
- * are sent one at a time.
+ * most 500 gwei for gas and writes no file, unless it has other {@link PaymentOptions}. Logs and
+ * errors contain neither the secret nor more of the URL than its host and port. Thread-safe;
+ * transactions are sent one at a time.
  */
 public final class L1Wallet implements AutoCloseable {
   private static final BigInteger GWEI = BigInteger.TEN.pow(9);
@@ -63,13 +63,14 @@ public final class L1Wallet implements AutoCloseable {
     return connect(Collections.singletonList(provider), bridge, secret);
   }
 
-  /** Like {@link #connect(URI, String, String)}, with providers that stand in for each other. */
+  /** Like {@link #connect(URI, String, String)}, with failover among several providers. */
   public static L1Wallet connect(List<URI> providers, String bridge, String secret) {
     return connect(providers, bridge, secret, PaymentOptions.defaults());
   }
 
   /**
-   * Like {@link #connect(List, String, String)}, with a journal or another limit on the gas price.
+   * Like {@link #connect(List, String, String)}, with options such as a file that records payments
+   * across crashes, or another limit on the gas price.
    */
   public static L1Wallet connect(
       List<URI> providers, String bridge, String secret, PaymentOptions options) {
@@ -109,7 +110,9 @@ public final class L1Wallet implements AutoCloseable {
     }
   }
 
-  /** Returns the account's balance on L1, rounded down, and at most {@link Long#MAX_VALUE}. */
+  /**
+   * Returns the account's balance on L1 in gwei, rounded down, and at most {@link Long#MAX_VALUE}.
+   */
   public long balanceGwei() throws IOException {
     return gweiOf(sender.address());
   }
@@ -125,9 +128,9 @@ public final class L1Wallet implements AutoCloseable {
   }
 
   /**
-   * Returns whether {@link #deposit} is possible now: the bridge has opened, no message is overdue,
-   * and the chain's newest state on L1 is no older than the bridge's window, by L1's clock. Claims
-   * do not depend on this.
+   * Returns whether {@link #deposit} is possible now. The bridge must have had its first
+   * confirmation, and its time limit (window) must not have passed for confirming a message or, by
+   * L1's clock, since the chain's newest state on L1. Claims do not depend on this.
    */
   public boolean isOpen() throws IOException {
     bridge.terms();
@@ -135,12 +138,13 @@ public final class L1Wallet implements AutoCloseable {
   }
 
   /**
-   * Checks that the bridge has this release's code, and began with the members of this genesis. The
-   * provider is trusted only for the chain id and the contract's existence.
+   * Checks that the bridge has this release's code, and that its light client began with the
+   * members of this genesis. The provider is trusted only for the chain id and the contract's
+   * existence.
    *
-   * <p>This does not prove that the network follows the bridge. Founders who have since retired can
-   * create one that passes, open it, and take its deposits. Use only the address that a node which
-   * you trust follows.
+   * <p>This does not prove that the network follows the bridge. Genesis members who have since left
+   * can create one that passes, open it, and take its deposits. Use only the address that a node
+   * which you trust follows.
    *
    * @throws IOException if the bridge is not that network's, or the provider fails
    */
@@ -205,7 +209,10 @@ public final class L1Wallet implements AutoCloseable {
     return send(gwei, data, PaymentRunner.requireId(id));
   }
 
-  /** Returns whether a deposit with these arguments would resume one. The id may be empty. */
+  /**
+   * Returns whether a deposit with these arguments would resume an earlier one instead of paying
+   * again. The id may be empty.
+   */
   synchronized boolean resumes(long gwei, Bytes data, String id)
       throws IOException, InterruptedException {
     BigInteger wei = BigInteger.valueOf(gwei).multiply(GWEI);
@@ -266,8 +273,8 @@ public final class L1Wallet implements AutoCloseable {
   }
 
   /**
-   * Returns the check of recipients for an address. It knows the light client, and whether the
-   * address is the stake table.
+   * Returns the check for addresses at which funds would be lost. It refuses the bridge's light
+   * client, and {@code to} if that is the staking contract.
    */
   Recipients recipients(EthereumAddress to) throws IOException {
     Bytes lightClient = bridge.terms().bridge().lightClient();
@@ -283,8 +290,8 @@ public final class L1Wallet implements AutoCloseable {
   }
 
   /**
-   * Returns whether an address is the stake table of this light client. No contract names the stake
-   * table, so this asks the address itself.
+   * Returns whether an address is the staking contract ({@code StakeTable}) that uses this light
+   * client. No other contract records that address, so this calls the address itself.
    */
   private boolean isStakeTable(EthereumAddress address, Bytes lightClient) throws IOException {
     if (!isContract(address)) {
@@ -302,7 +309,10 @@ public final class L1Wallet implements AutoCloseable {
     }
   }
 
-  /** Verifies the bridge with the members of whichever epoch it was deployed in. */
+  /**
+   * Calls {@link #verify(Membership)} with each epoch's members, the latest first, and throws if
+   * the bridge passes with none.
+   */
   void verifyWithAny(EpochHistory epochs) throws IOException {
     bridge.terms(); // Caches the terms, so that no provider can fail below.
     for (Epoch epoch = epochs.latest().epoch(); ; epoch = new Epoch(epoch.value() - 1)) {
@@ -318,7 +328,7 @@ public final class L1Wallet implements AutoCloseable {
     }
   }
 
-  /** Returns whether a claim leads to a root that the bridge has stored. */
+  /** Returns whether a claim's Merkle path leads to a root that the bridge has stored. */
   boolean isConfirmed(Claim claim) throws IOException {
     Hash leaf = BlockTree.leafHash(claim.withdrawal().commitment());
     return MerklePath.root(leaf, claim.withdrawal().index(), claim.count(), claim.path())

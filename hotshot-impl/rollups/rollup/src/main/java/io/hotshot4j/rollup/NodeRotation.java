@@ -27,15 +27,18 @@ import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks a rollup's nodes in turn, from the one that last answered promptly. Thread-safe. */
+/**
+ * Sends a client's requests to a rollup's nodes with failover, starting with the node that last
+ * answered promptly. Thread-safe.
+ */
 final class NodeRotation implements AutoCloseable {
   static final int MAX_RESPONSE_BYTES = 16 << 20;
 
   private static final Logger LOG = LoggerFactory.getLogger(RollupClient.class);
 
   /**
-   * How long a node that was left is not chosen to replace a slow one. On a slow network all nodes
-   * are slow, and the client would keep switching.
+   * How long after the client has switched away from a node it will not choose that node to replace
+   * a slow one. On a slow network all nodes are slow, and the client would keep switching.
    */
   private static final Duration AVOIDANCE = Duration.ofMinutes(1);
 
@@ -53,7 +56,7 @@ final class NodeRotation implements AutoCloseable {
   private volatile int preferred;
   private volatile boolean isClosed;
 
-  /** One attempt at one node. */
+  /** An operation to try at one node. If it throws, the next node can be tried. */
   interface Attempt<T> {
     T at(URI node) throws IOException, DecodeException;
   }
@@ -109,9 +112,10 @@ final class NodeRotation implements AutoCloseable {
   }
 
   /**
-   * Returns the first success. Gives up after a round in which the time ran out, or half of the
-   * nodes refused for a lasting reason. A node that succeeds slowly is left, because otherwise it
-   * could delay every call until just before the timeout.
+   * Tries an operation at one node after another, and returns the first success. It gives up after
+   * a pass over all nodes in which the time ran out, or all failed and half refused for a lasting
+   * reason. It switches away from a node that succeeds slowly, because otherwise that node could
+   * delay every call until just before the timeout.
    */
   <T> T first(boolean isRequest, Attempt<T> attempt) throws InterruptedException {
     return first(isRequest, perAttempt.dividedBy(3), attempt);
@@ -168,7 +172,8 @@ final class NodeRotation implements AutoCloseable {
   }
 
   /**
-   * Returns the indices of all nodes: the preferred one first, and the one last left at the end.
+   * Returns the indices of all nodes in the order to try them: the preferred one first, and the one
+   * that the client most recently switched away from last.
    */
   private List<Integer> round() {
     int first = preferred;
@@ -201,7 +206,10 @@ final class NodeRotation implements AutoCloseable {
         reason);
   }
 
-  /** Makes one attempt at a node that is not in use, another each time. Empty if it fails. */
+  /**
+   * Tries an operation once at a node other than the preferred one, a different node each time.
+   * Empty if it fails, or if there is only one node.
+   */
   <T> Optional<T> other(Attempt<T> attempt) throws InterruptedException {
     if (urls.size() == 1) {
       return Optional.empty();

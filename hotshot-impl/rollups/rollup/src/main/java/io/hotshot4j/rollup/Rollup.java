@@ -53,17 +53,18 @@ import java.util.concurrent.atomic.AtomicLong;
  * One node of a state machine that runs as a rollup on Ethereum (L1). It delivers the deposits of a
  * bridge to {@code StateMachine.onL1Message}, signs states for the bridge's light client, and
  * builds the claims with which an {@link L1Wallet} collects withdrawals. A node with a {@linkplain
- * Builder#payer payer} also posts those states. Thread-safe.
+ * Builder#payer paying account} also posts those states. Thread-safe.
  *
  * <p>Trouble with L1 is retried and shown in {@link #problem}. It affects neither consensus nor
- * readiness. Messages contain neither the payer's secret nor more of a URL than its host and port.
+ * readiness. Logs and errors contain neither the payer's secret nor more of a URL than its host and
+ * port.
  *
  * @param <R> the type of the state machine's results
  */
 public final class Rollup<R> implements AutoCloseable {
   /**
-   * The default step: members read up to L1 blocks whose numbers are multiples of this. They then
-   * agree on a block even if L1 finalizes one each second.
+   * The bridge's default step: members read L1 only up to blocks whose numbers are multiples of
+   * this. They then agree on a block even if L1 finalizes one each second.
    */
   private static final long STEP = 4;
 
@@ -77,8 +78,8 @@ public final class Rollup<R> implements AutoCloseable {
   private final BridgeAccess account;
 
   /**
-   * The settled height that this node could not prove, and for which it has last asked the payers
-   * for a newer state.
+   * The last light client height at which this node could not prove its state, and for which it has
+   * therefore asked for a newer state to be posted.
    */
   private final AtomicLong unprovable = new AtomicLong();
 
@@ -103,8 +104,8 @@ public final class Rollup<R> implements AutoCloseable {
   }
 
   /**
-   * Like {@link #genesis(List, StateMachine)}, for version 1 of a machine. A node with a later
-   * version can join the chain, but refuses to begin it, because it would migrate its initial
+   * Like {@link #genesis(List, StateMachine)}, for version 1 of a state machine. A node with a
+   * later version can join the chain, but refuses to begin it, because it would migrate its initial
    * state.
    */
   public static Genesis genesis(List<Seat> members) {
@@ -123,8 +124,9 @@ public final class Rollup<R> implements AutoCloseable {
 
   /**
    * Deploys the bridge and its light client for a network in its first epoch, unless they exist,
-   * and waits until they are mined. Anyone may do this, with the same result. The step is 4 blocks,
-   * and the window 12 hours.
+   * and waits until they are mined. Anyone may do this, with the same result. Members then read L1
+   * in steps of 4 blocks, and the bridge refuses deposits while a message has been unconfirmed for
+   * 12 hours.
    *
    * @param payer as for {@link Builder#payer}
    * @return the bridge's address
@@ -232,20 +234,24 @@ public final class Rollup<R> implements AutoCloseable {
     return new Builder<>(node, Ethereum.builder(l1).bridge(bridge));
   }
 
-  /** Returns the state machine's node. Close the rollup, which closes it. */
+  /**
+   * Returns the node that runs the state machine. Do not close it directly: closing the rollup
+   * does.
+   */
   public ReplicatedState<R> state() {
     return state;
   }
 
-  /** Returns the extension with which the members are changed. */
+  /** Returns the node's extension for changing the network's members. */
   public Members members() {
     return members;
   }
 
   /**
-   * Returns the first 100 withdrawals and refunds of a recipient that the bridge has confirmed,
-   * whether paid or not. It reads this node's state and the result of the last poll, and never asks
-   * the provider. A claim for a confirmation that L1 then reorganizes away must be fetched again.
+   * Returns the claims for a recipient's first 100 withdrawals and refunds that the bridge has
+   * confirmed, whether paid or not. It reads this node's state and the result of the last poll, and
+   * never asks the provider. A claim for a confirmation that L1 then reorganizes away must be
+   * fetched again.
    *
    * @param to the recipient's address, as {@code 0x} and 40 hexadecimal digits
    * @param fromIndex 0, or the index after that of the last claim of the previous page
@@ -270,13 +276,13 @@ public final class Rollup<R> implements AutoCloseable {
   }
 
   /**
-   * Proves a key in the light client's newest state, for a contract of your own. Each call sends
-   * requests to the provider.
+   * Returns a Merkle proof of a key in the newest state that the light client on L1 has accepted,
+   * for a contract of your own to verify. Each call sends requests to the provider.
    *
    * @throws IOException if the provider fails, or the light client has no state yet
    * @throws RequestException if this node does not {@linkplain StateBuilder#history retain} that
    *     height any more, as after a snapshot, or has not reached it. In the first case the call
-   *     makes a new state due, so try again after the payer's next round
+   *     makes a new state due, so try again after the next state is posted
    */
   public SettledProof proveSettled(Bytes key) throws IOException {
     AcceptedState accepted =
@@ -306,8 +312,9 @@ public final class Rollup<R> implements AutoCloseable {
   }
 
   /**
-   * Makes the payers post a newer state, once for each settled height. It does so with a
-   * linearizable read, which puts a request into a block, and every payer counts that as activity.
+   * Causes a newer state to be posted to L1, at most once for each light client height. It does so
+   * with a linearizable read, which puts a request into a block, and every posting node counts that
+   * as activity.
    */
   private void demandStateAbove(long settled) {
     if (unprovable.getAndSet(settled) != settled) {
@@ -330,7 +337,9 @@ public final class Rollup<R> implements AutoCloseable {
     }
   }
 
-  /** Returns the chain id of L1, or empty until a provider has shown the bridge. Does not block. */
+  /**
+   * Returns the chain id of L1, or empty until the bridge contract has been read. Does not block.
+   */
   public OptionalLong l1ChainId() {
     return kind.contract().chainId();
   }
@@ -340,7 +349,10 @@ public final class Rollup<R> implements AutoCloseable {
     return status().settledHeight().orElse(0);
   }
 
-  /** Returns the state of deposits, settlement, stakes and the payer. Does not block. */
+  /**
+   * Returns the status of deposits, settlement on L1, staking and the paying account. Does not
+   * block.
+   */
   public EthereumStatus status() {
     return ethereum.status();
   }
@@ -358,7 +370,10 @@ public final class Rollup<R> implements AutoCloseable {
     return settlement.reasonToStay();
   }
 
-  /** Lets an epoch end at the risk of the funds; see {@link Settlement#allowUncertifiedEnd}. */
+  /**
+   * Lets an epoch end even if too few members can sign its last block for L1, which may lock the
+   * bridge's funds for good; see {@link Settlement#allowUncertifiedEnd}.
+   */
   public void allowUncertifiedEnd(Epoch epoch) {
     settlement.allowUncertifiedEnd(epoch);
   }
@@ -391,8 +406,9 @@ public final class Rollup<R> implements AutoCloseable {
     }
 
     /**
-     * Makes this node post states and confirm them to the bridge. At least one node must, or the
-     * bridge never opens. Each needs its own account, from which nothing else may send.
+     * Sets the L1 account with which this node posts states to the light client and confirms them
+     * to the bridge. At least one node needs one, or the bridge never accepts deposits. Each node
+     * needs its own account, from which nothing else may send.
      *
      * @param secret a private key in hex, or a mnemonic, whose first account is used
      */
@@ -401,7 +417,7 @@ public final class Rollup<R> implements AutoCloseable {
       return this;
     }
 
-    /** Posts states at a fixed interval, as {@link Ethereum.Builder#interval} does. */
+    /** Posts states to L1 at a fixed interval, as {@link Ethereum.Builder#interval} does. */
     public Builder<R> interval(Duration period) {
       ethereum.interval(period);
       return this;
@@ -414,23 +430,24 @@ public final class Rollup<R> implements AutoCloseable {
     }
 
     /**
-     * Sets the most gas to spend in 24 hours (default 500,000,000). A node with a home keeps the
-     * count across restarts; any other counts from its start.
+     * Sets the most gas that the {@link #payer} spends in 24 hours (default 500,000,000). A node
+     * with a data directory keeps the count across restarts; any other counts from its start.
      */
     public Builder<R> gasPerDay(long gas) {
       ethereum.gasPerDay(gas);
       return this;
     }
 
-    /** Sets the gas price in wei above which posting waits (default 500 gwei). */
+    /** Sets the gas price in wei above which the node delays posting to L1 (default 500 gwei). */
     public Builder<R> maxGasPrice(long wei) {
       ethereum.maxGasPrice(wei);
       return this;
     }
 
     /**
-     * Takes the members from a stake table on L1. An open table is refused, because anyone could
-     * buy a quorum and take the bridge's funds.
+     * Takes the members and their stakes from the staking contract ({@code StakeTable}) at this
+     * address. A contract in which anyone may register is refused, because anyone could then buy a
+     * quorum and take the bridge's funds.
      */
     public Builder<R> stakeTable(String address) {
       ethereum.stakeTable(address);
@@ -438,8 +455,9 @@ public final class Rollup<R> implements AutoCloseable {
     }
 
     /**
-     * Accepts a bridge that trusts the members from an earlier epoch on. It is needed only if the
-     * members have changed between the deployment and the first batch from L1.
+     * Accepts a bridge whose light client starts with the committee of this earlier epoch, and so
+     * trusts its members. It is needed only if the members have changed between the bridge's
+     * deployment and the first block with data from L1.
      */
     public Builder<R> trustedEpoch(Epoch first) {
       ethereum.trustedEpoch(first);

@@ -48,9 +48,9 @@ import java.util.function.BiPredicate;
 
 /**
  * A wallet that uses a rollup through the HTTP API of its nodes. If a node fails, or its proof does
- * not verify, the client asks the next. It also leaves a node that is slow, and logs each switch
- * through SLF4J. Methods block, and throw a {@link RequestException} that names each node's problem
- * if none succeeds. Thread-safe.
+ * not verify, the client asks the next. It also switches away from a node that is slow, and logs
+ * each switch through SLF4J. Methods block, and throw a {@link RequestException} that names each
+ * node's problem if none succeeds. Thread-safe.
  */
 public final class RollupClient implements AutoCloseable {
   private static final Duration LIFETIME = Duration.ofMinutes(10);
@@ -116,7 +116,10 @@ public final class RollupClient implements AutoCloseable {
         () -> new IllegalStateException("this needs RollupClient.Builder." + name));
   }
 
-  /** Returns the key or address that the state machine sees as the client of a call. */
+  /**
+   * Returns the identity under which the state machine sees this client's calls: the signer's
+   * public key, or else the Ethereum account's address.
+   */
   public PublicKey client() {
     return signer
         .map(Signer::publicKey)
@@ -127,8 +130,8 @@ public final class RollupClient implements AutoCloseable {
   }
 
   /**
-   * Signs a call, which expires in 10 minutes. {@link Request} can sign binary calls, and with
-   * other expiries.
+   * Signs a call of the state machine, and returns it as a request that expires in 10 minutes.
+   * {@link Request} can sign binary calls, and with other expiries.
    */
   public Request sign(String call) {
     long sequence = sequences.nextLong();
@@ -140,8 +143,8 @@ public final class RollupClient implements AutoCloseable {
   }
 
   /**
-   * Sends a request to one node after another until its outcome is known. It runs at most once.
-   * Outcomes have no proof: see {@link Builder#agreeingNodes}.
+   * Sends a request to one node after another until its outcome is known. The request runs at most
+   * once. Outcomes have no proof: see {@link Builder#agreeingNodes}.
    *
    * @return the result as JSON, except that a string or a 64-bit number has no quotes
    * @throws RequestException if it has failed, or is still {@linkplain RequestException#isInDoubt
@@ -153,7 +156,7 @@ public final class RollupClient implements AutoCloseable {
   }
 
   /**
-   * Returns the result of a call, for a program that declares its type.
+   * Decodes the result from {@link #execute} as the given type.
    *
    * @throws IllegalArgumentException if it has another type
    */
@@ -167,7 +170,7 @@ public final class RollupClient implements AutoCloseable {
   }
 
   /**
-   * Returns a reader of tables, queries and past calls.
+   * Returns a reader of the state machine's tables, queries and past calls.
    *
    * @param atLeast the height of your last call, to read its writes, or {@link BlockHeight#GENESIS}
    */
@@ -176,17 +179,17 @@ public final class RollupClient implements AutoCloseable {
   }
 
   /**
-   * Reads a key, and verifies its proof. An honest node includes every confirmed write. No node can
-   * serve a state that is older than {@link Builder#maxProofAge}, or than one that this client has
-   * returned.
+   * Reads a key of the state, and verifies its proof. An honest node's answer reflects every
+   * confirmed write. The client rejects a state that is older than {@link Builder#maxProofAge}, or
+   * than one that it has already returned.
    */
   public Proven prove(Bytes key) throws InterruptedException {
     return prove(key, provenHeight.get(), "linearizable");
   }
 
   /**
-   * Like {@link #prove(Bytes)}, for any state from a height on, such as that of a call. This needs
-   * no new block.
+   * Like {@link #prove(Bytes)}, for any state from a height on, such as the height of your last
+   * call. The node need not wait for a new block.
    */
   public Proven prove(Bytes key, BlockHeight atLeast) throws InterruptedException {
     long least = Math.max(Math.max(1, atLeast.value()), provenHeight.get());
@@ -221,9 +224,9 @@ public final class RollupClient implements AutoCloseable {
   }
 
   /**
-   * Passes each block that has events to a handler, once and in order, until that returns false.
-   * Events have no proof, so the node is trusted. An interrupt or {@link #close} takes effect
-   * within 15 s.
+   * Passes each block that has events to a handler, once and in order, until the handler returns
+   * false. Events have no proof, so the node is trusted. An interrupt or {@link #close} takes
+   * effect within 15 s.
    */
   public void follow(BlockHeight from, BiPredicate<BlockHeight, List<Event>> handler)
       throws InterruptedException {
@@ -231,8 +234,8 @@ public final class RollupClient implements AutoCloseable {
   }
 
   /**
-   * Checks that {@linkplain Builder#agreeingNodes enough nodes} follow the bridge and accept this
-   * client's kind of key, and that fewer nodes deny following it. Then {@linkplain
+   * Checks that {@linkplain Builder#agreeingNodes enough nodes} use the configured bridge contract
+   * and accept this client's kind of key, and that fewer nodes deny using it. Then {@linkplain
    * L1Wallet#verify(Membership) verifies the bridge} with the members of a proven epoch.
    *
    * @throws IOException if the bridge is not this network's, or the providers fail
@@ -267,9 +270,10 @@ public final class RollupClient implements AutoCloseable {
   }
 
   /**
-   * Refuses an address at which a withdrawal would be lost: zero, a precompiled contract, the
-   * bridge, its light client or their stake table. Pass each recipient through this before you
-   * {@link #sign} the call. It needs {@link Builder#bridge}, and later releases may refuse more.
+   * Checks the recipient of a withdrawal, and throws if the ether would be lost there: at address
+   * zero, a precompiled contract, the bridge, its light client or their staking contract. Pass each
+   * recipient through this before you {@link #sign} the call. It needs {@link Builder#bridge}, and
+   * later releases may refuse more.
    *
    * @return the address in lowercase, as calls have it
    * @throws IllegalArgumentException with the reason, if the address is refused or malformed
@@ -337,14 +341,18 @@ public final class RollupClient implements AutoCloseable {
     }
   }
 
-  /** Deposits with {@link #client} as the data. */
+  /**
+   * Deposits into this client's own account: calls {@link #deposit(long, Bytes)} with {@link
+   * #client} as the data.
+   */
   public long deposit(long gwei) throws IOException, InterruptedException {
     return deposit(gwei, client().encoded());
   }
 
   /**
-   * Calls {@link #verifyBridge}, and then {@link L1Wallet#deposit}, whose rules for retries apply.
-   * Returns the index of the message, for {@link RollupReader#deposit}.
+   * Deposits ether into the bridge: calls {@link #verifyBridge}, and then {@link L1Wallet#deposit},
+   * whose rules for retries apply. Returns the index of the deposit's message, for {@link
+   * RollupReader#deposit}.
    *
    * @throws IllegalArgumentException if the data is an address that could not spend the deposit.
    *     {@link L1Wallet} sends any data
@@ -403,7 +411,10 @@ public final class RollupClient implements AutoCloseable {
     return new ClaimSearch(nodes, required(wallet, "bridge")).unpaid(fromIndex);
   }
 
-  /** Calls {@link L1Wallet#claim}. */
+  /**
+   * Has the bridge pay out a withdrawal, as {@link L1Wallet#claim} does. Returns false if it had
+   * been paid before.
+   */
   public boolean claim(Claim claim) throws IOException, InterruptedException {
     return required(wallet, "bridge").claim(claim);
   }
@@ -458,15 +469,15 @@ public final class RollupClient implements AutoCloseable {
       return this;
     }
 
-    /** Signs calls with an Ed25519 key instead of the account. */
+    /** Signs calls with an Ed25519 key instead of the Ethereum {@link #account}. */
     public Builder signer(Signer key) {
       signer = Optional.of(key);
       return this;
     }
 
     /**
-     * Enables deposits and claims, which need an account. Take the address from a source that you
-     * trust.
+     * Sets the bridge contract and the L1 providers, which enables deposits and claims. Those also
+     * need an {@link #account}. Take the address from a source that you trust.
      */
     public Builder bridge(String address, List<URI> l1Providers) {
       bridge = Optional.of(EthereumAddress.parse("the bridge", address));
@@ -475,8 +486,9 @@ public final class RollupClient implements AutoCloseable {
     }
 
     /**
-     * Sets the journal and the limit on the gas price for deposits and claims. By default there is
-     * no journal, so only this client can resume its payments.
+     * Sets the journal (a file that records payments across crashes) and the limit on the gas price
+     * for deposits and claims. By default there is no journal, so only this client can resume its
+     * payments.
      */
     public Builder payments(PaymentOptions options) {
       payments = Objects.requireNonNull(options, "options");
@@ -493,7 +505,10 @@ public final class RollupClient implements AutoCloseable {
       return this;
     }
 
-    /** Accepts no proof from the committees before a checkpoint. */
+    /**
+     * Sets a trusted checkpoint, so that the client accepts no proof signed by an earlier
+     * committee.
+     */
     public Builder checkpoint(Checkpoint trusted) {
       checkpoint = Optional.of(trusted);
       return this;
@@ -518,8 +533,8 @@ public final class RollupClient implements AutoCloseable {
     }
 
     /**
-     * Sets how old a proven block may be; 2 minutes by default. An idle network makes one every 30
-     * s.
+     * Sets the greatest age of a block whose proof the client accepts; 2 minutes by default. An
+     * idle network makes a block every 30 s.
      */
     public Builder maxProofAge(Duration age) {
       maxProofAge = positive(age);
@@ -527,8 +542,9 @@ public final class RollupClient implements AutoCloseable {
     }
 
     /**
-     * Sets the wait for one node, and the time after which no new round over the nodes begins; 15 s
-     * and 1 minute by default. The client leaves a node that takes over a third of that wait.
+     * Sets the timeout for one node's response, and the time after which no new pass over the nodes
+     * begins; 15 s and 1 minute by default. The client switches away from a node that takes over a
+     * third of the first timeout.
      */
     public Builder timeouts(Duration ofAttempt, Duration ofRetries) {
       perAttempt = positive(ofAttempt);

@@ -29,18 +29,18 @@ import java.util.TreeMap;
  */
 public final class RollupReader {
   /**
-   * The most pages that one search reads. A search of a node's receipts takes about 32 pages for
-   * each 256 MiB.
+   * The most pages that one search for past calls reads. A search of a node's stored call outcomes
+   * takes about 32 pages for each 256 MiB.
    */
   private static final int MAX_PAGES = 1_024;
 
   /** What has become of a deposit. */
   public enum DepositStatus {
-    /** The machine has not received it yet. */
+    /** The state machine has not received the deposit yet. */
     PENDING,
-    /** The machine has accepted it. */
+    /** The state machine has accepted the deposit. */
     CREDITED,
-    /** The machine has refused it, and its sender can claim it. */
+    /** The state machine has refused the deposit, and its sender can claim it back on L1. */
     REFUNDED
   }
 
@@ -56,21 +56,23 @@ public final class RollupReader {
     this.atLeast = atLeast;
   }
 
-  /** Reads an entry of a table, and verifies its proof. */
+  /** Reads an entry of one of the state machine's tables, and verifies its proof. */
   public <K, V> QueryResult<Optional<V>> get(Table<K, V> table, K key) throws InterruptedException {
     RollupClient.Proven proven = client.prove(table.storeKey(key), atLeast);
     return new QueryResult<>(
         proven.value().map(table.values()::decode), proven.block().height(), true);
   }
 
-  /** Reads a page of a table that the nodes expose. */
+  /** Reads a page of one of the state machine's tables, if the nodes expose it. It has no proof. */
   public <K, V> QueryResult<Scan.Page<K, V>> scan(Scan<K, V> scan) throws InterruptedException {
     return ask(
         path("tables/" + scan.table.name(), scan.parameters()),
         page -> Answers.rows(scan.table, page));
   }
 
-  /** Asks one of the queries that the rollup's program declares. */
+  /**
+   * Runs one of the queries that the rollup's program declares at a node. The answer has no proof.
+   */
   public <A> QueryResult<A> query(Query<A> query) throws InterruptedException {
     @SuppressWarnings("unchecked") // It is the class of a Query<A>.
     var type = (Class<Query<A>>) query.getClass();
@@ -82,7 +84,8 @@ public final class RollupReader {
   }
 
   /**
-   * Tries a call without signing or sending it. The state can change before the real call runs.
+   * Simulates a call of the state machine at a node, without signing or submitting it. The state
+   * can change before the real call runs.
    *
    * @throws RequestException as the call would fail, and never in doubt
    */

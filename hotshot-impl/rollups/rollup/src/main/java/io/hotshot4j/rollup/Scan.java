@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Selects a page of a table. Immutable.
+ * Describes which page of a state machine's {@link Table} to read with {@link RollupReader#scan}.
+ * Immutable.
  *
  * @param <K> the type of keys
  * @param <V> the type of values
@@ -31,7 +32,7 @@ public final class Scan<K, V> {
     this.parameters = parameters;
   }
 
-  /** Selects the first 100 entries, in ascending order. */
+  /** Selects the first 100 entries of a table, in ascending order. */
   public static <K, V> Scan<K, V> of(Table<K, V> table) {
     return new Scan<>(table, Map.of());
   }
@@ -41,22 +42,25 @@ public final class Scan<K, V> {
     return withPrefix(table.storePrefix(leading));
   }
 
-  /** Selects only keys that begin like this one, which is or ends with a string or bytes. */
+  /**
+   * Selects only keys that begin with {@code beginning}, which must be a string or bytes, or have
+   * one as its last component.
+   */
   public Scan<K, V> startsWith(K beginning) {
     return withPrefix(table.storeKey(beginning));
   }
 
-  /** Reverses the order. */
+  /** Returns a copy that lists the entries in descending order of their keys. */
   public Scan<K, V> descending() {
     return with("order", "descending");
   }
 
-  /** Sets the most entries in a page, from 1 to 1,000. It has fewer if they are large. */
+  /** Sets the most entries in a page, from 1 to 1,000. A page has fewer if they are large. */
   public Scan<K, V> limit(int rows) {
     return with("limit", Integer.toString(rows));
   }
 
-  /** Continues at the {@link Page#next} of a page. */
+  /** Returns a copy that starts at a cursor, the {@link Page#next} of the previous page. */
   public Scan<K, V> from(String cursor) {
     return with("from", cursor);
   }

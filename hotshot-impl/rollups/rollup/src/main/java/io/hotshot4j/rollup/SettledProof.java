@@ -9,7 +9,7 @@ import io.hotshot4j.settlement.types.FinalizedState;
  *
  * @param state a state that the light client has accepted; its {@linkplain FinalizedState#words
  *     words} are the contract's argument
- * @param slot that state's place in the light client's history
+ * @param slot that state's index in the light client's ring buffer of states
  * @param proof the encoded {@link io.hotshot4j.light.StateProof} of the key in that state
  */
 public record SettledProof(FinalizedState state, long slot, Bytes proof) {}

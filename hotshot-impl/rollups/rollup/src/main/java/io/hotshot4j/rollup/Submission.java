@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Sends one request until enough nodes report the same outcome. */
+/** Sends one signed request to one node after another, until enough report the same outcome. */
 final class Submission {
   private final NodeRotation nodes;
   private final Request request;
@@ -38,8 +38,8 @@ final class Submission {
 
     /**
      * Returns whether the failure is an expiry, or empty after a success. Other failures count as
-     * equal, because a node that has only the request table cannot tell a refusal from an
-     * exception.
+     * equal, because a node that has only the state's record of executed requests cannot tell a
+     * refusal from an exception.
      */
     private Optional<Boolean> hasExpired() {
       return failure.map(it -> it.reason == Reason.EXPIRED);
@@ -114,7 +114,7 @@ final class Submission {
     }
   }
 
-  /** Reads the outcome of a simulation. */
+  /** Parses a node's JSON response to a simulated call. */
   static Applied<String> applied(Json done) throws IOException {
     return success(done);
   }
