@@ -56,8 +56,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * Builder#payer paying account} also posts those states. Thread-safe.
  *
  * <p>Trouble with L1 is retried and shown in {@link #problem}. It affects neither consensus nor
- * readiness. Logs and errors contain neither the payer's secret nor more of a URL than its host and
- * port.
+ * readiness, unless the node is {@linkplain EthereumStatus.Cause#SIGNING_HELD barred from signing}.
+ * Logs and errors contain neither the payer's secret nor more of a URL than its host and port.
  *
  * @param <R> the type of the state machine's results
  */
