@@ -92,7 +92,7 @@ class CannotTellTest {
   @Test
   void beforeTheEngineHasFilledANewDatabase() throws Exception {
     api.node.running = false;
-    api.database.coverage().expect(() -> 1, false);
+    api.database.readGate().expect(() -> 1, false);
     requireCannotTell(ofFirstBlock(api.chain.next(SOUGHT)));
   }
 

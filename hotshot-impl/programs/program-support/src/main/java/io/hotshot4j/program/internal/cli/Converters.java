@@ -39,8 +39,8 @@ public final class Converters {
   }
 
   /**
-   * Parses one L1 provider's URL, or a comma-separated list, into a single URI.
-   * {@link ProviderUrls#of} splits it again.
+   * Parses one L1 provider's URL, or a comma-separated list, into a single URI. {@link
+   * ProviderUrls#of} splits it again.
    */
   public static final class Provider implements ITypeConverter<URI> {
     @Override
@@ -269,9 +269,8 @@ public final class Converters {
   }
 
   /**
-   * Parses an option's value, stripped of white space. If the parser throws an
-   * {@link IllegalArgumentException}, its message becomes the usage error, so it must say what is
-   * allowed.
+   * Parses an option's value, stripped of white space. If the parser throws an {@link
+   * IllegalArgumentException}, its message becomes the usage error, so it must say what is allowed.
    */
   public static <T> T parsed(String value, Function<String, T> parser) {
     try {

@@ -11,8 +11,8 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /**
  * Adds environment variable names to option descriptions, so that programs can share an option and
- * still use different variables for it. Also fills the placeholders in help text from
- * {@link ProgramNames}.
+ * still use different variables for it. Also fills the placeholders in help text from {@link
+ * ProgramNames}.
  */
 final class VariableNames extends ResourceBundle {
   private static final String VARIABLE = " [env: ";

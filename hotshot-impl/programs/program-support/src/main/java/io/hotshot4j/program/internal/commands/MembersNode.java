@@ -96,9 +96,8 @@ public final class MembersNode {
   }
 
   /**
-   * Polls the node's membership status until the node has caught up with the network or
-   * {@code most} has passed, and returns the last status. The node may need a moment to ask its
-   * peers.
+   * Polls the node's membership status until the node has caught up with the network or {@code
+   * most} has passed, and returns the last status. The node may need a moment to ask its peers.
    */
   MembersStatus upToDateStatus(Duration most) {
     long begun = System.nanoTime();

@@ -94,8 +94,8 @@ abstract class StakeCommand extends Subcommand {
     }
 
     /**
-     * Returns the private key, in hex, of the L1 account that pays. It comes from
-     * {@code --payer-file} or else an environment variable.
+     * Returns the private key, in hex, of the L1 account that pays. It comes from {@code
+     * --payer-file} or else an environment variable.
      */
     String secret(StakeCommand command) throws IOException {
       String name = command.names().stakesPrefix() + "PAYER";

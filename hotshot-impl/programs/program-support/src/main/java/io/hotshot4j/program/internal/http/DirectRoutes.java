@@ -43,8 +43,8 @@ public final class DirectRoutes extends Handler.Wrapper {
   }
 
   /**
-   * Adds a {@code POST} route, with and without a trailing slash. The handler may throw an
-   * {@link ApiError}.
+   * Adds a {@code POST} route, with and without a trailing slash. The handler may throw an {@link
+   * ApiError}.
    *
    * @param isQuick whether a small request is so little work that it may run on a selector thread
    */

@@ -10,9 +10,9 @@ import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.util.thread.Scheduler;
 
 /**
- * Disconnects a client that reads a response too slowly while other requests wait for the
- * {@link Throttle} permit that it holds. A timer makes the checks, because the thread that writes
- * the response is blocked.
+ * Disconnects a client that reads a response too slowly while other requests wait for the {@link
+ * Throttle} permit that it holds. A timer makes the checks, because the thread that writes the
+ * response is blocked.
  *
  * <p>Only time in which the client has not read what was sent counts, so that a slow node is not
  * blamed on the client.

@@ -142,8 +142,8 @@ public final class SubmitTokens implements AutoCloseable {
   }
 
   /**
-   * Returns the name that the token file gives for a request's bearer token, or throws an
-   * {@link ApiError} with the status 401 if the request has no valid token.
+   * Returns the name that the token file gives for a request's bearer token, or throws an {@link
+   * ApiError} with the status 401 if the request has no valid token.
    */
   public String require(Exchange exchange) {
     @Nullable String said = exchange.header("Authorization");

@@ -39,8 +39,8 @@ public record MembersStatus(
     Node node) {
 
   /**
-   * A member's public key, stake and Ethereum field (its address and proof of ownership), as
-   * {@code keygen --member} prints them.
+   * A member's public key, stake and Ethereum field (its address and proof of ownership), as {@code
+   * keygen --member} prints them.
    */
   public record Entry(String key, long stake, @Nullable String ethereum) {
     /** Returns an entry for each member of a {@link Roster}. */

@@ -18,9 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Chooses a node's next recovery step, as a pure function of its data directory and the nodes'
- * reports. It never advises {@code --force-rejoin}, because a joint recovery of all members
- * ({@code --recover-from} or {@code --recover-from-backups}) covers the same cases and loses no
- * more.
+ * reports. It never advises {@code --force-rejoin}, because a joint recovery of all members ({@code
+ * --recover-from} or {@code --recover-from-backups}) covers the same cases and loses no more.
  *
  * @param answers the reports of the nodes that have answered
  * @param absent the members that the operator has declared unable to take part

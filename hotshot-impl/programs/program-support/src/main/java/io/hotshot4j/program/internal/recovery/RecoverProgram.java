@@ -102,8 +102,8 @@ public final class RecoverProgram extends ChainProgram {
   /**
    * Creates the {@code recover} command for one kind of node program.
    *
-   * @param run the arguments that start a node and precede its data directory, such as
-   *     {@code --existing-network --storage}
+   * @param run the arguments that start a node and precede its data directory, such as {@code
+   *     --existing-network --storage}
    * @param possible the kind of state outside the data directory to assume for a node that reports
    *     none
    */

@@ -22,8 +22,8 @@ public final class Urls {
       Pattern.compile("(?<=(?:^|\\s)').*?(?='(?:[;,:)]?(?:\\s|$)))|(?!')\\S+");
 
   /**
-   * Matches text that has no scheme, but looks like a URL because it contains
-   * {@code user:password@} or a query parameter.
+   * Matches text that has no scheme, but looks like a URL because it contains {@code
+   * user:password@} or a query parameter.
    */
   private static final Pattern BARE = Pattern.compile("^[^\\s:]*:.*@|^[^\\s?]*\\?[^\\s=]*=");
 

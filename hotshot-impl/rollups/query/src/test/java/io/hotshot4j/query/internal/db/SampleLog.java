@@ -35,7 +35,8 @@ final class SampleLog implements DecidedLog {
       DecidedBlock block = decide();
       for (LogCopier logCopier : backlogs) {
         assertEquals(
-            "done", logCopier.add(block).thenApply(x -> "done").toCompletableFuture().getNow("not"));
+            "done",
+            logCopier.add(block).thenApply(x -> "done").toCompletableFuture().getNow("not"));
       }
     }
   }
