@@ -4,7 +4,6 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.classic.turbo.MarkerFilter;
 import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.FileAppender;
 import ch.qos.logback.core.OutputStreamAppender;
@@ -58,12 +57,7 @@ public final class LogOutput {
   public static void open(Format format, Optional<LogFile> file) throws IOException {
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
       use(context, format, file.isPresent() ? rolling(file.get(), context) : standardError());
-      // No level hides the line that a node must write before it signs.
-      MarkerFilter always = new MarkerFilter();
-      always.setMarker(LogQueue.FIRST_SIGNATURE);
-      always.setOnMatch("ACCEPT");
-      always.start();
-      context.addTurboFilter(always);
+      addFilter(context);
     } else if (format != Format.TEXT || file.isPresent()) {
       throw new ProgramException(
           "--log-file and --log-format need Logback: remove other SLF4J providers from the class path");
@@ -143,10 +137,14 @@ public final class LogOutput {
     if (!(LoggerFactory.getILoggerFactory() instanceof LoggerContext context)) {
       return false;
     }
-    if (context.getTurboFilterList().stream().noneMatch(WarmUpLines.class::isInstance)) {
-      context.addTurboFilter(new WarmUpLines());
-    }
+    addFilter(context);
     return true;
+  }
+
+  private static void addFilter(LoggerContext context) {
+    if (context.getTurboFilterList().stream().noneMatch(LineFilter.class::isInstance)) {
+      context.addTurboFilter(new LineFilter());
+    }
   }
 
   /** Sets the node name that appears in JSON log lines. */

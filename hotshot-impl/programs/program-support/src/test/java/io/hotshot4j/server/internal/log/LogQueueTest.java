@@ -135,6 +135,14 @@ class LogQueueTest {
   }
 
   @Test
+  void oneTurboFilterServesTheWarmUpToo() {
+    thaw.complete(true);
+    assertTrue(LogOutput.hideWarmUp());
+    var context = (LoggerContext) LoggerFactory.getILoggerFactory();
+    assertEquals(1, context.getTurboFilterList().size());
+  }
+
+  @Test
   void noLevelHidesTheFirstSignature() {
     thaw.complete(true);
     LogLevel.ERROR.apply();
