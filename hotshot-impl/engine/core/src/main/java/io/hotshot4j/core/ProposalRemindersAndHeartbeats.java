@@ -28,7 +28,10 @@ final class ProposalRemindersAndHeartbeats {
   private boolean hasShownItself;
   private int heartbeatsSent;
   private OptionalLong nextHeartbeatNanos = OptionalLong.empty();
-  private boolean missedTurn;
+
+  /** The turns that this member has missed since it last announced that it can lead, up to 2. */
+  private int missedTurns;
+
   private boolean canBuild = true;
 
   /**
@@ -58,7 +61,7 @@ final class ProposalRemindersAndHeartbeats {
     for (long left = state.view().value() - 1; left >= oldest && view.value() > 0; left--) {
       View turn = new View(left);
       if (state.leaders.leader(turn) == self && turn.isAfter(state.record.lastProposedView())) {
-        missedTurn = true;
+        missedTurns = Math.min(2, missedTurns + 1);
         proposalTime.onMissedTurn();
       }
     }
@@ -85,7 +88,7 @@ final class ProposalRemindersAndHeartbeats {
    * can lead again.
    */
   boolean hasMissedTurn() {
-    return missedTurn;
+    return missedTurns > 0;
   }
 
   /**
@@ -96,10 +99,10 @@ final class ProposalRemindersAndHeartbeats {
     if (state.self.isEmpty() || state.standsBack) {
       return; // A heartbeat or reminder would tell the others that this member can lead.
     }
-    if (missedTurn
+    if (hasMissedTurn()
         && (canBuild ? synchronizer.judged(state.record.highQc()).isPresent() : isCatchingUp)) {
       isCatchingUp = false;
-      missedTurn = false;
+      missedTurns = 0;
       sendHeartbeat(false);
     }
     if (state.hasGivenUp()) {
@@ -107,7 +110,9 @@ final class ProposalRemindersAndHeartbeats {
     }
     if (building) {
       beat();
-    } else if (!state.leads(view)) {
+    } else if (!state.leads(view) && (canBuild || missedTurns < 2)) {
+      // A hung member sends no reminder, which a leader would take for the heartbeat after a missed
+      // turn. If builds are slow, all leaders would get one, and would then wait for it in vain.
       OptionalLong due = schedule.awaitsProposalSince();
       if (due.isPresent()) {
         remind(due.getAsLong());

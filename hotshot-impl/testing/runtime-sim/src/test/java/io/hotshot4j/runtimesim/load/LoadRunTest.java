@@ -52,6 +52,12 @@ class LoadRunTest {
     assertEquals(Optional.empty(), LoadRun.violation(99_100_228));
   }
 
+  /** Its reminders to slow leaders got it a wait of four builds in each round. */
+  @Test
+  void aHungMemberIsNotWaitedForBesideSlowBuilds() {
+    assertEquals(Optional.empty(), LoadRun.violation(1_799_124_531_000_105L));
+  }
+
   @Test
   void freshSeeds() {
     long first = Long.getLong("load.first", FreshSeeds.first("application load"));
