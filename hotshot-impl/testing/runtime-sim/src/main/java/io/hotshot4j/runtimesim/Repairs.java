@@ -141,7 +141,10 @@ final class Repairs {
     return dice.between(1, dice.pick(List.of(3L, 12L, 80L)));
   }
 
-  /** Returns the height of a copy from which the log, or else its snapshot, can continue. */
+  /**
+   * Returns the height of a copy from which the log, or else its snapshot, can continue. A log that
+   * has just begun at a database has no such snapshot yet, and the node then refuses the copy.
+   */
   private long olderHeight(HeldBlocks log) {
     long lowest = world.options().snapshotEvery() > 0 ? 0 : log.first() - 1;
     return dice.between(lowest, Math.max(lowest, Math.min(log.last(), world.watch().height())));
@@ -214,6 +217,10 @@ final class Repairs {
         requireAdvice(message, "an intact copy of a member's");
         HeldBlocks log = HeldBlocks.in(host.copyDirectory());
         install(host, dice.chance(0.5) ? olderHeight(log) : world.watch().height());
+      }
+      case OLD_DATABASE -> {
+        requireAdvice(message, "a newer application state");
+        install(host, world.watch().height());
       }
       case DISPERSED -> {
         requireAdvice(message, "an empty");

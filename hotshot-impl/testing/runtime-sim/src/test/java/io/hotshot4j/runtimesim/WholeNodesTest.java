@@ -91,7 +91,9 @@ class WholeNodesTest {
           // A new member lacked payloads of the only founder, whose disk was then replaced.
           8_300_098L,
           // A share fitted the sender's limit on frames, but not the receiver's limit on shares.
-          104_000_353L);
+          104_000_353L,
+          // Only a node outside the committee had the blocks that a member waited for.
+          296_899_979_050L);
 
   @Test
   @Tag("slow")
@@ -169,12 +171,20 @@ class WholeNodesTest {
     }
   }
 
-  /** In seed 7 a database ahead of the log erased it, and in seed 208 a peer's snapshot did. */
+  /**
+   * In seed 7 a database ahead of the log erased it, and in seed 208 a peer's snapshot did. In the
+   * third, an older database meets a log that began at a newer one.
+   */
   @Test
   @Tag("slow")
   void repairsLoseNoRetainedBlock() throws InterruptedException {
-    List<ChangingRun> runs = change(List.of(7L, 208L), ChangingRun::ofEitherVersion);
-    for (String note : List.of(Repairs.ROLLED_BACK, Repairs.REFUSED + Refusal.IGNORED_SNAPSHOT)) {
+    List<ChangingRun> runs =
+        change(List.of(7L, 208L, 1_799_124_531_000_118L), ChangingRun::ofEitherVersion);
+    for (String note :
+        List.of(
+            Repairs.ROLLED_BACK,
+            Repairs.REFUSED + Refusal.IGNORED_SNAPSHOT,
+            Repairs.REFUSED + Refusal.OLD_DATABASE)) {
       assertTrue(runs.stream().anyMatch(run -> run.notes().containsKey(note)), note);
     }
   }

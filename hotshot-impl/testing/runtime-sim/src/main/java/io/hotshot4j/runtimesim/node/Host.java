@@ -36,6 +36,10 @@ public final class Host {
   final NodeClock clock;
   final DiskFaults disk;
   final Database database;
+
+  /** The highest copy that has replaced the database. A log may have begun at or below it. */
+  long highestCopy;
+
   private final Universe universe;
   private final long mostDelayNanos;
   private Platter platter = new Platter();
@@ -428,6 +432,7 @@ public final class Host {
   /** Replaces the database of a stopped node with a copy. */
   public void replaceDatabase(long height, Hash state) {
     universe.log(() -> index + " gets a database at height " + height + " with " + state);
+    highestCopy = Math.max(highestCopy, height);
     database.begin(height, state);
     database.reportsState = true;
   }

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The refusals that an operator can act on, known by their messages. All but the last end a start
- * on a database that is ahead of the log.
+ * The refusals that an operator can act on, known by their messages. All but the last two end a
+ * start on a database that is ahead of the log.
  */
 public enum Refusal {
   /** No peer has supplied the block at the database's height, or confirmed it. */
@@ -18,6 +18,8 @@ public enum Refusal {
   DISPERSED("a network with a DA committee"),
   /** The application reports its height, but no commitment. */
   NO_COMMITMENT("implement DurableApplication"),
+  /** The log began at a database, and an older one needs blocks that the node never had. */
+  OLD_DATABASE("but the storage lacks the next block"),
   /** A running node cannot catch up without a snapshot, and its retention covers the log. */
   IGNORED_SNAPSHOT("An offered snapshot was ignored");
 

@@ -1,12 +1,12 @@
 package io.hotshot4j.runtimesim.node;
 
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.runtimesim.check.HeldBlocks;
 import io.hotshot4j.runtimesim.check.Watch;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.LongStream;
 
 /** The conditions when a start began, which show whether a {@link Refusal} had a cause. */
@@ -19,7 +19,7 @@ final class StartConditions {
 
   private final List<Peer> peers;
 
-  private record Peer(Incarnation node, HeldBlocks atStart) {
+  private record Peer(int index, Incarnation node, HeldBlocks atStart) {
     /** Returns whether it has run and held a block during the whole start. */
     boolean supplies(long height) {
       return node.isUp() && atStart.contains(height) && node.log().held().contains(height);
@@ -32,17 +32,17 @@ final class StartConditions {
     this.isDisturbed = isCutOff || !host.world.universe().faults.isHealed();
     this.peers =
         hosts.stream()
-            .map(Host::node)
-            .filter(Objects::nonNull)
-            .map(node -> new Peer(node, node.log().held()))
+            .filter(peer -> peer.node() != null)
+            .map(peer -> new Peer(peer.index, peer.node(), peer.node().log().held()))
             .toList();
   }
 
   /** Returns whether the reason that a refusal gives is true. */
   boolean cause(Refusal refusal, LogWatch log) {
     long height = host.database.height();
+    long first = log.held().first();
     long last = log.held().last();
-    if (height <= last && refusal != Refusal.IGNORED_SNAPSHOT) {
+    if (height <= last && refusal != Refusal.IGNORED_SNAPSHOT && refusal != Refusal.OLD_DATABASE) {
       return false;
     }
     return switch (refusal) {
@@ -51,8 +51,19 @@ final class StartConditions {
       case DAMAGED_DATABASE -> !host.database.last().equals(watch.stateAfter(height));
       case DISPERSED -> host.world.genesis().availability().isDispersed();
       case NO_COMMITMENT -> host.database.last().equals(Hash.ZERO);
-      case IGNORED_SNAPSHOT -> !areSupplied(last + 1, last + 1);
+      case OLD_DATABASE -> height + 1 < first && first <= host.highestCopy;
+      case IGNORED_SNAPSHOT -> !isSuppliedByMember(last + 1);
     };
+  }
+
+  /** A running node asks only members for blocks, and its warning says so. */
+  private boolean isSuppliedByMember(long height) {
+    Committee members = host.world.latest().committee();
+    return !isDisturbed
+        && peers.stream()
+            .filter(
+                it -> members.indexOf(host.world.signers().get(it.index).publicKey()).isPresent())
+            .anyMatch(member -> member.supplies(height));
   }
 
   /** Returns the height up to which a block is checked: the end of its epoch, if that has one. */

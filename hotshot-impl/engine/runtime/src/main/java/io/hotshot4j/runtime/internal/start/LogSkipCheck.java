@@ -82,8 +82,9 @@ record LogSkipCheck(NodeContext node, SnapshotManager snapshots) {
 
   static String refusal(String reason, String remedy) {
     return reason
-        + ". Start a peer that has the missing blocks. If there is none, back up the storage, which"
-        + " may hold the only copy of its blocks, and then "
+        + ". Start a member that has the missing blocks (a start from a newer database also asks"
+        + " observers). If there is none, back up the storage, which may hold the only copy of its"
+        + " blocks, and then "
         + remedy;
   }
 }
