@@ -193,7 +193,7 @@ final class HostRules {
             root + ".state.internal.wire.Eip712RequestCodec",
             // L1 transactions, with the payer's key.
             ethereum + "EthereumTransaction",
-            root + ".ethereum.internal.l1.Attempt");
+            root + ".ethereum.internal.l1.NonceTransactions");
     return classes()
         .that()
         .resideInAPackage(root + "..")

@@ -67,6 +67,7 @@ class MessagesTest {
           "openSnapshot returned null",
           "objectionToPending for",
           "unreadyReason failed",
+          "a condition of broadcastWhile",
           "Settlement.Builder.key",
           "Settlement.Builder.members",
           "Settlement.Builder.root",
