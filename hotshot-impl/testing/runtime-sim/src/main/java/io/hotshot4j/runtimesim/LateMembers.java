@@ -11,7 +11,6 @@ import io.hotshot4j.runtimesim.node.Incarnation;
 import io.hotshot4j.runtimesim.node.World;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 
 /**
  * The operator of members that came too late. The epoch began without them, so they cannot tell
@@ -35,7 +34,9 @@ final class LateMembers {
   void admitIfNeeded() {
     Membership latest = world.latest();
     List<Host> live =
-        hosts.stream().filter(host -> !host.isDead() && seat(latest, host).isPresent()).toList();
+        hosts.stream()
+            .filter(host -> !host.isDead() && host.seatIn(latest.committee()).isPresent())
+            .toList();
     List<Host> away = live.stream().filter(host -> isLockedOut(latest, host)).toList();
     if (stake(latest, live) - stake(latest, away) < latest.committee().quorum()
         && live.stream().anyMatch(Host::knowsOfStart)) {
@@ -102,13 +103,11 @@ final class LateMembers {
         .map(HotShotNode::status);
   }
 
-  private OptionalInt seat(Membership latest, Host host) {
-    return latest.committee().indexOf(world.signers().get(host.index()).publicKey());
-  }
-
   private long stake(Membership latest, List<Host> members) {
     return members.stream()
-        .mapToLong(host -> latest.committee().member(seat(latest, host).orElseThrow()).stake())
+        .mapToLong(
+            host ->
+                latest.committee().member(host.seatIn(latest.committee()).orElseThrow()).stake())
         .sum();
   }
 }

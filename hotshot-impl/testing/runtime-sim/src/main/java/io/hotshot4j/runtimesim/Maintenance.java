@@ -202,10 +202,6 @@ final class Maintenance {
   }
 
   private int seat(Host host) {
-    return world
-        .latest()
-        .committee()
-        .indexOf(world.signers().get(host.index()).publicKey())
-        .orElse(-1);
+    return host.seatIn(world.latest().committee()).orElse(-1);
   }
 }

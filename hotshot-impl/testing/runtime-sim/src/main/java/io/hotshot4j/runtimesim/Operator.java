@@ -56,7 +56,7 @@ final class Operator {
   void begin() {
     boolean vouches = dice.chance(0.6);
     for (Host host : hosts) {
-      boolean founds = isIn(succession.step(0).committee(), host);
+      boolean founds = host.seatIn(succession.step(0).committee()).isPresent();
       host.upgrade(succession.settings(succession.step(0).version()));
       if (founds ? vouches : dice.chance(0.15)) {
         host.vouch();
@@ -126,7 +126,7 @@ final class Operator {
             ? universe.time.nowNanos() + dice.between(0, 2_000 * MILLI)
             : Long.MAX_VALUE;
     for (Host host : hosts) {
-      if (isIn(world.latest().committee(), host)) {
+      if (host.seatIn(world.latest().committee()).isPresent()) {
         leaving.set(host.index(), dice.chance(0.8));
       }
       long delay = dice.between(0, (dice.chance(0.2) ? 3_000 : 200) * MILLI);
@@ -138,7 +138,8 @@ final class Operator {
   private void prepare(Host host) {
     Step step = succession.step(succession.wanted());
     host.upgrade(succession.settings(step.version()));
-    if (isIn(step.committee(), host) || isIn(world.latest().committee(), host)) {
+    if (host.seatIn(step.committee()).isPresent()
+        || host.seatIn(world.latest().committee()).isPresent()) {
       wake(host);
     }
   }
@@ -188,12 +189,12 @@ final class Operator {
 
   private void dismiss(Host host) {
     Committee latest = world.latest().committee();
-    if (isIn(latest, host) && host.isDead()) {
+    if (host.seatIn(latest).isPresent() && host.isDead()) {
       // It was ready for a change that has been replaced but took place all the same.
       universe.time.after(dice.between(0, 3_000 * MILLI), () -> prepare(host));
     } else if (!host.isDead()
         && leaving.get(host.index())
-        && !isIn(succession.step(succession.wanted()).committee(), host)
+        && !host.seatIn(succession.step(succession.wanted()).committee()).isPresent()
         && mayLeave(host)) {
       universe.note("former members stopped");
       universe.guard(
@@ -257,12 +258,8 @@ final class Operator {
         .allMatch(
             host ->
                 host.hasAllPayloads()
-                    && (isIn(latest.committee(), host)
+                    && (host.seatIn(latest.committee()).isPresent()
                         ? world.watch().boundary().signsIn(host.index(), latest.epoch())
                         : mayLeave(host)));
-  }
-
-  private boolean isIn(Committee committee, Host host) {
-    return committee.indexOf(world.signers().get(host.index()).publicKey()).isPresent();
   }
 }

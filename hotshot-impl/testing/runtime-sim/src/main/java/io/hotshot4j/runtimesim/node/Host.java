@@ -5,6 +5,7 @@ import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Termination;
 import io.hotshot4j.api.app.DurableState;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtimesim.check.PayloadWatch;
@@ -19,6 +20,7 @@ import io.hotshot4j.sim.kit.Dice;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -88,6 +90,11 @@ public final class Host {
 
   public int index() {
     return index;
+  }
+
+  /** Returns the position of this host's key in a committee, if it is a member. */
+  public OptionalInt seatIn(Committee committee) {
+    return committee.indexOf(world.signers().get(index).publicKey());
   }
 
   public boolean isDead() {

@@ -19,7 +19,7 @@ final class StartConditions {
 
   private final List<Peer> peers;
 
-  private record Peer(int index, Incarnation node, HeldBlocks atStart) {
+  private record Peer(Host host, Incarnation node, HeldBlocks atStart) {
     /** Returns whether it has run and held a block during the whole start. */
     boolean supplies(long height) {
       return node.isUp() && atStart.contains(height) && node.log().held().contains(height);
@@ -33,7 +33,7 @@ final class StartConditions {
     this.peers =
         hosts.stream()
             .filter(peer -> peer.node() != null)
-            .map(peer -> new Peer(peer.index, peer.node(), peer.node().log().held()))
+            .map(peer -> new Peer(peer, peer.node(), peer.node().log().held()))
             .toList();
   }
 
@@ -61,8 +61,7 @@ final class StartConditions {
     Committee members = host.world.latest().committee();
     return !isDisturbed
         && peers.stream()
-            .filter(
-                it -> members.indexOf(host.world.signers().get(it.index).publicKey()).isPresent())
+            .filter(peer -> peer.host.seatIn(members).isPresent())
             .anyMatch(member -> member.supplies(height));
   }
 
