@@ -58,7 +58,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} gives up its turns as leader, because its {{ $labels.step }} step is slow"
-          description: "GET /readyz on that node reports the delay. Check its disk (sync), signer (sign) or application (validate)."
+          description: "GET /readyz on that node reports the delay. Check its disk (sync) or signer (sign)."
       - alert: HotShotContradiction
         expr: max without (instance, pod) (hotshot_contradictions_total) > 0
         labels: {severity: critical}

@@ -184,8 +184,11 @@ class AlertsTest {
   void aDiskIsSlow() {
     Assumptions.assumeTrue(SlowDisk.obstacle().isEmpty(), () -> "" + SlowDisk.obstacle());
     Path log = directory.resolve("strace.log");
+    // Only the safety record is slow. A slow query database would keep the application behind, and
+    // a member does not stand back while its application catches up.
+    Path record = network.state(4).resolve("consensus").resolve("safety");
     // The delay must be 4 times the other leaders' views, which take 300 ms on a busy host.
-    var slow = new SlowDisk(network.sequencer(4), Duration.ofMillis(1500), log);
+    var slow = new SlowDisk(network.sequencer(4), Duration.ofMillis(1500), log, record);
     try (slow) {
       await("HotShotMemberStandsBack", isAbout("instance", "127.0.0.1:" + network.api(4).port()));
       assertTrue(network.sequencer(4).log().contains("stands back as leader because its disk"));
