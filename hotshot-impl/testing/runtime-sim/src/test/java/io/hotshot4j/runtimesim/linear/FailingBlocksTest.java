@@ -34,6 +34,14 @@ class FailingBlocksTest extends TimedNetwork {
     return 15_000;
   }
 
+  /**
+   * Returns the longest wait beside both a faulty leader and a client's slow calls. The rules bound
+   * it only by the number of queued blocks, so this requires that no call times out.
+   */
+  long combinedBoundMillis() {
+    return TimedNode.CALL_TIMEOUT.toMillis();
+  }
+
   private void ordinaryCall(int node) {
     timedCall(node, "plain");
   }
@@ -84,7 +92,7 @@ class FailingBlocksTest extends TimedNetwork {
    */
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
-  void norDoesOneThatAlsoKeepsTheHonestLeadersBusy(int protocol) {
+  void noCallTimesOutIfItAlsoKeepsTheHonestLeadersBusy(int protocol) {
     start(protocol, 2);
     nodes.get(0).isVoting = false;
     for (int i = 0; i < 8; i++) {
@@ -92,7 +100,7 @@ class FailingBlocksTest extends TimedNetwork {
     }
     addToTheBlocksOfMember0(List.of("split 590"));
     ordinaryCallsFor(30);
-    requireServedWithin(boundMillis());
+    requireServedWithin(combinedBoundMillis());
   }
 
   private void requireServedBesideALeaderThatAdds(List<String> calls) {

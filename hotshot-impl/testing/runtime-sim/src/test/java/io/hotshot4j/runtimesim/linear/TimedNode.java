@@ -48,6 +48,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A member with default options, whose calls take virtual time. Member 0 may be faulty. */
 final class TimedNode implements StateMachine<Long>, InvocationHandler {
+  static final Duration CALL_TIMEOUT = Duration.ofSeconds(30);
+
   final SimProcess process;
   private final int index;
   private final VirtualTime time;
@@ -112,7 +114,7 @@ final class TimedNode implements StateMachine<Long>, InvocationHandler {
                       real,
                       engine,
                       scheduler,
-                      Duration.ofSeconds(30),
+                      CALL_TIMEOUT,
                       options.pool()));
         });
   }

@@ -11,4 +11,9 @@ class TypicalFailingBlocksTest extends FailingBlocksTest {
   long boundMillis() {
     return 5_000;
   }
+
+  @Override
+  long combinedBoundMillis() {
+    return boundMillis();
+  }
 }
