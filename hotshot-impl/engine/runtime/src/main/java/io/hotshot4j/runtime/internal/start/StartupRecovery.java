@@ -103,7 +103,7 @@ public final class StartupRecovery {
         StoredSafety marked = mark(state, database.get());
         // An unreadable snapshot may be that of an interrupted restore, which is then repeated.
         if (!startup.snapshots().isUnreadable()) {
-          return resumeAtDatabase(state, database.get(), marked);
+          return resumeAtDatabase(state, last, database.get(), marked);
         }
       }
       doubt.requireRecordForStatement(current.flatMap(StoredSafety::recordEvenInDoubt));
@@ -117,13 +117,13 @@ public final class StartupRecovery {
       } else if (couldBootstrapAlone(safety) && startup.inquire()) {
         safety = store(Optional.empty(), true);
       }
-      RecoveredState begun = begun(state, safety); // May mark the storage.
+      BlockHeight begun = begun(state, safety).orElse(last); // May mark the storage.
       if (database.isPresent()
-          && database.get().height().isAfter(begun.lastDecided().orElse(BlockHeight.GENESIS))
+          && database.get().height().isAfter(begun)
           && !(storage instanceof NoSkipAheadStorage)) {
-        return resumeAtDatabase(begun, database.get(), current.orElseThrow());
+        return resumeAtDatabase(state, begun, database.get(), current.orElseThrow());
       }
-      return resume(begun, current.orElseThrow(), forced);
+      return resume(state, begun, current.orElseThrow(), forced);
     } catch (IOException e) {
       throw new HotShotException("The storage cannot be used: " + e.getMessage(), e);
     } catch (UncheckedIOException | DecodeException e) {
@@ -152,20 +152,18 @@ public final class StartupRecovery {
 
   /** Continues the stored chain up to the application's database, which is ahead of it. */
   private Resume resumeAtDatabase(
-      RecoveredState state, DurableState database, StoredSafety marked) {
+      RecoveredState state, BlockHeight last, DurableState database, StoredSafety marked) {
     BlockHeight reached;
     try {
-      reached = startup.beginAtDatabase(database, state.lastDecided().orElse(BlockHeight.GENESIS));
+      reached = startup.beginAtDatabase(database, last);
     } catch (ForkException e) {
       node.reporter().warn("cannot start. " + doubt.explanation(marked)); // Its message is fixed.
       throw e;
     } catch (HotShotException e) {
       throw doubt.explained(e, marked);
     }
-    var begun =
-        new RecoveredState(
-            state.safetyRecord(), state.undecided(), Optional.of(reached), state.notes());
-    return resume(begun, discardsRecord() ? begin(Optional.empty()) : marked, Optional.empty());
+    return resume(
+        state, reached, discardsRecord() ? begin(Optional.empty()) : marked, Optional.empty());
   }
 
   /** Clears the mark of a storage where the rules allow that, and otherwise warns of it. */
@@ -215,38 +213,31 @@ public final class StartupRecovery {
   }
 
   /**
-   * Starts the chain at a snapshot if applicable, and returns the resulting state. A node that has
-   * no blocks and has never signed may start from a snapshot instead of the genesis. A node that
-   * stopped while installing a snapshot completes the installation.
+   * Starts the chain at a snapshot if applicable, and returns its height. A node that has no blocks
+   * and has never signed may start from a snapshot instead of the genesis. A node that stopped
+   * while installing a snapshot completes the installation.
    */
-  private RecoveredState begun(RecoveredState state, StoredSafety safety) {
+  private Optional<BlockHeight> begun(RecoveredState state, StoredSafety safety) {
     boolean isNew = safety.record().isEmpty() && state.lastDecided().isEmpty();
     BlockHeight last = state.lastDecided().orElse(BlockHeight.GENESIS);
-    if (!isNew && !startup.wasSwitchingToSnapshot(last)) {
-      return state;
-    }
-    return startup
-        .begin(last, true)
-        .map(
-            height ->
-                new RecoveredState(
-                    state.safetyRecord(), state.undecided(), Optional.of(height), state.notes()))
-        .orElse(state);
+    return isNew || startup.wasSwitchingToSnapshot(last)
+        ? startup.begin(last, true)
+        : Optional.empty();
   }
 
-  private Resume resume(RecoveredState state, StoredSafety found, Optional<ForcedRejoin> forced) {
-
+  /** Resumes at the height at which the log now ends, which may be above that in {@code state}. */
+  private Resume resume(
+      RecoveredState state, BlockHeight height, StoredSafety found, Optional<ForcedRejoin> forced) {
     Block decided = genesis.block();
     Optional<CommitProof> proof = Optional.empty();
-    Optional<BlockHeight> height = state.lastDecided();
     BlockLogReader log = new BlockLogReader(storage, decided);
-    if (height.isPresent() && height.get().isAfter(BlockHeight.GENESIS)) {
+    if (height.isAfter(BlockHeight.GENESIS)) {
       BlockLogReader.Decided last;
       try {
-        last = read(log, height.get());
+        last = read(log, height);
         log = new BlockLogReader(storage, last.record().block());
       } catch (UncheckedIOException e) {
-        last = startup.repairLast(log, height.get(), e);
+        last = startup.repairLast(log, height, e);
         log = new BlockLogReader(storage, last);
       }
       decided = last.record().block();
