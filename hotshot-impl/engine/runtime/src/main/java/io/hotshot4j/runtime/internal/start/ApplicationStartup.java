@@ -287,7 +287,7 @@ public final class ApplicationStartup {
     do {
       known = node.epochs().latest();
       begun = join(last, optional, known);
-    } while (begun.isEmpty() && !settle(ends).equals(known));
+    } while (begun.isEmpty() && !ends.settle(loop).equals(known));
     loop.remove(ends);
     return begun;
   }
@@ -303,13 +303,9 @@ public final class ApplicationStartup {
     listenEarly(false); // Silence counts as an answer only once the transport has started.
     EpochEndPoll epochEndPoll = new EpochEndPoll(node);
     loop.add(epochEndPoll);
-    settle(epochEndPoll);
+    epochEndPoll.settle(loop);
     loop.remove(epochEndPoll);
     return epochEndPoll.sawCertificate();
-  }
-
-  private Epoch settle(StartupEpochEndExchange ends) {
-    return loop.await(ends.settle(), "Cannot fetch the ends of past epochs");
   }
 
   private Optional<BlockHeight> join(BlockHeight last, boolean optional, Epoch known) {

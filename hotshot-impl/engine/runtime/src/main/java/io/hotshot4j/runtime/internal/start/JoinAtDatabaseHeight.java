@@ -108,9 +108,7 @@ final class JoinAtDatabaseHeight extends StartupEpochEndExchange {
       silenceNanos = node.nanoTime() + SILENCE_NANOS;
       boolean wasOfLatest =
           found.isPresent() && found.get().block(0).leaf().epoch().compareTo(known) >= 0;
-      isOutdated =
-          !loop.await(settle(), "Cannot fetch the ends of past epochs").equals(known)
-              && (wasOfLatest || node.nanoTime() < limitNanos);
+      isOutdated = !settle(loop).equals(known) && (wasOfLatest || node.nanoTime() < limitNanos);
     } while (isOutdated);
     if (found.isEmpty()) {
       throw refusal(

@@ -64,12 +64,12 @@ sealed class StartupEpochEndExchange implements StartupLoop.Task
   }
 
   /**
-   * Completes with the latest known epoch once no further proof of an ended epoch is expected from
-   * the peers. Any thread.
+   * Waits until no further proof of an ended epoch is expected from the peers, and returns the
+   * latest known epoch. The loop must be running this task.
    */
-  CompletableFuture<Epoch> settle() {
+  Epoch settle(StartupLoop loop) {
     settled = new CompletableFuture<>();
-    return settled;
+    return loop.await(settled, "Cannot fetch the ends of past epochs");
   }
 
   @Override
@@ -86,8 +86,8 @@ sealed class StartupEpochEndExchange implements StartupLoop.Task
   }
 
   /**
-   * Completes the future from {@link #settle}, unless a peer has claimed a later epoch whose proof
-   * may still arrive. Returns the nanoseconds until the next check.
+   * Ends the wait in {@link #settle}, unless a peer has claimed a later epoch whose proof may still
+   * arrive. Returns the nanoseconds until the next check.
    */
   long awaitClaimedEnds(boolean progressed) {
     long now = node.nanoTime();
