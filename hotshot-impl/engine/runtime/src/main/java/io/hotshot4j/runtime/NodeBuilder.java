@@ -488,11 +488,11 @@ public final class NodeBuilder {
                     changePatience,
                     checkpoint,
                     reasonToStay,
-                    discounted))
-            .withPacing(blockSpacing, trailingBlock)
-            .withRecovery(recovery)
-            .withIntactStorage(intactStorage)
-            .withHistory(history),
+                    discounted),
+                recovery,
+                history,
+                intactStorage)
+            .withPacing(blockSpacing, trailingBlock),
         frames instanceof Scheduling.Source simulated
             ? simulated.scheduling()
             : new SystemScheduling(name, spinWait, workerThreads),

@@ -36,6 +36,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -104,7 +105,10 @@ final class ChangingNetwork implements AutoCloseable {
               options,
               new VoteBroadcastPolicy(keys.size(), true),
               forcesRejoin,
-              settings);
+              settings,
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty());
       starting.put(
           index,
           CompletableFuture.supplyAsync(

@@ -112,7 +112,10 @@ final class WanRun {
               NodeOptions.defaults().withStartMode(StartMode.FOUNDING),
               new VoteBroadcastPolicy(settings.voteBroadcastLimit, settings.commitVotes),
               false,
-              EpochSettings.defaults());
+              EpochSettings.defaults(),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty());
       nodes.start(parts, UnaryOperator.identity());
     }
   }

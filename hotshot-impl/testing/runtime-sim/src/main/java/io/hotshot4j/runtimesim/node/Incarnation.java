@@ -122,9 +122,11 @@ public final class Incarnation
                 host.options(),
                 new VoteBroadcastPolicy(VoteBroadcastPolicy.DEFAULT.broadcastLimit(), commitVotes),
                 false,
-                host.settings())
-            .withPacing(host.pacing().spacing(host.index), host.pacing().trails(host.index))
-            .withIntactStorage(host.statement());
+                host.settings(),
+                Optional.empty(),
+                Optional.empty(),
+                host.statement())
+            .withPacing(host.pacing().spacing(host.index), host.pacing().trails(host.index));
     scheduling.onHostThread("start-" + host.index, () -> start(parts));
   }
 

@@ -158,11 +158,11 @@ public final class SimProcess {
                 options,
                 new VoteBroadcastPolicy(VoteBroadcastPolicy.DEFAULT.broadcastLimit(), true),
                 forcesRejoin,
-                epochs)
-            .withPacing(blockSpacing, !blockSpacing.isZero())
-            .withRecovery(recovery)
-            .withIntactStorage(intactStorage)
-            .withHistory(history.map(BlockRetentionPolicy::of)),
+                epochs,
+                recovery,
+                history.map(BlockRetentionPolicy::of),
+                intactStorage)
+            .withPacing(blockSpacing, !blockSpacing.isZero()),
         scheduling,
         hold);
   }

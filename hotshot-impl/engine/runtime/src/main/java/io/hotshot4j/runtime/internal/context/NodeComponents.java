@@ -76,7 +76,10 @@ public record NodeComponents(
       NodeOptions options,
       VoteBroadcastPolicy voting,
       boolean forcesRejoin,
-      EpochSettings epochSettings) {
+      EpochSettings epochSettings,
+      Optional<JointRecoveryConsent> recovery,
+      Optional<BlockRetentionPolicy> history,
+      Optional<DurableState> intactStorage) {
     this(
         genesis,
         crypto,
@@ -89,12 +92,12 @@ public record NodeComponents(
         forcesRejoin,
         epochSettings,
         BlockPacing.NONE,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
+        recovery,
+        history,
+        intactStorage);
   }
 
-  /** Uses the default settings for votes and epochs. */
+  /** Uses the default settings for votes and epochs, and none of the optional ones. */
   public NodeComponents(
       Genesis genesis,
       CryptoSuite crypto,
@@ -111,17 +114,20 @@ public record NodeComponents(
         options,
         VoteBroadcastPolicy.DEFAULT,
         false,
-        EpochSettings.defaults());
+        EpochSettings.defaults(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** Returns a copy with this application. */
   public NodeComponents withApplication(Application other) {
-    return copy(transport, other, options, pacing, recovery, history, intactStorage);
+    return copy(transport, other, options, pacing);
   }
 
   /** Returns a copy with this transport. */
   public NodeComponents withTransport(Transport other) {
-    return copy(other, application, options, pacing, recovery, history, intactStorage);
+    return copy(other, application, options, pacing);
   }
 
   /**
@@ -131,41 +137,11 @@ public record NodeComponents(
   public NodeComponents withPacing(Duration spacing, boolean trailingBlock) {
     Duration chosen = spacing.isZero() ? BlockSpacingCodec.spacing(options.timing()) : spacing;
     NodeOptions plain = options.withTiming(BlockSpacingCodec.withoutSpacing(options.timing()));
-    return copy(
-        transport,
-        application,
-        plain,
-        new BlockPacing(chosen, trailingBlock),
-        recovery,
-        history,
-        intactStorage);
-  }
-
-  /**
-   * Returns a copy with this plan for a joint recovery, the coordinated restart of a halted chain.
-   */
-  public NodeComponents withRecovery(Optional<JointRecoveryConsent> plan) {
-    return copy(transport, application, options, pacing, plan, history, intactStorage);
-  }
-
-  /** Returns a copy with this policy for which blocks the application keeps in the log. */
-  public NodeComponents withHistory(Optional<BlockRetentionPolicy> kept) {
-    return copy(transport, application, options, pacing, recovery, kept, intactStorage);
-  }
-
-  /** Returns a copy with the operator's statement that only this database was replaced. */
-  public NodeComponents withIntactStorage(Optional<DurableState> database) {
-    return copy(transport, application, options, pacing, recovery, history, database);
+    return copy(transport, application, plain, new BlockPacing(chosen, trailingBlock));
   }
 
   private NodeComponents copy(
-      Transport frames,
-      Application other,
-      NodeOptions settings,
-      BlockPacing pace,
-      Optional<JointRecoveryConsent> plan,
-      Optional<BlockRetentionPolicy> kept,
-      Optional<DurableState> intact) {
+      Transport frames, Application other, NodeOptions settings, BlockPacing pace) {
     return new NodeComponents(
         genesis,
         crypto,
@@ -178,9 +154,9 @@ public record NodeComponents(
         forcesRejoin,
         epochSettings,
         pace,
-        plan,
-        kept,
-        intact);
+        recovery,
+        history,
+        intactStorage);
   }
 
   public PublicKey self() {
