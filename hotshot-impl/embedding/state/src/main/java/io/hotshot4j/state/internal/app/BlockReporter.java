@@ -5,8 +5,9 @@ import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.state.internal.app.StackOverflowRetry.Execution;
+import io.hotshot4j.state.internal.exec.BlockReport;
 import io.hotshot4j.state.internal.exec.SpeculativeState;
-import io.hotshot4j.state.internal.exec.StepListener;
 import io.hotshot4j.support.internal.file.OwnerOnlyFileCreator;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,23 +23,17 @@ import org.jspecify.annotations.Nullable;
 public final class BlockReporter {
   private static final int KEPT = 8;
 
-  /** Executes a block on its parent's state. */
-  interface Execution {
-    SpeculativeState<?> run() throws DecodeException;
-  }
-
-  private record Disputed(Block block, Execution execution) {}
+  private record Disputed(Block block, Execution<SpeculativeState<?>> execution) {}
 
   private final ArrayDeque<Disputed> disputed = new ArrayDeque<>();
   private volatile @Nullable BlockReport report;
 
-  /** Returns the listener for an execution that begins now, if a report is being written. */
-  @Nullable StepListener listener() {
-    BlockReport open = report;
-    return open == null ? null : open.listener();
+  /** Returns the report that is being written, if any, for an execution that begins now. */
+  @Nullable BlockReport current() {
+    return report;
   }
 
-  synchronized void onDisputed(Block block, Execution execution) {
+  synchronized void onDisputed(Block block, Execution<SpeculativeState<?>> execution) {
     disputed.removeIf(it -> it.block().equals(block));
     disputed.push(new Disputed(block, execution));
     if (disputed.size() > KEPT) {
@@ -66,7 +61,7 @@ public final class BlockReporter {
     return found.isPresent();
   }
 
-  void write(Block block, Execution execution, Path file) {
+  void write(Block block, Execution<SpeculativeState<?>> execution, Path file) {
     try {
       OwnerOnlyFileCreator.write(
           file,

@@ -162,7 +162,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
                     () -> blockContext.missedLeaders(Objects.requireNonNull(epochs)),
                     hasMembers,
                     interrupts)
-                .reportingTo(reporter.listener(), stacks);
+                .reportingTo(reporter.current(), stacks);
     this.speculation =
         new SpeculativeExecutor<>(
             runs,
@@ -526,7 +526,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
         new BlockContext(
             leaf.parent(), leaf.height(), millis, membership(leaf.epoch()), leaf.view());
     ValidationBudget budget = vote.map(it -> new ValidationBudget(it, nanoTime)).orElse(null);
-    BlockReporter.Execution again =
+    StackOverflowRetry.Execution<SpeculativeState<?>> again =
         () -> speculation.execute(block, blockContext, payload, ownData, null);
     Path report = reports.get(leaf.height());
     if (report != null) {

@@ -3,7 +3,6 @@ package io.hotshot4j.state.internal.exec;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
@@ -84,7 +83,7 @@ public final class BlockExecutor<R> {
   private Optional<DeliveredL1Batch> deliveredBatch = Optional.empty();
   private ExecutionVersions nextRegime;
   private long lastMessage;
-  private @Nullable StepListener listener;
+  private @Nullable BlockReport report;
   private @Nullable FailureStackLog stacks;
   private Workers workers = Workers.NONE;
 
@@ -177,9 +176,12 @@ public final class BlockExecutor<R> {
   }
 
   /** Sets the receivers of this block's steps and their failures. Call it before any step. */
-  public BlockExecutor<R> reportingTo(@Nullable StepListener steps, FailureStackLog failures) {
-    listener = steps;
+  public BlockExecutor<R> reportingTo(@Nullable BlockReport steps, FailureStackLog failures) {
+    report = steps;
     stacks = failures;
+    if (steps != null) {
+      steps.beginAttempt();
+    }
     return this;
   }
 
@@ -189,9 +191,8 @@ public final class BlockExecutor<R> {
       stacks.log(
           () -> " in %s at height %s".formatted(what, blockContext.height()), result.thrown());
     }
-    if (listener != null) {
-      Optional<Bytes> input = Optional.ofNullable(call).map(Transaction::bytes);
-      listener.onStep(what.toString(), input, result, state.writesSinceBegin());
+    if (report != null) {
+      report.step(what, call, result, state.writesSinceBegin());
     }
     return result;
   }
@@ -229,11 +230,9 @@ public final class BlockExecutor<R> {
       L1Batch batch = entry.batch();
       L1ProgressTable.advance(state, batch.position());
       List<CallResult<Boolean>> results = new ArrayList<>();
-      batch
-          .messages()
-          .forEach(
-              message ->
-                  results.add(reported("L1 message " + message.index(), null, deliver(message))));
+      for (L1Message message : batch.messages()) {
+        results.add(reported("L1 message " + message.index(), null, deliver(message)));
+      }
       deliveredBatch = Optional.of(new DeliveredL1Batch(batch, results));
     }
     return objection;

@@ -3,7 +3,7 @@ package io.hotshot4j.state.internal.exec;
 import io.hotshot4j.api.types.Bytes;
 
 /** The key spaces of the trie. A key starts with the ordinal of its space. */
-public enum KeySpace {
+enum KeySpace {
   APPLICATION,
   REQUESTS,
   COMMITTEE,

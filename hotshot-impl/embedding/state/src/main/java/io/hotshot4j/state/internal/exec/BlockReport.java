@@ -1,12 +1,10 @@
-package io.hotshot4j.state.internal.app;
+package io.hotshot4j.state.internal.exec;
 
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
-import io.hotshot4j.state.internal.exec.CallResult;
-import io.hotshot4j.state.internal.exec.KeySpace;
-import io.hotshot4j.state.internal.exec.StepListener;
+import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.support.internal.text.FailureText;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -19,7 +17,6 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,26 +35,30 @@ public final class BlockReport {
   private static final int MAX_LINE = 16 * SHOWN_BYTES;
 
   private final PrintWriter out;
-  private int steps;
+  private int stepsWritten;
+  private int stepsOfAttempt;
 
-  BlockReport(OutputStream to, Block block) {
+  public BlockReport(OutputStream to, Block block) {
     out = new PrintWriter(to, false, StandardCharsets.US_ASCII);
     line(TITLE + block.height() + ", " + block.commitment());
     line("the network has the state " + block.header().stateCommitment());
   }
 
-  /** Returns the listener for an attempt. One after a stack overflow adds only its new steps. */
-  StepListener listener() {
-    AtomicInteger seen = new AtomicInteger();
-    return (name, input, result, writes) -> {
-      if (seen.incrementAndGet() > steps) {
-        step(name + input.map(it -> " " + quote(it)).orElse(""), result, writes);
-      }
-    };
+  /** Begins an attempt to execute the block. One after a stack overflow adds only its new steps. */
+  void beginAttempt() {
+    stepsOfAttempt = 0;
   }
 
-  private void step(String name, CallResult<?> result, SortedMap<Bytes, Optional<Bytes>> writes) {
-    line(STEP + ++steps + ": " + name);
+  /** Adds a hook, L1 message or call that has ended, with the writes that it has kept. */
+  void step(
+      Object what,
+      @Nullable Transaction call,
+      CallResult<?> result,
+      SortedMap<Bytes, Optional<Bytes>> writes) {
+    if (++stepsOfAttempt <= stepsWritten) {
+      return;
+    }
+    line(STEP + ++stepsWritten + ": " + what + (call == null ? "" : " " + quote(call.bytes())));
     line(RESULT + text(result.reason() != null ? result.reason() : result.result()));
     writes.forEach(
         (key, value) -> {
@@ -71,7 +72,7 @@ public final class BlockReport {
   }
 
   /** Writes the last line, with the computed state or the reason why there is none. */
-  void end(String outcome) throws IOException {
+  public void end(String outcome) throws IOException {
     line(END + text(outcome));
     if (out.checkError()) {
       throw new IOException("check the free space");
