@@ -74,11 +74,14 @@ final class ChainFileReader {
 
   /** Creates a reader that verifies the data directory's files in a backup and discards them. */
   ChainFileReader(
-      String name, InputStream in, ChainFileFormat.Kind kind, ChainToolSettings settings) {
+      String name,
+      InputStream in,
+      ChainFileFormat.@Nullable Kind wanted,
+      ChainToolSettings settings) {
     this(
         name,
         in,
-        kind,
+        wanted,
         settings,
         (file, content) -> content.writeTo(OutputStream.nullOutputStream()));
   }
@@ -87,20 +90,20 @@ final class ChainFileReader {
    * Reads the records before the blocks, and that of the first block.
    *
    * @param name the file name, for messages
+   * @param wanted the kind that the file must have; null for any
    * @throws NodeException if the file is of another kind, or damaged
    */
   ChainFileReader(
       String name,
       InputStream in,
-      ChainFileFormat.Kind kind,
+      ChainFileFormat.@Nullable Kind wanted,
       ChainToolSettings settings,
       FileSink files) {
     this.files = files;
     this.name = name;
-    this.kind = kind;
     this.settings = settings;
     this.in = new DataInputStream(new BufferedInputStream(in, 1 << 20));
-    requireKind();
+    kind = readKind(wanted);
     record(null);
     try {
       if (type != ChainFileFormat.CHAIN) {
@@ -124,24 +127,25 @@ final class ChainFileReader {
     }
   }
 
-  private void requireKind() {
-    byte[] magic = new byte[kind.magic().length];
+  private ChainFileFormat.Kind readKind(ChainFileFormat.@Nullable Kind wanted) {
+    String what = wanted == null ? "a backup or an exported chain" : wanted.what;
+    byte[] magic = new byte[ChainFileFormat.Kind.BACKUP.magic().length];
     try {
       in.readFully(magic);
     } catch (EOFException e) {
-      throw new NodeException(name + " is not " + kind.what + ": it is too short", e);
+      throw new NodeException(name + " is not " + what + ": it is too short", e);
     } catch (IOException e) {
       throw unreadable(e);
     }
-    if (!Arrays.equals(magic, kind.magic())) {
-      for (ChainFileFormat.Kind other : ChainFileFormat.Kind.values()) {
-        if (Arrays.equals(magic, other.magic())) {
-          throw new NodeException(name + " is " + other.what + "; use '" + other.reader + "'");
+    for (ChainFileFormat.Kind found : ChainFileFormat.Kind.values()) {
+      if (Arrays.equals(magic, found.magic())) {
+        if (wanted != null && found != wanted) {
+          throw new NodeException(name + " is " + found.what + "; use '" + found.reader + "'");
         }
+        return found;
       }
-      throw new NodeException(
-          name + " is not " + kind.what + " in a format that this version supports");
     }
+    throw new NodeException(name + " is not " + what + " in a format that this version supports");
   }
 
   private void keepExtra() {

@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.members.Members;
+import io.hotshot4j.support.internal.lifecycle.CloseableStack;
 import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -74,7 +75,9 @@ public final class Replay {
    * @throws NodeException if the source cannot be replayed, or the application fails
    */
   public ChainReport run(Function<Genesis, ? extends Application> scratch) {
-    try (ReplaySource chain = ReplaySource.open(source, settings)) {
+    // The files are only read, so a failure to close one loses nothing.
+    try (CloseableStack files = new CloseableStack(e -> {})) {
+      ReplaySource chain = ReplaySource.open(source, settings, files);
       Application application = Objects.requireNonNull(scratch.apply(chain.genesis()));
       return new ReplayRun(chain, application, settings, members).run(to);
     } catch (BlockPrunedException e) {

@@ -7,6 +7,7 @@ import io.hotshot4j.api.app.DispersedApplication;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.Screening;
 import io.hotshot4j.api.app.SnapshotApplication;
+import io.hotshot4j.api.app.SnapshotChunks;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.StreamingSnapshotApplication;
 import io.hotshot4j.api.app.Verdict;
@@ -135,12 +136,8 @@ final class ReplayRun {
     if (snapshot.file().isPresent()) {
       var streaming = (StreamingSnapshotApplication) application;
       settings.verifiers = Optional.of(streaming::snapshotVerifier);
-      chain
-          .chunks()
-          .read(
-              snapshot,
-              chunks ->
-                  await("restore", () -> streaming.restore(at, chunks).thenApply(done -> true)));
+      SnapshotChunks chunks = snapshot.chunks(settings, chain.chunks().open());
+      complete("restore", () -> streaming.restore(at, chunks));
       return;
     }
     try {
@@ -162,17 +159,12 @@ final class ReplayRun {
     if (chain.genesis().availability().isDispersed()) {
       var dispersed = (DispersedApplication) application;
       accepted(block, await("validateHeader", () -> dispersed.validateHeader(block, parent)));
-      await(
-          "onDecideHeader",
-          () -> dispersed.onDecideHeader(block, next.proof()).thenApply(done -> true));
-      stored.ifPresent(
-          it ->
-              await(
-                  "onPayload",
-                  () ->
-                      dispersed
-                          .onPayload(block.height(), dispersed.effective(it))
-                          .thenApply(done -> true)));
+      complete("onDecideHeader", () -> dispersed.onDecideHeader(block, next.proof()));
+      if (stored.isPresent()) {
+        complete(
+            "onPayload",
+            () -> dispersed.onPayload(block.height(), dispersed.effective(stored.get())));
+      }
       return;
     }
     Payload payload =
@@ -181,7 +173,7 @@ final class ReplayRun {
     var proposed = new ProposedBlock(block, payload, parent);
     StateRef state = accepted(block, await("validate", () -> application.validate(proposed)));
     var decided = new DecidedBlock(block, payload, next.proof(), Optional.of(state));
-    await("onDecide", () -> application.onDecide(decided).thenApply(done -> true));
+    complete("onDecide", () -> application.onDecide(decided));
   }
 
   private static List<Boolean> prepare(List<Runnable> tasks) {
@@ -229,6 +221,10 @@ final class ReplayRun {
         block.height(),
         expected,
         computed);
+  }
+
+  private void complete(String name, Callable<CompletionStage<Void>> method) {
+    await(name, () -> method.call().thenApply(done -> true));
   }
 
   private <T> T await(String name, Callable<CompletionStage<T>> method) {
