@@ -24,6 +24,7 @@ import io.hotshot4j.node.members.Members;
 import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.thread.Parallel;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,8 @@ import java.util.function.Function;
 
 /** Makes the calls of one {@link Replay}, in the order in which a starting node makes them. */
 final class ReplayRun {
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(ReplayRun.class);
+
   /** The number of latest leaves among which the epoch history finds a block's parent. */
   private static final int PARENTS = 512;
 
@@ -44,6 +47,7 @@ final class ReplayRun {
   private final ChainToolSettings settings;
   private final Optional<Members> members;
   private final Map<Long, Leaf> leaves = new ConcurrentHashMap<>();
+  private Optional<Screening> screening = Optional.empty();
 
   /** The block that the application is working on. */
   private long height;
@@ -70,7 +74,7 @@ final class ReplayRun {
     if (initial.isPresent() && (start > 0 || !chain.genesis().initialState().equals(Hash.ZERO))) {
       requireSame(parent, initial.get());
     }
-    Optional<Screening> screening = call("screening", application::screening);
+    screening = call("screening", application::screening);
     long bytes = 0;
     for (height = start + 1; height <= last; height++) {
       ChainBlock next = chain.blocks().apply(height);
@@ -80,7 +84,7 @@ final class ReplayRun {
       leaves.put(height - 1, parent.leaf());
       leaves.remove(height - 1 - PARENTS);
       // Pass no reference to the parent's state, so that the result of onDecide is tested too.
-      apply(next, StateRef.of(parent.header().stateCommitment()), screening);
+      apply(next, StateRef.of(parent.header().stateCommitment()));
       parent = next.block();
       bytes += next.bytes();
       settings.progress.at("blocks replayed", height - start, last - start);
@@ -153,7 +157,7 @@ final class ReplayRun {
     }
   }
 
-  private void apply(ChainBlock next, StateRef parent, Optional<Screening> screening) {
+  private void apply(ChainBlock next, StateRef parent) {
     Block block = next.block();
     Optional<Payload> stored = next.kept().payload().map(it -> payload(block, it));
     if (chain.genesis().availability().isDispersed()) {
@@ -169,22 +173,32 @@ final class ReplayRun {
     }
     Payload payload =
         stored.orElseThrow(() -> new NodeException("block " + height + " has no payload"));
-    screening.ifPresent(it -> call("prepare", () -> prepare(it.prepare(payload))));
+    prepare(payload);
     var proposed = new ProposedBlock(block, payload, parent);
     StateRef state = accepted(block, await("validate", () -> application.validate(proposed)));
     var decided = new DecidedBlock(block, payload, next.proof(), Optional.of(state));
     complete("onDecide", () -> application.onDecide(decided));
   }
 
-  private static List<Boolean> prepare(List<Runnable> tasks) {
+  /** Runs the screening's tasks. As in a node, their failure does not affect the block. */
+  private void prepare(Payload payload) {
     Function<Runnable, Boolean> run =
         task -> {
           task.run();
           return true;
         };
-    return tasks.size() > 1
-        ? Parallel.map("hotshot-replay", tasks, run)
-        : tasks.stream().map(run).toList();
+    try {
+      List<Runnable> tasks = screening.map(it -> it.prepare(payload)).orElse(List.of());
+      if (tasks.size() > 1) {
+        var unused = Parallel.map("hotshot-replay", tasks, run);
+      } else {
+        tasks.forEach(Runnable::run);
+      }
+    } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
+      // Failure policy: the tasks are optional, so the rest of the replay skips them.
+      screening = Optional.empty();
+      LOG.get().warn("prepare has failed at height {}; the replay continues without it", height, e);
+    }
   }
 
   private Payload payload(Block block, Bytes encoded) {

@@ -9,6 +9,7 @@ import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.DispersedApplication;
 import io.hotshot4j.api.app.ProposedBlock;
+import io.hotshot4j.api.app.Screening;
 import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
@@ -200,6 +201,38 @@ class ReplayTest {
           }
         };
     refused(DivergenceException.class, "another commitment to its payload", otherCommitment);
+  }
+
+  @Test
+  void aFailingPreparationDoesNotEndTheReplay() {
+    decide(new Counter(), it -> it, () -> submitted == 3);
+    Runnable failing =
+        () -> {
+          throw new IllegalStateException("no cache");
+        };
+    Screening screening =
+        new Screening() {
+          @Override
+          public List<Transaction> admitted(List<Transaction> forwarded) {
+            return forwarded;
+          }
+
+          @Override
+          public List<Runnable> prepare(Payload payload) {
+            return List.of(failing, failing);
+          }
+        };
+    Counter screened =
+        new Counter() {
+          @Override
+          public Optional<Screening> screening() {
+            return Optional.of(screening);
+          }
+        };
+
+    Replay.of(source).run(genesis -> screened);
+
+    assertEquals(3, screened.count);
   }
 
   @Test
