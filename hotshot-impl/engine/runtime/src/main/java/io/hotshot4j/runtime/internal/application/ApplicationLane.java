@@ -437,7 +437,6 @@ public final class ApplicationLane {
    * lane.
    */
   public void onApplied(BlockHeight height) {
-
     unapplied.onApplied(height);
     states.applied(height);
     context.receipts().onApplied(height);

@@ -101,7 +101,7 @@ final class BlockBuilder {
 
   /**
    * Runs the validation of any member's block, like {@link UnfinishedCallbacks#call}, and records
-   * its duration and verdict for later drafts.
+   * its duration, verdict and change of state for later drafts.
    */
   void validate(
       BlockHeader header,
@@ -109,32 +109,22 @@ final class BlockBuilder {
       Supplier<CompletionStage<Verdict>> validate,
       BiConsumer<@Nullable Verdict, @Nullable Throwable> next,
       Runnable discarded) {
-    reads.timed(
+    reads.call(
         validate,
         scheduling::nanoTime,
         (verdict, failure, nanos) -> {
-          if (verdict instanceof Verdict.Accepted) {
+          if (verdict instanceof Verdict.Accepted accepted) {
+            changes.onAccepted(
+                header, parent.reference().commitment(), accepted.state().commitment());
             drafts.size.validations.add(header.transactionCount(), nanos);
             drafts.outage.onAccepted(header.transactionCount() > 0);
           }
           if (verdict != null && header.transactionCount() == 0) {
             drafts.outage.onEmptyBlock(parent.block().height().value(), verdict);
           }
-          onVerdict(header, parent, verdict);
           next.accept(verdict, failure);
         },
         discarded);
-  }
-
-  /**
-   * Records how an accepted block of any member changed the state commitment, to predict which
-   * headers need correction. Runs on the application lane.
-   */
-  void onVerdict(
-      BlockHeader header, ApplicationStatesByBlock.State parent, @Nullable Verdict verdict) {
-    if (verdict instanceof Verdict.Accepted accepted) {
-      changes.onAccepted(header, parent.reference().commitment(), accepted.state().commitment());
-    }
   }
 
   /** Returns a job that passes blocks to {@code answer}; only the first of them counts. */
@@ -154,12 +144,10 @@ final class BlockBuilder {
     private boolean emptyWanted;
 
     /**
-     * The postponed task that computes the empty block's header on the lane, or null if there is
-     * none.
+     * The task that computes the empty block's header on the lane, if it was postponed until that
+     * block is wanted.
      */
     private @Nullable Runnable deferred;
-
-    private boolean hasDeferred;
 
     /**
      * The application's block while it is being validated, to be proposed as it is if the deadline
@@ -282,7 +270,7 @@ final class BlockBuilder {
                 highQc,
                 offer,
                 Duration.ofNanos(drafts.size.targetNanos()));
-        reads.timed(
+        reads.call(
             () -> context.application().build(building, stamp),
             scheduling::nanoTime,
             (draft, failure, nanos) -> {
@@ -426,7 +414,6 @@ final class BlockBuilder {
       synchronized (this) {
         if (guardedBuilds == 0 && !emptyWanted && changes.mayChange(empty, parentState)) {
           deferred = prepare;
-          hasDeferred = true;
           return;
         }
       }
@@ -503,7 +490,7 @@ final class BlockBuilder {
     }
 
     private synchronized boolean expectsEmptyHeader() {
-      return emptyHeader != null || hasDeferred;
+      return emptyHeader != null || deferred != null;
     }
 
     private synchronized void onEmptyHeader(BlockHeader header) {
@@ -515,12 +502,12 @@ final class BlockBuilder {
 
     /** Answers with the empty block as soon as its header is known. */
     private synchronized void answerEmpty() {
+      boolean wasWanted = emptyWanted;
       emptyWanted = true;
       if (emptyHeader != null) {
         answer.accept(maker.built(effect, emptyHeader, Payload.EMPTY));
-      } else if (deferred != null) {
+      } else if (deferred != null && !wasWanted) {
         context.lane().execute(deferred);
-        deferred = null;
       }
     }
 

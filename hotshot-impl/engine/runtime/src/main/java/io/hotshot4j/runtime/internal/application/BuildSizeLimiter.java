@@ -75,7 +75,8 @@ final class BuildSizeLimiter {
         lastCount = 0;
       } else {
         long grown = Math.max(quickCount, count + count / 4 + 1L);
-        max = (int) Math.max(max, Math.min(grown, fitting(count, variable)));
+        int fitting = (int) ((double) count * allowedNanos / Math.max(1, variable));
+        max = (int) Math.max(max, Math.min(grown, fitting));
       }
     }
 
@@ -87,10 +88,6 @@ final class BuildSizeLimiter {
 
   BuildSizeLimiter(ApplicationCallDependencies context) {
     limitsItself = context.application().screening().orElse(null) instanceof SelfTimedBuildMarker;
-  }
-
-  private int fitting(int count, long nanos) {
-    return (int) ((double) count * allowedNanos / Math.max(1, nanos));
   }
 
   private long quick(int count, long nanos) {

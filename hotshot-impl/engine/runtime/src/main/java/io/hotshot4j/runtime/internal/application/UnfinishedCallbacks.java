@@ -5,7 +5,6 @@ import io.hotshot4j.runtime.internal.lane.Lane;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -24,25 +23,30 @@ final class UnfinishedCallbacks {
     this.lane = lane;
   }
 
+  /** Receives the outcome of a call, and the time until its stage completed. */
+  interface Timed<T> {
+    void accept(@Nullable T result, @Nullable Throwable failure, long nanos);
+  }
+
   /**
-   * Calls the application.
+   * Calls the application, and measures the call without the wait for the lane afterwards.
    *
-   * @param next receives the result or the failure
-   * @param discarded runs instead if the call completes after {@link #discard}
+   * @param discarded runs instead of {@code next} if the call completes after {@link #discard}
    */
   <T> void call(
-      Supplier<CompletionStage<T>> call,
-      BiConsumer<@Nullable T, @Nullable Throwable> next,
-      Runnable discarded) {
+      Supplier<CompletionStage<T>> call, LongSupplier nanoTime, Timed<T> next, Runnable discarded) {
     long started = generation;
+    long began = nanoTime.getAsLong();
+    AtomicLong ended = new AtomicLong();
     running++;
     CompletionStages.then(
-        CompletionStages.called(call),
+        CompletionStages.called(call)
+            .whenComplete((any, failure) -> ended.set(nanoTime.getAsLong())),
         lane::execute,
         (result, failure) -> {
           running--;
           if (started == generation) {
-            next.accept(result, failure);
+            next.accept(result, failure, ended.get() - began);
           } else {
             discarded.run();
           }
@@ -50,24 +54,6 @@ final class UnfinishedCallbacks {
             idle.complete(null);
           }
         });
-  }
-
-  /** Receives the outcome of a call, and the time until its stage completed. */
-  interface Timed<T> {
-    void accept(@Nullable T result, @Nullable Throwable failure, long nanos);
-  }
-
-  /** Like {@link #call}, and measures the call without the wait for the lane afterwards. */
-  <T> void timed(
-      Supplier<CompletionStage<T>> call, LongSupplier nanoTime, Timed<T> next, Runnable discarded) {
-    long began = nanoTime.getAsLong();
-    AtomicLong ended = new AtomicLong();
-    call(
-        () ->
-            CompletionStages.called(call)
-                .whenComplete((any, failure) -> ended.set(nanoTime.getAsLong())),
-        (result, failure) -> next.accept(result, failure, ended.get() - began),
-        discarded);
   }
 
   /** Returns a number that changes with each {@link #discard}. */

@@ -135,7 +135,7 @@ class BlockBuilderTest extends BlockBuilderScenario {
   void aStateThatStartsAtZeroIsCorrectedOnceItHasChanged() {
     initial = Hash.ZERO;
     start(job());
-    builder.onVerdict(answers.remove(0), parent(), Verdict.accept(StateRef.of(stateAt(START))));
+    learnResult(answers.remove(0), stateAt(START));
     start(job());
     assertAnswer(1, START, stateAt(START));
   }
@@ -287,7 +287,10 @@ class BlockBuilderTest extends BlockBuilderScenario {
   }
 
   private void learnThatEmptyBlocksChangeTheState(Hash declared) {
-    BlockHeader header = GENESIS.header().withStateCommitment(declared);
-    builder.onVerdict(header, parent(), Verdict.accept(StateRef.of(stateAt(1))));
+    learnResult(GENESIS.header().withStateCommitment(declared), stateAt(1));
+  }
+
+  private void learnResult(BlockHeader header, Hash state) {
+    builder.validate(header, parent(), () -> accept(state), (verdict, failure) -> {}, () -> {});
   }
 }
