@@ -7,9 +7,9 @@ package io.hotshot4j.core;
  */
 final class SlowLeaderSelfSkipPolicy {
   /**
-   * The minimum local delay (disk, signer or application) at which this member counts as too slow
-   * to lead. Not leading costs a failed view in each leader rotation, which is not worthwhile for a
-   * shorter delay.
+   * The minimum local delay (disk or signer) at which this member counts as too slow to lead. Not
+   * leading costs a failed view in each leader rotation, which is not worthwhile for a shorter
+   * delay.
    */
   private static final long MIN_DELAY_NANOS = 25_000_000L;
 
@@ -18,8 +18,8 @@ final class SlowLeaderSelfSkipPolicy {
   private long delayNanos;
 
   /**
-   * This member's local delay (disk, signer or application) when it last was the leader. The other
-   * leaders' views have been measured since.
+   * This member's local delay (disk or signer) when it last was the leader. The other leaders'
+   * views have been measured since.
    */
   private long lastTurnNanos;
 

@@ -2,7 +2,6 @@ package io.hotshot4j.runtime.internal.event;
 
 import io.hotshot4j.api.StepListener.Step;
 import java.util.Arrays;
-import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
@@ -22,7 +21,8 @@ public final class LocalDelayTracker {
   private static final long NANOS_PER_BYTE = 100;
 
   private final LongSupplier nanoTime;
-  private final List<Series> series = List.of(new Series(Step.SYNC), new Series(Step.SIGN));
+  private final Series syncs = new Series();
+  private final Series signatures = new Series();
   private long storedBytes;
   private long syncedBytes;
   private volatile Delay longest = new Delay(Step.SYNC, 0);
@@ -32,21 +32,13 @@ public final class LocalDelayTracker {
 
   /** The durations of the latest calls of one step: disk sync or signing. */
   private static final class Series {
-    final Step step;
     final long[] nanos = new long[CALLS];
     int next;
     long endedNanos = Long.MIN_VALUE;
 
-    Series(Step step) {
-      this.step = step;
-    }
-
+    /** Returns the oldest duration, which every later call has lowered to its own. */
     long least() {
-      long least = Long.MAX_VALUE;
-      for (long each : nanos) {
-        least = Math.min(least, each);
-      }
-      return least;
+      return nanos[(next + 1) % CALLS];
     }
 
     /**
@@ -84,20 +76,17 @@ public final class LocalDelayTracker {
     return () -> {
       long ended = nanoTime.getAsLong();
       synchronized (this) {
-        long duration = ended - began;
         if (step == Step.SYNC) {
-          duration = Math.max(0, duration - (storedBytes - unsyncedFrom) * NANOS_PER_BYTE);
+          long writing = (storedBytes - unsyncedFrom) * NANOS_PER_BYTE;
+          syncs.add(began, ended, Math.max(0, ended - began - writing));
           syncedBytes = syncsUpTo;
+        } else {
+          signatures.add(began, ended, ended - began);
         }
-        Delay most = new Delay(step, 0);
-        for (Series each : series) {
-          if (each.step == step) {
-            each.add(began, ended, duration);
-          }
-          long nanos = each.least();
-          most = nanos > most.nanos() ? new Delay(each.step, nanos) : most;
-        }
-        longest = most;
+        longest =
+            signatures.least() > syncs.least()
+                ? new Delay(Step.SIGN, signatures.least())
+                : new Delay(Step.SYNC, syncs.least());
       }
     };
   }
