@@ -57,13 +57,9 @@ public final class BlockPeriodMismatchMonitor {
     View parent = next.justify().view();
     if (self < 0 || epoch.leader(parent).index() == self) {
       onTurn(false);
-      return;
-    }
-    long first = Math.max(parent.value() + 1, next.view().value() - epoch.committee().size());
-    for (long view = first; view < next.view().value() && gapMillis > 0; view++) {
-      if (epoch.leader(new View(view)).index() == self) {
-        onTurn(gapMillis < periodMillis - periodMillis / 20); // Voters allow 5% more than theirs.
-      }
+    } else if (gapMillis > 0
+        && epoch.missedLeaders(parent, next.view()).stream().anyMatch(it -> it.index() == self)) {
+      onTurn(gapMillis < periodMillis - periodMillis / 20); // Voters allow 5% more than theirs.
     }
   }
 

@@ -6,6 +6,7 @@ import io.hotshot4j.api.Role;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.runtime.internal.application.BuildOutageTracker;
@@ -199,14 +200,13 @@ public final class StallDetector {
     if (!membership.genesis().availability().isDispersed()) {
       return Optional.empty();
     }
-    List<Integer> absent =
+    List<Member> absent =
         IntStream.range(0, membership.committee().size())
             .filter(membership.daCommittee()::contains)
-            .filter(member -> !isPresent(membership.committee().member(member).key()))
-            .boxed()
+            .mapToObj(membership.committee()::member)
+            .filter(member -> !isPresent(member.key()))
             .toList();
-    long absentStake =
-        absent.stream().mapToLong(member -> membership.committee().member(member).stake()).sum();
+    long absentStake = absent.stream().mapToLong(Member::stake).sum();
     boolean lacksQuorum =
         membership.daCommittee().totalStake() - absentStake < membership.daCommittee().quorum();
     int pending =
@@ -223,10 +223,7 @@ public final class StallDetector {
     String remedy =
         lacksQuorum
             ? "the reachable members of the DA committee are not a quorum; start or replace "
-                + absent.stream()
-                    .limit(10)
-                    .map(member -> membership.committee().member(member).key())
-                    .toList()
+                + absent.stream().limit(10).map(Member::key).toList()
             : "views time out; check the readiness and the logs of the DA committee's members";
     return Optional.of(
         "no transaction was decided for %d s although %s: %s"
