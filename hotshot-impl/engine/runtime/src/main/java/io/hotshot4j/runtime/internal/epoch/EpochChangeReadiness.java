@@ -291,9 +291,10 @@ public final class EpochChangeReadiness {
     int allowed = due == null ? 0 : due.next().protocolVersion();
     for (int version = allowed; version >= membership.protocolVersion(); version--) {
       NextEpoch next = NextEpoch.of(version, named);
+      Set<PublicKey> ready = ready(next, true);
       if (membership.objectionTo(next).isEmpty()
-          && objection(next, ready(next, true)).isEmpty()
-          && isQuorumDoneWaiting(next)
+          && objection(next, ready).isEmpty()
+          && (missing(named, ready).isEmpty() || isQuorumDoneWaiting(ready))
           && heldBack(next).isEmpty()) {
         return Optional.of(next);
       }
@@ -301,12 +302,11 @@ public final class EpochChangeReadiness {
     return Optional.empty();
   }
 
-  /** Returns whether no next member is missing, or a ready quorum has stopped waiting for them. */
-  private boolean isQuorumDoneWaiting(NextEpoch next) {
-    Set<PublicKey> ready = ready(next, true);
-    ready.removeIf(key -> !doneWaiting.getOrDefault(key, false));
-    return missing(next).isEmpty()
-        || weight(membership.committee(), ready) >= membership.committee().quorum();
+  /** Returns whether a quorum of the ready members has stopped waiting for missing ones. */
+  private boolean isQuorumDoneWaiting(Set<PublicKey> ready) {
+    Committee present = membership.committee();
+    return weight(present, key -> ready.contains(key) && doneWaiting.getOrDefault(key, false))
+        >= present.quorum();
   }
 
   /**
@@ -318,22 +318,18 @@ public final class EpochChangeReadiness {
   }
 
   private Optional<String> heldBack(NextEpoch next, Predicate<Committee> matters) {
-    return heldBack("current", membership.committee(), next)
-        .filter(any -> matters.test(membership.committee()))
-        .or(
-            () ->
-                heldBack("next", next.committee(), next)
-                    .filter(any -> matters.test(next.committee())));
+    return heldBack("current", membership.committee(), next, matters)
+        .or(() -> heldBack("next", next.committee(), next, matters));
   }
 
-  private Optional<String> heldBack(String which, Committee committee, NextEpoch next) {
+  private Optional<String> heldBack(
+      String which, Committee committee, NextEpoch next, Predicate<Committee> matters) {
     Map<PublicKey, String> reasons = discounted.apply(committee);
-    if (reasons.isEmpty()) {
+    if (reasons.isEmpty() || !matters.test(committee)) {
       return Optional.empty();
     }
-    Set<PublicKey> counted = ready(next, true);
-    counted.removeAll(reasons.keySet());
-    long stake = weight(committee, counted);
+    Set<PublicKey> ready = ready(next, true);
+    long stake = weight(committee, key -> ready.contains(key) && !reasons.containsKey(key));
     return committee.members().stream()
         .flatMap(member -> Stream.ofNullable(reasons.get(member.key())))
         .findFirst()
@@ -363,15 +359,9 @@ public final class EpochChangeReadiness {
     if (next.protocolVersion() > allowed) {
       return Optional.of(Violation.VERSION_NOT_ALLOWED);
     }
-    Optional<Violation> missing = missingQuorum(named, ready);
-    if (missing.isPresent()) {
-      return missing;
-    }
-    return named.members().stream()
-            .map(Member::key)
-            .allMatch(key -> ready.contains(key) || isOverdue(key))
-        ? Optional.empty()
-        : Optional.of(Violation.MEMBERS_MISSING);
+    boolean awaitsMember = !missing(named, ready).stream().allMatch(this::isOverdue);
+    return missingQuorum(named, ready)
+        .or(() -> Optional.of(Violation.MEMBERS_MISSING).filter(any -> awaitsMember));
   }
 
   /**
@@ -379,16 +369,12 @@ public final class EpochChangeReadiness {
    * because a faulty member may have announced its readiness only to this node.
    */
   public synchronized boolean isDoneWaiting(NextEpoch next) {
-    return missing(next).stream().allMatch(this::isOverdue)
+    return missing(next.committee(), ready(next, true)).stream().allMatch(this::isOverdue)
         && next.committee().members().stream().map(Member::key).anyMatch(this::isOverdue);
   }
 
-  private List<PublicKey> missing(NextEpoch next) {
-    Set<PublicKey> ready = ready(next, true);
-    return next.committee().members().stream()
-        .map(Member::key)
-        .filter(key -> !ready.contains(key))
-        .toList();
+  private static List<PublicKey> missing(Committee named, Set<PublicKey> ready) {
+    return named.members().stream().map(Member::key).filter(key -> !ready.contains(key)).toList();
   }
 
   /**
@@ -424,10 +410,10 @@ public final class EpochChangeReadiness {
 
   private Optional<Violation> missingQuorum(Committee named, Set<PublicKey> ready) {
     Committee present = membership.committee();
-    if (weight(present, ready) < present.quorum()) {
+    if (weight(present, ready::contains) < present.quorum()) {
       return Optional.of(Violation.NO_CURRENT_QUORUM);
     }
-    if (weight(named, ready) < named.quorum()) {
+    if (weight(named, ready::contains) < named.quorum()) {
       return Optional.of(Violation.NO_NEXT_QUORUM);
     }
     DaCommittee keepers = DaCommittee.of(named, membership.genesis().availability());
@@ -438,9 +424,9 @@ public final class EpochChangeReadiness {
         : Optional.of(Violation.NO_DA_QUORUM);
   }
 
-  private static long weight(Committee committee, Set<PublicKey> keys) {
+  private static long weight(Committee committee, Predicate<PublicKey> counts) {
     return committee.members().stream()
-        .filter(each -> keys.contains(each.key()))
+        .filter(each -> counts.test(each.key()))
         .mapToLong(Member::stake)
         .sum();
   }

@@ -100,18 +100,17 @@ public final class PendingEpochChangeTracker {
    * A pending change to a committee with a fixed set of keys. Their stakes and order may still
    * change.
    */
-  private static final class Due {
+  private final class Due {
     volatile NextEpoch next;
-    final Instant since;
+    final Instant since = Instant.ofEpochMilli(node.scheduling().wallMillis());
     final Set<PeerId> peers = new LinkedHashSet<>();
     @Nullable Ready own;
     boolean isDoneWaiting;
-    volatile long transportFitNanos;
+    volatile long transportFitNanos = node.nanoTime();
     final Backoff repeats = new Backoff(FIRST_REPEAT_NANOS, MAX_REPEAT_NANOS);
 
-    Due(NextEpoch next, Instant since) {
+    Due(NextEpoch next) {
       this.next = next;
-      this.since = since;
       next.committee().members().forEach(member -> peers.add(member.key().toPeerId()));
     }
 
@@ -237,12 +236,7 @@ public final class PendingEpochChangeTracker {
   }
 
   private void setDue(Optional<NextEpoch> next) {
-    Due now =
-        next.map(each -> new Due(each, Instant.ofEpochMilli(node.scheduling().wallMillis())))
-            .orElse(null);
-    if (now != null) {
-      now.transportFitNanos = node.nanoTime();
-    }
+    Due now = next.map(Due::new).orElse(null);
     due = now;
     book.setDue(next);
     next.ifPresent(each -> node.allowFramesOf(each.committee()));
@@ -421,7 +415,7 @@ public final class PendingEpochChangeTracker {
       NextEpoch next = NextEpoch.of(version, current.committee());
       if (!book.ready(next, true).isEmpty()) {
         if (!shown.equals(Optional.of(next))) {
-          dueOnOthers = new Due(next, Instant.ofEpochMilli(node.scheduling().wallMillis()));
+          dueOnOthers = new Due(next);
         }
         if (version > loggedVersion) { // A member can withdraw and repeat its announcement at will.
           loggedVersion = version;
