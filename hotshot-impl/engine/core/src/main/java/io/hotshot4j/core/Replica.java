@@ -177,9 +177,8 @@ public final class Replica implements Input.Visitor {
   }
 
   /**
-   * Sets how long this member's disk, signer or application delays each message that it signs,
-   * whatever the block contains. A member that is far slower than a quorum gives up its turns as
-   * leader.
+   * Sets how long this member's disk or signer delays each message that it signs, whatever the
+   * block contains. A member that is far slower than a quorum gives up its turns as leader.
    *
    * @param canBuild false while the application lacks the parent's state, or messages are stuck
    *     waiting to be signed

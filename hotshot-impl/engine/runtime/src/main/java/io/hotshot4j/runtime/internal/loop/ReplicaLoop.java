@@ -229,8 +229,8 @@ public final class ReplicaLoop implements Executor {
   }
 
   /**
-   * Tells the replica how slow this member's disk, signer or application is, so that it can decline
-   * to lead; see {@link Replica#setOwnDelay}. On the replica thread.
+   * Tells the replica how slow this member's disk or signer is, so that it can decline to lead; see
+   * {@link Replica#setOwnDelay}. On the replica thread.
    */
   public void setOwnDelay(long delayNanos, boolean canBuild, boolean needsTurn) {
     replica.setOwnDelay(delayNanos, canBuild, needsTurn);
