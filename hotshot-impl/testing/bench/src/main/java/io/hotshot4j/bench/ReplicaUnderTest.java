@@ -75,7 +75,7 @@ final class ReplicaUnderTest implements LocalCluster.Replica {
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty()),
-                new SystemScheduling(key.toPeerId().toString(), settings.spinWait()))
+                new SystemScheduling(key.toPeerId().toString(), settings.spinWait(), 0))
             : HotShot.node(genesis)
                 .crypto(parts.crypto())
                 .transport(transport)

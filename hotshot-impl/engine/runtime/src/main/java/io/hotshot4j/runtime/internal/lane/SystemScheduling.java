@@ -43,18 +43,13 @@ public final class SystemScheduling implements Scheduling {
 
   /** Creates the scheduling for a node whose threads are named {@code hotshot-<lane>-<node>}. */
   public SystemScheduling(String node) {
-    this(node, Duration.ZERO);
+    this(node, Duration.ZERO, 0);
   }
 
   /**
    * Creates the scheduling for a node whose latency-critical message loop may spin for up to {@code
-   * spinWait} before it parks.
+   * spinWait} before it parks. With 0 {@link #workerThreads}, they follow the processors.
    */
-  public SystemScheduling(String node, Duration spinWait) {
-    this(node, spinWait, 0);
-  }
-
-  /** Also sets the {@link #workerThreads}; with 0 they follow the processors. */
   public SystemScheduling(String node, Duration spinWait, int workerThreads) {
     int processors = Runtime.getRuntime().availableProcessors();
     this.workerThreads =
