@@ -4,7 +4,6 @@ import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.l1.L1Entry;
@@ -14,7 +13,6 @@ import io.hotshot4j.state.internal.exec.BlockExecutor;
 import io.hotshot4j.state.internal.exec.ExecutionAbandoned;
 import io.hotshot4j.state.internal.exec.NodeLocalFailure;
 import io.hotshot4j.state.internal.exec.SpeculativeState;
-import io.hotshot4j.state.internal.store.LruCache;
 import io.hotshot4j.state.internal.wire.Eip712RequestCodec;
 import io.hotshot4j.state.internal.wire.L1EntryCodec;
 import io.hotshot4j.state.internal.wire.SignedRequest;
@@ -54,14 +52,10 @@ final class BlockAssembler<R> {
    */
   private static final long MIN_CALL_NANOS = 5_000_000_000L;
 
-  private final RequestSignatureCache signatures;
   private final RequestAdmission requestAdmission;
   private final RequestQuarantine quarantine;
   private final L1EntrySelector l1;
   private final LongSupplier nanoTime;
-
-  /** Requests that could not run. They are tried last, so that they cannot crowd out others. */
-  private final LruCache<Hash, Boolean> passedOver = new LruCache<>(32_768, any -> 1);
 
   /**
    * An executed block.
@@ -71,12 +65,10 @@ final class BlockAssembler<R> {
   record Draft<R>(Payload payload, Bytes skipped, SpeculativeState<R> layer) {}
 
   BlockAssembler(
-      RequestSignatureCache signatures,
       RequestAdmission requestAdmission,
       RequestQuarantine quarantine,
       L1EntrySelector l1,
       LongSupplier nanoTime) {
-    this.signatures = signatures;
     this.requestAdmission = requestAdmission;
     this.quarantine = quarantine;
     this.l1 = l1;
@@ -99,10 +91,7 @@ final class BlockAssembler<R> {
       throws DecodeException {
     quarantine.onProposing(blockContext);
     Map<Boolean, List<Candidate>> isBarrier =
-        requestAdmission
-            .inOrder(
-                context.pending(), nanoTime.getAsLong(), it -> passedOver.get(it.hash()) == null)
-            .stream()
+        requestAdmission.inOrder(context.pending(), nanoTime.getAsLong()).stream()
             .collect(Collectors.partitioningBy(each -> each.calls() == 0));
     Job job =
         new Job(begin, quarantine.awaitsDecision() ? Optional.empty() : entries.get(), context);
@@ -237,7 +226,7 @@ final class BlockAssembler<R> {
      * Adds up to {@code limit} of the requests that fit and can run to the block, and returns their
      * number.
      */
-    int take(List<Candidate> requests, int limit) {
+    int take(List<Candidate> requests, int limit) throws DecodeException {
       int count = 0;
       for (int i = 0; i < requests.size() && count < limit && !isFull(); i++) {
         boolean hasRoom = hasRoomFor(requests.get(i));
@@ -279,11 +268,9 @@ final class BlockAssembler<R> {
         transactionsLeft--;
         weightLeft -= Eip712RequestCodec.weight(request.encoded());
         bytesLeft -= Payload.encodedLength(request.encoded());
-
       } else {
         skipped.clear();
         requestAdmission.onPostponed(request);
-        passedOver.put(request.encoded().hash(), true);
       }
       long nanos = nanoTime.getAsLong() - start;
       if (nanosOfClient.merge(request.client(), nanos, Long::sum) > BUILD_NANOS / 2 && hasCalled) {

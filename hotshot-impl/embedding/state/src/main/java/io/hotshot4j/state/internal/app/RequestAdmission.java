@@ -90,6 +90,8 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker, 
     private final long expiry;
     private final int calls;
     private volatile long priority;
+
+    /** Whether the request could not run. It is tried last, so that it cannot crowd out others. */
     private volatile boolean isPostponed;
 
     /** Whether another node has forwarded the request to this one. */
@@ -123,12 +125,8 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker, 
 
   /** A verified request that is decoded only if a block takes it, since a backlog may be long. */
   record Candidate(Transaction encoded, Hash id, int calls) {
-    SignedRequest decode() {
-      try {
-        return SignedRequest.decodeAgain(encoded, id);
-      } catch (DecodeException e) {
-        throw new IllegalStateException("a verified request is malformed", e);
-      }
+    SignedRequest decode() throws DecodeException {
+      return SignedRequest.decodeAgain(encoded, id);
     }
   }
 
@@ -353,11 +351,10 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker, 
    * with a refused call come last, because a request that skips a call must be the last in its
    * block.
    */
-  List<Candidate> inOrder(List<Transaction> pending, long nowNanos, Predicate<Transaction> isNew)
-      throws DecodeException {
+  List<Candidate> inOrder(List<Transaction> pending, long nowNanos) throws DecodeException {
     List<Ranked> all = new ArrayList<>(pending.size());
     for (Transaction each : pending) {
-      all.add(rank(each, nowNanos, isNew.test(each)));
+      all.add(rank(each, nowNanos));
     }
     all.sort(
         Comparator.comparingInt(Ranked::group)
@@ -392,25 +389,18 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker, 
    * long-waiting local ones promoted, so that a peer that forwards more than the network can run
    * does not delay all other calls.
    */
-  private Ranked rank(Transaction pending, long nowNanos, boolean isNew) throws DecodeException {
-    AdmissionState admissionState = signatures.standing(pending);
-    if (admissionState == null) {
-      SignedRequest opened = signatures.open(pending);
-      return new Ranked(
-          new Candidate(pending, opened.id(), opened.calls().size()), isNew ? 0 : 1, 0, false);
+  private Ranked rank(Transaction pending, long nowNanos) throws DecodeException {
+    AdmissionState known = signatures.standing(pending);
+    AdmissionState state = known != null ? known : new AdmissionState(signatures.open(pending));
+    if (state.offeredNanos == 0) {
+      state.offeredNanos = nowNanos;
     }
-    if (admissionState.offeredNanos == 0) {
-      admissionState.offeredNanos = nowNanos;
-    }
-    long waited = nowNanos - admissionState.offeredNanos;
-    long priority = admissionState.priority;
-    boolean isStale = admissionState.isCopy && waited > STALE_NANOS;
-    int group = priority == Long.MIN_VALUE ? 2 : isNew && !isStale ? 0 : 1;
-    return new Ranked(
-        new Candidate(pending, admissionState.id, admissionState.calls),
-        group,
-        priority,
-        group == 0 && !admissionState.isCopy && waited > LATE_NANOS);
+    long waited = nowNanos - state.offeredNanos;
+    long priority = state.priority;
+    boolean isStale = state.isCopy && waited > STALE_NANOS;
+    int group = priority == Long.MIN_VALUE ? 2 : state.isPostponed || isStale ? 1 : 0;
+    boolean isLate = group == 0 && !state.isCopy && waited > LATE_NANOS;
+    return new Ranked(new Candidate(pending, state.id, state.calls), group, priority, isLate);
   }
 
   /**

@@ -2,6 +2,7 @@ package io.hotshot4j.state.internal.app;
 
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
@@ -150,7 +151,7 @@ final class RequestQuarantine {
    * class of requests (fresh, from failed blocks, or from slow clients) that was tried least
    * recently comes first.
    */
-  List<Map.Entry<Group, List<Candidate>>> groups(List<Candidate> pending) {
+  List<Map.Entry<Group, List<Candidate>>> groups(List<Candidate> pending) throws DecodeException {
     if (awaitsDecision()) {
       return List.of();
     }
@@ -167,7 +168,7 @@ final class RequestQuarantine {
     groups.forEach(
         (group, requests) -> {
           if (group.isTrial()) {
-            requests.sort(Comparator.comparingInt(each -> history(each.decode()).failuresAlone));
+            requests.sort(Comparator.comparingInt(each -> history(each.id()).failuresAlone));
           }
         });
     return groups.entrySet().stream()
@@ -314,7 +315,7 @@ final class RequestQuarantine {
       return;
     }
     for (SignedRequest request : block.requests()) {
-      FailureHistory history = history(request);
+      FailureHistory history = history(request.id());
       history.limit = Math.min(history.limit, Math.max(1, block.requests().size() / 2));
     }
     SignedRequest first = block.requests().get(0);
@@ -323,7 +324,7 @@ final class RequestQuarantine {
       onHeavy(first.client());
     }
     if (block.isLoneCall()) {
-      FailureHistory history = history(first);
+      FailureHistory history = history(first.id());
       if (history.loneCall != block.skipped().nextClearBit(0)) {
         history.loneCall = block.skipped().nextClearBit(0);
         history.leaders.clear();
@@ -354,9 +355,10 @@ final class RequestQuarantine {
    * it decided.
    */
   void exclude(SignedRequest request, int call, String cause, @Nullable Throwable failure) {
-    history(request).excluded.set(call);
+    FailureHistory history = history(request.id());
+    history.excluded.set(call);
     causes.put(request.id(), cause);
-    if (isExcluded(history(request), request.calls().size())) {
+    if (isExcluded(history, request.calls().size())) {
       LOG.get().error("not proposing {}: {}", request, cause, failure);
     }
   }
@@ -380,10 +382,9 @@ final class RequestQuarantine {
     requests.forEach(request -> causes.put(request, cause));
   }
 
-  private FailureHistory history(SignedRequest request) {
-    FailureHistory history =
-        Objects.requireNonNullElseGet(histories.get(request.id()), FailureHistory::new);
-    histories.put(request.id(), history);
+  private FailureHistory history(Hash request) {
+    var history = Objects.requireNonNullElseGet(histories.get(request), FailureHistory::new);
+    histories.put(request, history);
     return history;
   }
 }

@@ -16,14 +16,12 @@ import io.hotshot4j.state.internal.exec.BlockContext;
 import io.hotshot4j.state.internal.exec.BlockExecutor;
 import io.hotshot4j.state.internal.exec.ExecutedRequest;
 import io.hotshot4j.state.internal.exec.SpeculativeState;
-import io.hotshot4j.state.internal.exec.StateKeyChangeTracker;
 import io.hotshot4j.state.internal.store.StateVersion;
 import io.hotshot4j.state.internal.store.VersionedStore;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.internal.wire.L1EntryCodec;
 import io.hotshot4j.state.internal.wire.RulesUpgradeCodec;
 import io.hotshot4j.state.internal.wire.SignedRequest;
-import io.hotshot4j.support.internal.thread.Workers;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -34,6 +32,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -57,8 +56,7 @@ final class SpeculativeExecutor<R> {
   private final VersionedStore versions;
   private final RequestSignatureCache signatures;
   private final BlockAssembler<R> assembler;
-  private final StateKeyChangeTracker changes;
-  private final Supplier<Workers> workers;
+  private final RequestAdmission admission;
   private final LongSupplier nanoTime;
   private final Map<Hash, SpeculativeState<R>> byLeaf = new HashMap<>();
 
@@ -83,10 +81,9 @@ final class SpeculativeExecutor<R> {
     this.quarantine = quarantine;
     this.l1 = l1;
     this.upgradeProposer = upgradeProposer;
-    this.changes = requestAdmission.changes();
-    this.workers = requestAdmission::blockWorkers;
+    this.admission = requestAdmission;
     this.nanoTime = nanoTime;
-    this.assembler = new BlockAssembler<>(signatures, requestAdmission, quarantine, l1, nanoTime);
+    this.assembler = new BlockAssembler<>(requestAdmission, quarantine, l1, nanoTime);
   }
 
   /** Builds a block from those of the pending requests that can run. */
@@ -193,43 +190,31 @@ final class SpeculativeExecutor<R> {
       throw new DecodeException("the header skips more calls than a request can have");
     }
     BitSet skipped = BitSet.valueOf(header.toByteArray());
-    if (budget != null) {
-      return run(
-          blockContext,
-          entry,
-          openForVote(blockContext, entry, payload, skipped, budget),
-          skipped,
-          budget);
+    if (budget == null) {
+      quarantine.onExecuting(blockContext);
+      List<SignedRequest> requests = open(payload, index -> {});
+      // Only an execution without a vote is retried on a larger stack. Building and voting keep the
+      // normal stack, which bounds the call depth of a certified block.
+      return StackOverflowRetry.ifNeeded(() -> run(blockContext, entry, requests, skipped, null));
     }
-    quarantine.onExecuting(blockContext);
-    List<SignedRequest> requests = new ArrayList<>(payload.size());
-    for (Transaction each : payload) {
-      requests.add(signatures.open(each));
-    }
-    // Only an execution without a vote is retried on a larger stack. Building and voting keep the
-    // normal stack, which bounds the call depth of a certified block.
-    return StackOverflowRetry.ifNeeded(() -> run(blockContext, entry, requests, skipped, null));
-  }
-
-  private List<SignedRequest> openForVote(
-      BlockContext blockContext,
-      Optional<L1Entry> entry,
-      List<Transaction> payload,
-      BitSet skipped,
-      ValidationBudget budget)
-      throws DecodeException {
     quarantine.onProposing(blockContext);
-    List<SignedRequest> requests = new ArrayList<>(payload.size());
-    for (Transaction each : payload) {
-      budget.beforeRequest(requests.size());
-      requests.add(signatures.open(each));
-    }
+    List<SignedRequest> requests = open(payload, budget::beforeRequest);
     ProposedBlockSummary attempt =
         new ProposedBlockSummary(
             blockContext, ProposedBlockSummary.hasMessages(entry), requests, skipped, false);
     quarantine.onAttempt(attempt);
     if (quarantine.hasHonestLeader(attempt)) {
       budget.onProvenCall();
+    }
+    return run(blockContext, entry, requests, skipped, budget);
+  }
+
+  private List<SignedRequest> open(List<Transaction> payload, IntConsumer beforeRequest)
+      throws DecodeException {
+    List<SignedRequest> requests = new ArrayList<>(payload.size());
+    for (Transaction each : payload) {
+      beforeRequest.accept(requests.size());
+      requests.add(signatures.open(each));
     }
     return requests;
   }
@@ -268,7 +253,8 @@ final class SpeculativeExecutor<R> {
   }
 
   private BlockExecutor<R> begin(BlockContext blockContext, BooleanSupplier interrupts) {
-    return runs.begin(parentOf(blockContext), blockContext, interrupts).hashingOn(workers.get());
+    return runs.begin(parentOf(blockContext), blockContext, interrupts)
+        .hashingOn(admission.blockWorkers());
   }
 
   private Trie parentOf(BlockContext blockContext) {
@@ -286,7 +272,7 @@ final class SpeculativeExecutor<R> {
   void prune() {
     quarantine.onDecided();
     Hash applied = versions.current().leaf();
-    changes.onWritten(Objects.requireNonNull(byLeaf.remove(applied)).writes().keySet());
+    admission.changes().onWritten(Objects.requireNonNull(byLeaf.remove(applied)).writes().keySet());
     Predicate<SpeculativeState<R>> isOrphan =
         layer ->
             !layer.slot().parent().equals(applied) && !byLeaf.containsKey(layer.slot().parent());
@@ -302,7 +288,7 @@ final class SpeculativeExecutor<R> {
   /** Discards the speculative states of all undecided blocks. */
   void clear() {
     quarantine.onDecided();
-    changes.onReplaced();
+    admission.changes().onReplaced();
     byLeaf.clear();
     draft = null;
   }
