@@ -22,6 +22,7 @@ import io.hotshot4j.support.internal.thread.Workers;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -111,6 +112,22 @@ class WorkerThreadsTest {
     }
     assertTrue(Eip712RequestCodec.matches(requests[0]));
     assertEquals(40, node.application.admissions().prepare(Payload.of(List.of(requests))).size());
+  }
+
+  @Test
+  void aLeaderDecodesOnlyTheRequestsThatItsBlockTakes() {
+    List<Transaction> pending = new ArrayList<>();
+    for (int i = 0; i < 110; i++) {
+      byte[] bytes = node.request("add a 1").bytes().toByteArray();
+      Transaction request = Transaction.of(Bytes.wrap(bytes));
+      assertEquals(Optional.empty(), node.application.objectionTo(request));
+      if (i >= 100) {
+        bytes[0] = -1; // The node still knows the request by its hash, but cannot decode it.
+      }
+      pending.add(request);
+    }
+    DecidedBlock block = node.build(node.tip, pending.toArray(Transaction[]::new));
+    assertEquals(pending.subList(0, 100), block.payload().transactions());
   }
 
   @Test
