@@ -292,18 +292,12 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker, 
    */
   @Override
   public List<Transaction> admitted(List<Transaction> forwarded) {
-    List<List<Transaction>> parts = new ArrayList<>();
-    List<Runnable> tasks = new ArrayList<>();
-    for (var batch : RequestSignatureCache.batches(forwarded, Eip712RequestCodec::matches)) {
-      List<Transaction> part = new ArrayList<>();
-      parts.add(part);
-      tasks.add(() -> admit(batch, part));
-    }
-    forwardWorkers.runAll(tasks);
-    return parts.stream().flatMap(List::stream).toList();
+    var batches = RequestSignatureCache.batches(forwarded, Eip712RequestCodec::matches);
+    return forwardWorkers.map(batches, this::admit).stream().flatMap(List::stream).toList();
   }
 
-  private void admit(List<Transaction> forwarded, List<Transaction> admitted) {
+  private List<Transaction> admit(List<Transaction> forwarded) {
+    List<Transaction> admitted = new ArrayList<>();
     List<Checked> accepted =
         forwarded.stream().map(this::accepted).flatMap(Optional::stream).toList();
     signatures.verifyAll(accepted.stream().map(Checked::request).toList());
@@ -315,6 +309,7 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker, 
         admitted.add(each.request().encoded());
       }
     }
+    return admitted;
   }
 
   private Optional<Checked> accepted(Transaction forwarded) {

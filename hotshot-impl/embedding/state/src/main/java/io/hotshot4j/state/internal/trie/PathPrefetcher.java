@@ -50,16 +50,15 @@ public final class PathPrefetcher {
   public Trie with(
       SortedMap<Bytes, Optional<Bytes>> writes, Consumer<SubtreeRef> replaced, Workers workers) {
     loadWaiting();
-    var merge =
-        new ParallelMerge(
-            new Trie(this::load, trie.root()), new Trie(this::requireHeld, trie.root()), workers);
+    Trie inMemory = new Trie(ref -> Optional.ofNullable(held(ref)).orElseThrow(), trie.root());
+    var merge = new ParallelMerge(new Trie(this::load, trie.root()), inMemory, workers);
     return new Trie(trie.nodes(), merge.with(writes, replaced).root());
   }
 
   /** Returns a node without changing anything, so several threads may call this at once. */
-  private TrieNode requireHeld(SubtreeRef ref) {
+  private @Nullable TrieNode held(SubtreeRef ref) {
     TrieNode node = ref.unsaved();
-    return Optional.ofNullable(node != null ? node : held.get(ref.hash())).orElseThrow();
+    return node != null ? node : held.get(ref.hash());
   }
 
   private TrieNode load(SubtreeRef ref) {
@@ -79,10 +78,7 @@ public final class PathPrefetcher {
   }
 
   private @Nullable TrieNode inMemory(SubtreeRef ref) {
-    TrieNode node = ref.unsaved();
-    if (node == null) {
-      node = held.get(ref.hash());
-    }
+    TrieNode node = held(ref);
     if (node == null) {
       node = trie.nodes().inMemory(ref);
       if (node != null) {
