@@ -5,8 +5,8 @@ import io.hotshot4j.state.internal.wire.SignedRequest;
 import io.hotshot4j.support.internal.thread.Workers;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
@@ -33,7 +33,7 @@ final class ReadAhead {
 
   private final Predicate<SignedRequest> mayRun;
   private final Simulator simulator;
-  private final AtomicLong waitingBytes = new AtomicLong();
+  private final Semaphore freeBytes = new Semaphore(MAX_WAITING_BYTES);
 
   ReadAhead(Predicate<SignedRequest> mayRun, Simulator simulator) {
     this.mayRun = mayRun;
@@ -43,18 +43,13 @@ final class ReadAhead {
   /** Queues a request, unless there are no spare threads or too many requests wait for them. */
   void offer(SignedRequest request, Workers spare) {
     int bytes = request.encoded().bytes().length();
-    if (spare.threads() == 0 || request.calls().isEmpty()) {
-      return;
+    if (spare.threads() > 0 && !request.calls().isEmpty() && freeBytes.tryAcquire(bytes)) {
+      spare.executor().execute(() -> run(request, bytes));
     }
-    if (waitingBytes.addAndGet(bytes) > MAX_WAITING_BYTES) {
-      waitingBytes.addAndGet(-bytes);
-      return;
-    }
-    spare.executor().execute(() -> run(request, bytes));
   }
 
   private void run(SignedRequest request, int bytes) {
-    waitingBytes.addAndGet(-bytes);
+    freeBytes.release(bytes);
     try {
       for (Transaction call : mayRun.test(request) ? request.calls() : List.<Transaction>of()) {
         AtomicInteger polls = new AtomicInteger();
