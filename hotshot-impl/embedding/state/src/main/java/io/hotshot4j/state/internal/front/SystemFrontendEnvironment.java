@@ -7,6 +7,7 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.RejectedExecutionHandler;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -47,15 +48,7 @@ public final class SystemFrontendEnvironment implements FrontendEnvironment, Aut
             task -> mainThread = adopt(new Thread(task), "hotshot-requests-" + node),
             new ThreadPoolExecutor.DiscardPolicy());
     main.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-    checker =
-        new ThreadPoolExecutor(
-            CHECKING_THREADS,
-            CHECKING_THREADS,
-            0,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
-            task -> adopt(new Thread(task), "hotshot-checks-" + node),
-            new ThreadPoolExecutor.DiscardPolicy());
+    checker = pool(CHECKING_THREADS, "hotshot-checks-" + node, (task, closed) -> {});
     callbacks =
         new ForkJoinPool(
             CALLBACK_THREADS,
@@ -68,11 +61,11 @@ public final class SystemFrontendEnvironment implements FrontendEnvironment, Aut
             saturated -> true,
             IDLE_SECONDS,
             TimeUnit.SECONDS);
-    queries = readers(QUERY_THREADS, "hotshot-queries-" + node);
-    questions = readers(QUESTION_THREADS, "hotshot-questions-" + node);
+    queries = pool(QUERY_THREADS, "hotshot-queries-" + node, (task, closed) -> task.run());
+    questions = pool(QUESTION_THREADS, "hotshot-questions-" + node, (task, closed) -> task.run());
   }
 
-  private ThreadPoolExecutor readers(int count, String name) {
+  private ThreadPoolExecutor pool(int count, String name, RejectedExecutionHandler whenClosed) {
     var pool =
         new ThreadPoolExecutor(
             count,
@@ -81,7 +74,7 @@ public final class SystemFrontendEnvironment implements FrontendEnvironment, Aut
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
             task -> adopt(new Thread(task), name),
-            (task, closed) -> task.run());
+            whenClosed);
     pool.allowCoreThreadTimeOut(true);
     return pool;
   }
