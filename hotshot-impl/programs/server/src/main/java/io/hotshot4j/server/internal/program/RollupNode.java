@@ -161,10 +161,9 @@ final class RollupNode implements AutoCloseable {
               age -> node.with(new AgeRetention(age)),
               () -> node.options(it -> it.withRetainedBlocks(retain.blocks())));
     }
-    Optional.ofNullable(given.workerThreads)
-        .ifPresent(count -> node.engine(it -> it.workerThreads(count)));
     return node.home(home)
         .readAhead(given.simulates)
+        .engine(it -> it.workerThreads(given.workerThreads))
         .crypto(Ed25519.suite(key))
         .transport(local -> MeshTransport.open(mesh.options(local)))
         .options(it -> it.withStartMode(mode).withTiming(timing))

@@ -98,7 +98,7 @@ final class RunArguments {
       description =
           "Most threads that verify and hash a block, from 1 to 64. From 8 on, the node also reads"
               + " state ahead. [default: one per processor, up to 32]")
-  @Nullable Integer workerThreads;
+  int workerThreads;
 
   @Option(
       names = "--operator-port",
