@@ -116,22 +116,6 @@ public final class ServiceArguments {
     CommandSpec spec = Objects.requireNonNull(program);
     LOG.info("hotshot4j {} on Java {}", Version.current(), Runtime.version());
     LOG.info("settings: {}", Sources.inForce(spec));
-    Sources.unanchoredStorage(spec)
-        .ifPresent(
-            path ->
-                LOG.warn(
-                    "storage in the configuration file is relative to the working directory, so a"
-                        + " start from elsewhere would not find this state: set it to {}",
-                    path.toAbsolutePath()));
-    if (Sources.hasJoinedStorage(spec)) {
-      LOG.warn(
-          "the name of the data directory ends in a setting that was joined to its line, and that"
-              + " setting has no effect. Keep this directory: quote its name, and add the setting"
-              + " on a new line. Never return to the earlier directory: its safety record is old,"
-              + " so the member could vote twice");
-    }
-    for (String place : Sources.emptyPaths(spec)) {
-      LOG.warn("{} is empty, so the default applies; fill it in or remove it", place);
-    }
+    Sources.warnings(spec).forEach(LOG::warn);
   }
 }

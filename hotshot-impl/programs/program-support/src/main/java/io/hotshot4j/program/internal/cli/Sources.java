@@ -180,14 +180,6 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
   }
 
   /**
-   * Returns whether the name of the existing data directory ends in the text of another setting,
-   * because two lines of configuration were joined by mistake.
-   */
-  static boolean hasJoinedStorage(CommandSpec program) {
-    return program.defaultValueProvider() instanceof Sources sources && sources.hasJoinedStorage;
-  }
-
-  /**
    * Refuses an empty value for a {@code NotEmpty} option, so that a template whose variable was not
    * filled in cannot turn a protection off.
    */
@@ -216,35 +208,47 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
         : file.findEmpty(name(option)).map(setting -> name(option) + " in " + setting.place());
   }
 
-  /**
-   * Describes each environment variable or configuration line that sets a path option to an empty
-   * value, which counts as unset.
-   */
-  static List<String> emptyPaths(CommandSpec program) {
-    return program.defaultValueProvider() instanceof Sources sources
-        ? program.options().stream()
-            .filter(option -> isPath(option) && option.getValue() == null)
-            .flatMap(option -> sources.emptyPlace(option).stream())
-            .toList()
-        : List.of();
+  /** Returns a warning for each setting that is accepted, but is probably a mistake. */
+  static List<String> warnings(CommandSpec program) {
+    if (!(program.defaultValueProvider() instanceof Sources sources)) {
+      return List.of();
+    }
+    List<String> warnings = new ArrayList<>();
+    Optional<Path> unanchored = sources.unanchoredStorage(program);
+    if (unanchored.isPresent()) {
+      warnings.add(
+          "storage in the configuration file is relative to the working directory, so a start from"
+              + " elsewhere would not find this state: set it to "
+              + unanchored.get().toAbsolutePath());
+    }
+    if (sources.hasJoinedStorage) {
+      warnings.add(
+          "the name of the data directory ends in a setting that was joined to its line, and that"
+              + " setting has no effect. Keep this directory: quote its name, and add the setting"
+              + " on a new line. Never return to the earlier directory: its safety record is old,"
+              + " so the member could vote twice");
+    }
+    program.options().stream()
+        .filter(option -> isPath(option) && option.getValue() == null)
+        .flatMap(option -> sources.emptyPlace(option).stream())
+        .map(place -> place + " is empty, so the default applies; fill it in or remove it")
+        .forEach(warnings::add);
+    return warnings;
   }
 
   /**
    * Returns the data directory if the configuration file gives it relative to the working
    * directory, so that a start from elsewhere would not find it.
    */
-  static Optional<Path> unanchoredStorage(CommandSpec program) {
+  private Optional<Path> unanchoredStorage(CommandSpec program) {
     OptionSpec option = program.findOption("--storage");
     if (option == null
         || program.commandLine().getParseResult().hasMatchedOption(option)
-        || !(program.defaultValueProvider() instanceof Sources sources)
         || !(option.getValue() instanceof Storage storage)) {
       return Optional.empty();
     }
-    UserPaths.Written written = sources.written(option).orElseThrow();
-    return storage
-        .directory()
-        .filter(path -> sources.paths.dependsOnWorkingDirectory(written, path));
+    UserPaths.Written written = written(option).orElseThrow();
+    return storage.directory().filter(path -> paths.dependsOnWorkingDirectory(written, path));
   }
 
   private static boolean isMarked(OptionSpec option, Class<? extends Annotation> mark) {
