@@ -4,12 +4,14 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Sha256;
 import io.hotshot4j.ethereum.internal.http.Rpc;
 import io.hotshot4j.ethereum.internal.l1.Contract;
 import io.hotshot4j.ethereum.internal.l1.CreationGas;
 import io.hotshot4j.ethereum.internal.l1.L1Header;
 import io.hotshot4j.ethereum.internal.l1.ParentChain;
 import io.hotshot4j.ethereum.internal.l1.PaymentRunner;
+import io.hotshot4j.ethereum.internal.types.AbiWriter;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.ethereum.internal.types.Keccak;
 import io.hotshot4j.l1.L1Bridge;
@@ -36,13 +38,6 @@ public record BridgeCreation(
 
   private static final Hash SALT = Hash.ZERO;
   private static final EthereumAddress SHA_256 = EthereumAddress.parse("0x%040x".formatted(2));
-
-  /**
-   * The SHA-256 of the selector of {@code genesis()}: what that call returns when the SHA-256
-   * precompile replaces the light client in a gas estimate.
-   */
-  private static final Hash HASH_OF_GENESIS_CALL =
-      Hash.parse("0xac7b72f438c335c9de4db0b29c9d6b044384e1b5e2b4a880f9b2d6fdeb99d26f");
 
   /**
    * Creation code that sends its ether to the bridge by self-destructing, and reverts unless the
@@ -106,7 +101,8 @@ public record BridgeCreation(
    */
   private void requireGasForBridge(Rpc l1, EthereumAddress payer) throws IOException {
     Hash salt = L1Header.read(l1, "latest").hash();
-    Bytes input = input(salt, kind.creation(HASH_OF_GENESIS_CALL, SHA_256, step, window));
+    Hash answer = Sha256.hash(AbiWriter.selector("genesis()"));
+    Bytes input = input(salt, kind.creation(answer, SHA_256, step, window));
     CreationGas.require(l1, payer, kind.contract(), Optional.of(PROXY), input);
   }
 
