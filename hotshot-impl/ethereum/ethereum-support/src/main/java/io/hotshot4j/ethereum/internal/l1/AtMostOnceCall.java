@@ -122,7 +122,8 @@ final class AtMostOnceCall {
     long end = time.nanoTime() + WAIT_FOR_FINALITY.toNanos();
     long finalized = -1;
     while (true) {
-      Sender.Outcome outcome = sender.send(attempt, search -> find(search, attempt));
+      Sender.Outcome outcome =
+          sender.send(attempt, search -> search.after(attempt.origin.block(), call, event));
       if (!attempt.wasOffered()) {
         return Optional.empty();
       }
@@ -167,10 +168,6 @@ final class AtMostOnceCall {
       }
       finalized = awaitFinality(attempt, block, end);
     }
-  }
-
-  private Optional<Use> find(NonceSearch search, NonceTransactions attempt) throws IOException {
-    return search.after(attempt.origin.block(), call, event);
   }
 
   private Rival judge(NonceTransactions attempt, Use use, boolean isResumed) throws IOException {
