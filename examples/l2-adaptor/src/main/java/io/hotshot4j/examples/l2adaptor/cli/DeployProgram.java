@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.l2adaptor.cli;
 
-import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.adaptor.RollupContract;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.ClientException;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
@@ -76,8 +77,8 @@ final class DeployProgram extends Subcommand {
     L1Contracts contracts =
         L1Contracts.connect(
             open(l1.providers()), l1.requiredMnemonic(), this::tell, payments.options(this));
-    Deployment deployment = new Deployment(contracts);
-    Terms terms = chosen.terms(EthereumAddress.parse(contracts.payer()));
+    EthereumAddress payer = EthereumAddress.parse(contracts.payer());
+    Terms terms = chosen.terms(payer);
     if (phase != 1 && phase != 2) {
       throw new ProgramException("--phase is " + phase + "; must be 1 or 2");
     }
@@ -94,12 +95,12 @@ final class DeployProgram extends Subcommand {
       stage.activation().ifPresent(existing -> chosen.requireSame(existing, OTHER_TERMS));
       boolean activates = stage.equals(Stage.NEW) && activator.isWithinReach();
       if (phase == 2) {
-        deployment.requireGasForRollup(open(l1.providers()));
+        Deployment.requireGasForRollup(open(l1.providers()), payer);
       }
       if (activates) {
         activator.checkAccess();
       }
-      String upgrade = "'l2-adaptor upgrade --rollup-address " + deploy(deployment, hotshot) + "'";
+      String upgrade = "'l2-adaptor upgrade --rollup-address " + deploy(contracts, hotshot) + "'";
       try {
         report(activates ? activator.activate(terms, Optional.empty()) : stage, terms, upgrade);
       } catch (IOException | ClientException e) {
@@ -111,17 +112,17 @@ final class DeployProgram extends Subcommand {
     }
   }
 
-  private EthereumAddress deploy(Deployment deployment, HotShotClient hotshot)
+  private String deploy(L1Contracts contracts, HotShotClient hotshot)
       throws IOException, InterruptedException {
-    Genesis genesis = hotshot.genesis();
-    EthereumAddress rollup;
+    Hash genesis = hotshot.genesis().hash();
+    String rollup;
     if (phase == 1) {
-      rollup = deployment.operatedRollup(namespace, firstHeight, genesis.hash());
+      rollup = RollupContract.deployOperated(contracts, genesis, namespace, firstHeight);
     } else {
-      EthereumAddress lightClient =
-          deployment.lightClient(hotshot.epochs().latest(), network.sequencers);
+      String lightClient =
+          contracts.deployLightClient(hotshot.epochs().latest(), network.sequencers);
       say("light client " + lightClient);
-      rollup = deployment.rollup(namespace, lightClient, firstHeight, genesis.hash());
+      rollup = RollupContract.deploy(contracts, genesis, namespace, firstHeight, lightClient);
     }
     say("rollup " + rollup);
     return rollup;

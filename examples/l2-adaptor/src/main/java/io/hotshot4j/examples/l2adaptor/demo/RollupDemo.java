@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.l2adaptor.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.hotshot4j.adaptor.RollupContract;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.client.HotShotClient;
@@ -13,7 +14,6 @@ import io.hotshot4j.examples.l2adaptor.chain.Terms;
 import io.hotshot4j.examples.l2adaptor.feed.AnvilNode;
 import io.hotshot4j.examples.l2adaptor.feed.Position;
 import io.hotshot4j.examples.l2adaptor.setup.Activator;
-import io.hotshot4j.examples.l2adaptor.writer.Deployment;
 import io.hotshot4j.examples.l2adaptor.writer.FixedBlocks;
 import io.hotshot4j.examples.sequencer.demo.Demo;
 import io.hotshot4j.examples.sequencer.demo.NodeClient;
@@ -130,15 +130,15 @@ public final class RollupDemo {
     try (L1Contracts contracts =
             L1Contracts.connect(List.of(chain.server()), MNEMONIC, notice -> {});
         HotShotClient client = HotShotClient.connect(genesis, sequencers)) {
-      Deployment deployment = new Deployment(contracts);
       EthereumAddress rollup;
       if (phase == 1) {
-        rollup = deployment.operatedRollup(CHAIN, 1, genesis);
+        rollup = EthereumAddress.parse(RollupContract.deployOperated(contracts, genesis, CHAIN, 1));
         demo.say("deployed the rollup contract " + rollup + " on L1; one operator posts to it");
       } else {
-        EthereumAddress lightClient =
-            deployment.lightClient(Membership.of(client.genesis()), sequencers);
-        rollup = deployment.rollup(CHAIN, lightClient, 1, genesis);
+        String lightClient =
+            contracts.deployLightClient(Membership.of(client.genesis()), sequencers);
+        rollup =
+            EthereumAddress.parse(RollupContract.deploy(contracts, genesis, CHAIN, 1, lightClient));
         demo.say(
             "deployed the rollup contract " + rollup + " on L1, with light client " + lightClient);
       }

@@ -2,7 +2,6 @@ package io.hotshot4j.examples.l2adaptor.process;
 
 import io.hotshot4j.ethereum.internal.l1.L1Client;
 import io.hotshot4j.examples.contracts.Tools;
-import io.hotshot4j.examples.l2adaptor.writer.Deployment;
 import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.settlement.L1Contracts;
@@ -27,10 +26,10 @@ final class Anvils {
     return with(Stream.concat(usual, Stream.of(more)).toArray(String[]::new));
   }
 
-  /** Deploys from the first test account. */
-  static Deployment deployment(Anvil l1) {
+  /** Pays from the first test account. */
+  static L1Contracts contracts(Anvil l1) {
     L1Client client = new L1Client(List.of(l1.rpc()), Scheduler.SYSTEM);
-    return new Deployment(L1Contracts.connect(client, Anvil.MNEMONIC, notice -> {}));
+    return L1Contracts.connect(client, Anvil.MNEMONIC, notice -> {});
   }
 
   static Anvil with(String... options) throws IOException, InterruptedException {

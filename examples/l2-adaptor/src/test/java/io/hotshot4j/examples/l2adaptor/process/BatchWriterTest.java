@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.hotshot4j.adaptor.RollupContract;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Membership;
@@ -24,7 +25,6 @@ import io.hotshot4j.examples.l2adaptor.chain.RollupId;
 import io.hotshot4j.examples.l2adaptor.chain.Stage;
 import io.hotshot4j.examples.l2adaptor.feed.AnvilNode;
 import io.hotshot4j.examples.l2adaptor.feed.Feed;
-import io.hotshot4j.examples.l2adaptor.writer.Deployment;
 import io.hotshot4j.examples.l2adaptor.writer.PostedBlocks;
 import io.hotshot4j.examples.l2adaptor.writer.RollupWriter;
 import io.hotshot4j.examples.l2adaptor.writer.TransactionBatches;
@@ -33,6 +33,7 @@ import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.ProxyProvider;
 import io.hotshot4j.harness.ProxyProvider.Fault;
 import io.hotshot4j.settlement.Ethereum;
+import io.hotshot4j.settlement.L1Contracts;
 import io.hotshot4j.settlement.LightClientCalls;
 import java.io.IOException;
 import java.net.URI;
@@ -181,10 +182,14 @@ class BatchWriterTest {
 
   @Test
   void statesOfTwoWriters() throws Exception {
-    Deployment deployment = Anvils.deployment(chain);
+    L1Contracts contracts = Anvils.contracts(chain);
     EthereumAddress lightClient =
-        deployment.lightClient(Membership.of(hotshot.genesis()), List.of());
-    rollup = deployment.rollup(Wallet.CHAIN, lightClient, 1, hotshot.genesis().hash());
+        EthereumAddress.parse(
+            contracts.deployLightClient(Membership.of(hotshot.genesis()), List.of()));
+    rollup =
+        EthereumAddress.parse(
+            RollupContract.deploy(
+                contracts, hotshot.genesis().hash(), Wallet.CHAIN, 1, lightClient.toString()));
     BatchWriter other = writer(1, chain.url());
     tryEverything(writer(0, provider.url(), chain.url()), 0);
     other.close();
@@ -203,10 +208,14 @@ class BatchWriterTest {
   void aForcedSequencerIsHeldUntilItHasReadTheWritersLightClient() throws Exception {
     hotshot = closing(HotshotNetwork.single(directory.resolve("single"), Availability.ALL));
     client = closing(HotShotClient.of(hotshot.genesis(), hotshot.addresses(0)));
-    Deployment deployment = Anvils.deployment(chain);
+    L1Contracts contracts = Anvils.contracts(chain);
     EthereumAddress lightClient =
-        deployment.lightClient(Membership.of(hotshot.genesis()), List.of());
-    rollup = deployment.rollup(Wallet.CHAIN, lightClient, 1, hotshot.genesis().hash());
+        EthereumAddress.parse(
+            contracts.deployLightClient(Membership.of(hotshot.genesis()), List.of()));
+    rollup =
+        EthereumAddress.parse(
+            RollupContract.deploy(
+                contracts, hotshot.genesis().hash(), Wallet.CHAIN, 1, lightClient.toString()));
     long height = order();
     try (BatchWriter writer = writer(0, chain.url())) {
       Eventually.until("it is written", () -> writer.writtenUntil() > height);
@@ -227,7 +236,10 @@ class BatchWriterTest {
 
   @Test
   void transactionsOfAnOperator() throws Exception {
-    rollup = Anvils.deployment(chain).operatedRollup(Wallet.CHAIN, 1, hotshot.genesis().hash());
+    rollup =
+        EthereumAddress.parse(
+            RollupContract.deployOperated(
+                Anvils.contracts(chain), hotshot.genesis().hash(), Wallet.CHAIN, 1));
     tryEverything(writer(0, provider.url(), chain.url()), 0);
     order();
     long last = order();

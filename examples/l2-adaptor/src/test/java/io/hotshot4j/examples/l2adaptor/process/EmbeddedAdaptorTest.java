@@ -57,7 +57,7 @@ class EmbeddedAdaptorTest {
     try (HotshotNetwork hotshot = HotshotNetwork.single(directory, Availability.committee(1));
         Anvil l1 =
             Anvils.with("--slots-in-an-epoch", "1", "--block-time", "0.2", "--mixed-mining");
-        L1Contracts contracts = Anvils.deployment(l1).contracts()) {
+        L1Contracts contracts = Anvils.contracts(l1)) {
       Hash genesis = hotshot.genesis().hash();
       List<URI> providers = List.of(l1.url());
       String own = RollupContract.deployOperated(contracts, genesis, NAMESPACE, 1);

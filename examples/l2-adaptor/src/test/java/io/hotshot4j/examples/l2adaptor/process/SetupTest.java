@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.hotshot4j.adaptor.RollupContract;
 import io.hotshot4j.adaptor.internal.Identity;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Bytes;
@@ -45,6 +46,7 @@ import io.hotshot4j.harness.ProxyProvider;
 import io.hotshot4j.harness.ProxyProvider.Fault;
 import io.hotshot4j.program.internal.http.TrustedProxies;
 import io.hotshot4j.program.internal.text.JsonTrees;
+import io.hotshot4j.settlement.L1Contracts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -230,7 +232,9 @@ class SetupTest {
   @Test
   void anAdaptorChecksItsContractOnceEvenIfL1Fails(@TempDir Path storage) throws Exception {
     Hash genesis = hotshot.genesis().hash();
-    EthereumAddress rollup = Anvils.deployment(l1).operatedRollup(902, 40, genesis);
+    EthereumAddress rollup =
+        EthereumAddress.parse(
+            RollupContract.deployOperated(Anvils.contracts(l1), genesis, 902, 40));
     ProxyProvider provider = closing(own, new ProxyProvider(l1));
     JsonRpc faulty = new JsonRpc(provider.url(), TIMEOUT);
     List<JsonRpc> one = List.of(faulty);
@@ -320,8 +324,10 @@ class SetupTest {
     if (phase == 1) {
       arguments.address(EthereumAddress.ZERO).address(DEPLOYER.address());
     } else {
-      Deployment deployment = Anvils.deployment(l1);
-      arguments.address(deployment.lightClient(Membership.of(hotshot.genesis()), List.of()));
+      L1Contracts contracts = Anvils.contracts(l1);
+      arguments.address(
+          EthereumAddress.parse(
+              contracts.deployLightClient(Membership.of(hotshot.genesis()), List.of())));
       arguments.address(EthereumAddress.ZERO);
     }
     try (InputStream code =
