@@ -292,12 +292,18 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker, 
    */
   @Override
   public List<Transaction> admitted(List<Transaction> forwarded) {
-    var batches = RequestSignatureCache.batches(forwarded, Eip712RequestCodec::matches);
-    return forwardWorkers.map(batches, this::admit).stream().flatMap(List::stream).toList();
+    List<List<Transaction>> parts = new ArrayList<>();
+    List<Runnable> tasks = new ArrayList<>();
+    for (var batch : RequestSignatureCache.batches(forwarded, Eip712RequestCodec::matches)) {
+      List<Transaction> part = new ArrayList<>();
+      parts.add(part);
+      tasks.add(() -> admit(batch, part));
+    }
+    forwardWorkers.runAll(tasks);
+    return parts.stream().flatMap(List::stream).toList();
   }
 
-  private List<Transaction> admit(List<Transaction> forwarded) {
-    List<Transaction> admitted = new ArrayList<>();
+  private void admit(List<Transaction> forwarded, List<Transaction> admitted) {
     List<Checked> accepted =
         forwarded.stream().map(this::accepted).flatMap(Optional::stream).toList();
     signatures.verifyAll(accepted.stream().map(Checked::request).toList());
@@ -309,7 +315,6 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker, 
         admitted.add(each.request().encoded());
       }
     }
-    return admitted;
   }
 
   private Optional<Checked> accepted(Transaction forwarded) {

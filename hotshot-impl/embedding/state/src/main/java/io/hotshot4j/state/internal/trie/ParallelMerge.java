@@ -1,16 +1,15 @@
 package io.hotshot4j.state.internal.trie;
 
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.state.internal.trie.Trie.Change;
 import io.hotshot4j.support.internal.thread.Workers;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,39 +33,59 @@ record ParallelMerge(Trie trie, Trie inMemory, Workers workers) {
     if (workers.threads() <= 1 || writes.size() < MIN_WRITES) {
       return trie.with(writes, replaced);
     }
-    var all = new Change(trie.root(), 0, new ArrayList<>(writes.entrySet()));
-    List<Change> parts = new ArrayList<>();
-    mergeTop(
-        all,
-        unused -> {},
-        part -> {
-          parts.add(part);
+    var sorted = new ArrayList<>(writes.entrySet());
+    List<Part> parts = new ArrayList<>();
+    Trie.ChildMerge list =
+        (old, known, own, unused) -> {
+          parts.add(new Part(old, known, own));
           return null;
-        });
-    var results = workers.map(parts, part -> mergePart(part, replaced)).iterator();
-    return new Trie(trie.nodes(), mergeTop(all, replaced, part -> results.next().get()));
+        };
+    top(list).merge(trie.root(), 0, sorted, unused -> {});
+    workers.runAll(parts);
+    Iterator<Part> next = parts.iterator();
+    Trie.ChildMerge join = (old, known, own, gone) -> next.next().finish(gone);
+    return new Trie(trie.nodes(), top(join).merge(trie.root(), 0, sorted, replaced));
   }
 
-  /** Merges a change, but leaves each subtree with few writes to {@code parts}. */
-  private @Nullable SubtreeRef mergeTop(
-      Change change, Consumer<SubtreeRef> replaced, Function<Change, @Nullable SubtreeRef> parts) {
-    return change.writes().size() <= MAX_PART_WRITES
-        ? parts.apply(change)
-        : trie.merge(change, replaced, child -> mergeTop(child, replaced, parts));
+  /** Returns a merge that leaves each subtree with few writes to {@code parts}. */
+  private Trie.ChildMerge top(Trie.ChildMerge parts) {
+    return (old, known, writes, replaced) ->
+        writes.size() <= MAX_PART_WRITES
+            ? parts.merge(old, known, writes, replaced)
+            : trie.merge(old, known, writes, replaced, top(parts));
   }
 
-  /** Merges a subtree on any thread, and returns the rest of the work for the calling thread. */
-  private Supplier<@Nullable SubtreeRef> mergePart(Change part, Consumer<SubtreeRef> replaced) {
-    try {
-      List<SubtreeRef> gone = new ArrayList<>();
-      SubtreeRef result = inMemory.merge(part, gone::add, null);
-      return () -> {
-        gone.forEach(replaced);
-        return result;
-      };
-    } catch (NoSuchElementException e) {
-      // A flush has taken a node from memory since it was prefetched.
-      return () -> trie.merge(part, replaced, null);
+  /** The merge of one subtree. */
+  private final class Part implements Runnable {
+    private final @Nullable SubtreeRef old;
+    private final int known;
+    private final List<Map.Entry<Bytes, Optional<Bytes>>> writes;
+    private final List<SubtreeRef> gone = new ArrayList<>();
+    private @Nullable SubtreeRef result;
+    private boolean isMerged;
+
+    Part(@Nullable SubtreeRef old, int known, List<Map.Entry<Bytes, Optional<Bytes>>> writes) {
+      this.old = old;
+      this.known = known;
+      this.writes = writes;
+    }
+
+    @Override
+    public void run() {
+      try {
+        result = inMemory.merge(old, known, writes, gone::add, null);
+        isMerged = true;
+      } catch (NoSuchElementException e) {
+        // A flush has taken a node from memory since it was prefetched, so finish() merges this.
+      }
+    }
+
+    @Nullable SubtreeRef finish(Consumer<SubtreeRef> replaced) {
+      if (!isMerged) {
+        return trie.merge(old, known, writes, replaced, null);
+      }
+      gone.forEach(replaced);
+      return result;
     }
   }
 }

@@ -50,15 +50,16 @@ public final class PathPrefetcher {
   public Trie with(
       SortedMap<Bytes, Optional<Bytes>> writes, Consumer<SubtreeRef> replaced, Workers workers) {
     loadWaiting();
-    Trie inMemory = new Trie(ref -> Optional.ofNullable(held(ref)).orElseThrow(), trie.root());
-    var merge = new ParallelMerge(new Trie(this::load, trie.root()), inMemory, workers);
+    var merge =
+        new ParallelMerge(
+            new Trie(this::load, trie.root()), new Trie(this::requireHeld, trie.root()), workers);
     return new Trie(trie.nodes(), merge.with(writes, replaced).root());
   }
 
   /** Returns a node without changing anything, so several threads may call this at once. */
-  private @Nullable TrieNode held(SubtreeRef ref) {
+  private TrieNode requireHeld(SubtreeRef ref) {
     TrieNode node = ref.unsaved();
-    return node != null ? node : held.get(ref.hash());
+    return Optional.ofNullable(node != null ? node : held.get(ref.hash())).orElseThrow();
   }
 
   private TrieNode load(SubtreeRef ref) {
@@ -78,7 +79,10 @@ public final class PathPrefetcher {
   }
 
   private @Nullable TrieNode inMemory(SubtreeRef ref) {
-    TrieNode node = held(ref);
+    TrieNode node = ref.unsaved();
+    if (node == null) {
+      node = held.get(ref.hash());
+    }
     if (node == null) {
       node = trie.nodes().inMemory(ref);
       if (node != null) {

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** One immutable version of a sorted map. Its shape depends only on its content. */
@@ -69,32 +68,39 @@ public record Trie(TrieNodeLoader nodes, @Nullable SubtreeRef root) {
    * @param replaced receives the nodes of this version that are not in the new one
    */
   public Trie with(SortedMap<Bytes, Optional<Bytes>> writes, Consumer<SubtreeRef> replaced) {
-    var all = new Change(root, 0, new ArrayList<>(writes.entrySet()));
-    return new Trie(nodes, writes.isEmpty() ? root : merge(all, replaced, null));
+    return new Trie(nodes, merge(root, 0, new ArrayList<>(writes.entrySet()), replaced, null));
   }
 
-  /** One or more sorted writes to a subtree. All their keys share {@code known} nibbles. */
-  record Change(
-      @Nullable SubtreeRef old, int known, List<Map.Entry<Bytes, Optional<Bytes>>> writes) {}
+  /** Has the arguments and the result of {@link #merge}. */
+  interface ChildMerge {
+    @Nullable SubtreeRef merge(
+        @Nullable SubtreeRef old,
+        int known,
+        List<Map.Entry<Bytes, Optional<Bytes>>> writes,
+        Consumer<SubtreeRef> replaced);
+  }
 
   /**
-   * Returns a subtree after a change.
+   * Applies sorted writes to a subtree. All their keys share {@code known} nibbles.
    *
    * @param below merges each child that has writes, in the order of their keys; null for this
    *     method
    */
   @Nullable SubtreeRef merge(
-      Change change,
+      @Nullable SubtreeRef old,
+      int known,
+      List<Map.Entry<Bytes, Optional<Bytes>>> writes,
       Consumer<SubtreeRef> replaced,
-      @Nullable Function<Change, @Nullable SubtreeRef> below) {
-    SubtreeRef old = change.old();
-    var writes = change.writes();
+      @Nullable ChildMerge below) {
+    if (writes.isEmpty()) {
+      return old;
+    }
     TrieNode node = old == null ? null : nodes.load(old);
     Bytes first = writes.get(0).getKey();
     int end = 2 * first.length() + 1;
-    int depth = TrieNode.shared(first, writes.get(writes.size() - 1).getKey(), change.known(), end);
+    int depth = TrieNode.shared(first, writes.get(writes.size() - 1).getKey(), known, end);
     if (node != null) {
-      depth = TrieNode.shared(first, node.path, change.known(), Math.min(depth, node.depth));
+      depth = TrieNode.shared(first, node.path, known, Math.min(depth, node.depth));
       if (old != null && depth == node.depth) {
         replaced.accept(old);
       }
@@ -115,8 +121,11 @@ public record Trie(TrieNodeLoader nodes, @Nullable SubtreeRef root) {
       }
       SubtreeRef child = part(old, node, depth, slot);
       if (until > from) {
-        var own = new Change(child, depth + 1, writes.subList(from, until));
-        child = below == null ? merge(own, replaced, null) : below.apply(own);
+        var own = writes.subList(from, until);
+        child =
+            below == null
+                ? merge(child, depth + 1, own, replaced, null)
+                : below.merge(child, depth + 1, own, replaced);
       }
       if (child != null) {
         slots |= 1 << slot;

@@ -90,12 +90,7 @@ class WorkerThreadsTest {
       List<Transaction> admitted = leader.application.admissions().admitted(forwarded);
       assertTrue(admitted.size() > 100 && admitted.size() < 140);
       DecidedBlock block = leader.next(admitted.subList(0, 100).toArray(Transaction[]::new));
-      workers.map(
-          voter.application.admissions().prepare(block.payload()),
-          task -> {
-            task.run();
-            return true;
-          });
+      workers.runAll(voter.application.admissions().prepare(block.payload()));
       assertEquals(List.of(), voter.application.admissions().prepare(block.payload()));
       voter.decide(voter.accept(block));
       List<Object> history = new ArrayList<>(List.of(admitted, block.block()));

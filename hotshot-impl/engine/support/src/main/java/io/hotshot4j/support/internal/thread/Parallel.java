@@ -3,7 +3,6 @@ package io.hotshot4j.support.internal.thread;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
@@ -23,21 +22,10 @@ public final class Parallel {
     int count = Runtime.getRuntime().availableProcessors();
     ExecutorService pool = Executors.newFixedThreadPool(count, DaemonThreads.named(threadName));
     try {
-      return join(submit(items, function, pool));
-    } finally {
-      pool.shutdown();
-    }
-  }
-
-  static <T, R> List<CompletableFuture<R>> submit(List<T> items, Function<T, R> call, Executor to) {
-    return items.stream()
-        .map(it -> CompletableFuture.supplyAsync(() -> call.apply(it), to))
-        .toList();
-  }
-
-  /** Waits for all results, even if some fail, and throws the first failure in the list. */
-  static <R> List<R> join(List<CompletableFuture<R>> results) {
-    try {
+      List<CompletableFuture<R>> results =
+          items.stream()
+              .map(item -> CompletableFuture.supplyAsync(() -> function.apply(item), pool))
+              .toList();
       CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new))
           .exceptionally(failure -> null)
           .join();
@@ -47,6 +35,8 @@ public final class Parallel {
         throw error;
       }
       throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    } finally {
+      pool.shutdown();
     }
   }
 }

@@ -1,10 +1,9 @@
 package io.hotshot4j.support.internal.thread;
 
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A pool of a node's threads. Thread-safe.
@@ -13,7 +12,7 @@ import java.util.function.Function;
  * @param executor runs a task later, or never if the node is closed
  */
 public record Workers(int threads, Executor executor) {
-  /** No threads: {@link #map} runs everything on the caller's thread. */
+  /** No threads: {@link #runAll} runs everything on the caller's thread. */
   public static final Workers NONE = new Workers(0, task -> {});
 
   /**
@@ -32,23 +31,43 @@ public record Workers(int threads, Executor executor) {
   }
 
   /**
-   * Like {@link Parallel#map}, on this pool. The caller takes every item that no other thread has
-   * begun, so this also ends if the pool is busy or closed, or runs in virtual time on the caller's
-   * thread.
+   * Runs all tasks, and then throws the failure of the first in the list that has failed. The
+   * caller runs every task that no other thread has begun, so this also ends if the pool is busy or
+   * closed, or runs in virtual time on the caller's thread.
    */
-  public <T, R> List<R> map(List<T> items, Function<T, R> function) {
-    Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-    var results = Parallel.submit(items, function, tasks::add);
+  public void runAll(List<? extends Runnable> tasks) {
+    Throwable[] failures = new Throwable[tasks.size()];
+    AtomicInteger next = new AtomicInteger();
+    AtomicInteger left = new AtomicInteger(failures.length);
+    CompletableFuture<Void> done = new CompletableFuture<>();
     Runnable work =
         () -> {
-          for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
-            task.run();
+          for (int i = next.getAndIncrement(); i < failures.length; i = next.getAndIncrement()) {
+            try {
+              tasks.get(i).run();
+            } catch (RuntimeException | Error e) {
+              // Failure policy: the caller gets it, as if it had run the task itself.
+              failures[i] = e;
+            } finally {
+              if (left.decrementAndGet() == 0) {
+                done.complete(null);
+              }
+            }
           }
         };
-    for (int helpers = Math.min(threads, items.size()) - 1; helpers > 0; helpers--) {
+    for (int helpers = Math.min(threads, failures.length) - 1; helpers > 0; helpers--) {
       executor.execute(work);
     }
     work.run();
-    return Parallel.join(results);
+    if (left.get() > 0) {
+      done.join();
+    }
+    for (Throwable each : failures) {
+      if (each instanceof Error error) {
+        throw error;
+      } else if (each instanceof RuntimeException exception) {
+        throw exception;
+      }
+    }
   }
 }
