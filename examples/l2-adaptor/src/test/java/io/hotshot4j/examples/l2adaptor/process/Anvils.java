@@ -1,16 +1,22 @@
 package io.hotshot4j.examples.l2adaptor.process;
 
+import io.hotshot4j.adaptor.RollupContract;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.ethereum.internal.l1.L1Client;
+import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.examples.contracts.Tools;
+import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.settlement.L1Contracts;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
+import java.net.URI;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Anvil's options for its roles in these tests. */
+/** Anvil in its roles in these tests, and the contracts on it. */
 final class Anvils {
   private Anvils() {}
 
@@ -30,6 +36,18 @@ final class Anvils {
   static L1Contracts contracts(Anvil l1) {
     L1Client client = new L1Client(List.of(l1.rpc()), Scheduler.SYSTEM);
     return L1Contracts.connect(client, Anvil.MNEMONIC, notice -> {});
+  }
+
+  static EthereumAddress deployLightClient(Anvil l1, Genesis genesis, List<URI> members)
+      throws IOException, InterruptedException {
+    return EthereumAddress.parse(contracts(l1).deployLightClient(Membership.of(genesis), members));
+  }
+
+  static EthereumAddress deployRollup(Anvil l1, Genesis genesis, EthereumAddress lightClient)
+      throws IOException, InterruptedException {
+    return EthereumAddress.parse(
+        RollupContract.deploy(
+            contracts(l1), genesis.hash(), Wallet.CHAIN, 1, lightClient.toString()));
   }
 
   static Anvil with(String... options) throws IOException, InterruptedException {

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.adaptor.RollupContract;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.ethereum.internal.http.JsonRpc;
 import io.hotshot4j.ethereum.internal.l1.BatchWriter;
@@ -33,7 +32,6 @@ import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.ProxyProvider;
 import io.hotshot4j.harness.ProxyProvider.Fault;
 import io.hotshot4j.settlement.Ethereum;
-import io.hotshot4j.settlement.L1Contracts;
 import io.hotshot4j.settlement.LightClientCalls;
 import java.io.IOException;
 import java.net.URI;
@@ -182,14 +180,8 @@ class BatchWriterTest {
 
   @Test
   void statesOfTwoWriters() throws Exception {
-    L1Contracts contracts = Anvils.contracts(chain);
-    EthereumAddress lightClient =
-        EthereumAddress.parse(
-            contracts.deployLightClient(Membership.of(hotshot.genesis()), List.of()));
-    rollup =
-        EthereumAddress.parse(
-            RollupContract.deploy(
-                contracts, hotshot.genesis().hash(), Wallet.CHAIN, 1, lightClient.toString()));
+    EthereumAddress lightClient = Anvils.deployLightClient(chain, hotshot.genesis(), List.of());
+    rollup = Anvils.deployRollup(chain, hotshot.genesis(), lightClient);
     BatchWriter other = writer(1, chain.url());
     tryEverything(writer(0, provider.url(), chain.url()), 0);
     other.close();
@@ -208,14 +200,8 @@ class BatchWriterTest {
   void aForcedSequencerIsHeldUntilItHasReadTheWritersLightClient() throws Exception {
     hotshot = closing(HotshotNetwork.single(directory.resolve("single"), Availability.ALL));
     client = closing(HotShotClient.of(hotshot.genesis(), hotshot.addresses(0)));
-    L1Contracts contracts = Anvils.contracts(chain);
-    EthereumAddress lightClient =
-        EthereumAddress.parse(
-            contracts.deployLightClient(Membership.of(hotshot.genesis()), List.of()));
-    rollup =
-        EthereumAddress.parse(
-            RollupContract.deploy(
-                contracts, hotshot.genesis().hash(), Wallet.CHAIN, 1, lightClient.toString()));
+    EthereumAddress lightClient = Anvils.deployLightClient(chain, hotshot.genesis(), List.of());
+    rollup = Anvils.deployRollup(chain, hotshot.genesis(), lightClient);
     long height = order();
     try (BatchWriter writer = writer(0, chain.url())) {
       Eventually.until("it is written", () -> writer.writtenUntil() > height);

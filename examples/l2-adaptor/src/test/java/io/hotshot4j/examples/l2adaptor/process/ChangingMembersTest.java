@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.hotshot4j.adaptor.RollupContract;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
@@ -32,7 +31,6 @@ import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.node.members.Seat;
-import io.hotshot4j.settlement.L1Contracts;
 import io.hotshot4j.settlement.types.FinalizedState;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -66,13 +64,8 @@ class ChangingMembersTest {
       Genesis genesis = hotshot.genesis();
       List<URI> urls = new ArrayList<>(hotshot.addresses(0));
       EthereumCommittee founders = EthereumCommittee.of(genesis).orElseThrow();
-      L1Contracts contracts = Anvils.contracts(l1);
-      EthereumAddress lightClient =
-          EthereumAddress.parse(contracts.deployLightClient(Membership.of(genesis), urls));
-      EthereumAddress rollup =
-          EthereumAddress.parse(
-              RollupContract.deploy(
-                  contracts, genesis.hash(), Wallet.CHAIN, 1, lightClient.toString()));
+      EthereumAddress lightClient = Anvils.deployLightClient(l1, genesis, urls);
+      EthereumAddress rollup = Anvils.deployRollup(l1, genesis, lightClient);
 
       change(hotshot, List.of(0, 1, 2, 3), List.of(4, 5, 6, 7));
       change(hotshot, List.of(4, 5, 6, 7), List.of(5, 6, 7, 8));
@@ -110,10 +103,7 @@ class ChangingMembersTest {
               founders,
               List.of(hotshot.key(0), hotshot.key(1), hotshot.key(2)));
       assertThrows(RpcErrorException.class, () -> call(l1, lightClient, update));
-      call(
-          l1,
-          EthereumAddress.parse(contracts.deployLightClient(Membership.of(genesis), urls)),
-          update); // Still in epoch 1.
+      call(l1, Anvils.deployLightClient(l1, genesis, urls), update); // Still in epoch 1.
 
       EthereumAddress later = deploy(l1, hotshot.address(8), genesis);
       assertEquals(3, read(l1, later, "newest()"));

@@ -11,7 +11,6 @@ import io.hotshot4j.adaptor.internal.Identity;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.client.NamespaceStream;
 import io.hotshot4j.client.OrderedTransaction;
@@ -46,7 +45,6 @@ import io.hotshot4j.harness.ProxyProvider;
 import io.hotshot4j.harness.ProxyProvider.Fault;
 import io.hotshot4j.program.internal.http.TrustedProxies;
 import io.hotshot4j.program.internal.text.JsonTrees;
-import io.hotshot4j.settlement.L1Contracts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -324,10 +322,7 @@ class SetupTest {
     if (phase == 1) {
       arguments.address(EthereumAddress.ZERO).address(DEPLOYER.address());
     } else {
-      L1Contracts contracts = Anvils.contracts(l1);
-      arguments.address(
-          EthereumAddress.parse(
-              contracts.deployLightClient(Membership.of(hotshot.genesis()), List.of())));
+      arguments.address(Anvils.deployLightClient(l1, hotshot.genesis(), List.of()));
       arguments.address(EthereumAddress.ZERO);
     }
     try (InputStream code =
