@@ -141,6 +141,11 @@ final class BuildSizeLimiter {
     return Math.min(MIN_TARGET_NANOS + 2 * validations.lastNanos, allowedNanos);
   }
 
+  /** Returns the time for a turn's drafts. It adds the fixed cost of 4 calls to the target. */
+  long searchNanos() {
+    return Math.min(targetNanos() + 4 * validations.fixedNanos, allowedNanos);
+  }
+
   /** Returns the most transactions to pass to the application's {@code build} for a block. */
   int limit(Effect.Build build) {
     allowedNanos = build.budgetNanos() / 3;

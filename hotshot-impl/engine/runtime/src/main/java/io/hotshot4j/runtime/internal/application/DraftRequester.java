@@ -41,11 +41,6 @@ final class DraftRequester {
   /** The most transactions that are logged as skipped within 10 s. */
   static final int MAX_NAMED = 100;
 
-  /**
-   * A turn has up to this many drafts of fresh transactions even if they exceed its target time.
-   */
-  private static final int FRESH_DRAFTS = 3;
-
   /** The time that a view is assumed to lose if its block is not certified. */
   private static final long FAILED_VIEW_NANOS = 1_000_000_000L;
 
@@ -203,7 +198,8 @@ final class DraftRequester {
     private boolean isDisputed;
     private boolean awaitsCertificate;
     private int drafts;
-    private int freshDrafts;
+    private boolean hasTriedFresh;
+    private int maxAfterFailure = Integer.MAX_VALUE;
     private long spentNanos;
 
     Turn(Effect.Build effect, int maxTransactions, int maxPayloadBytes, Target target) {
@@ -213,7 +209,7 @@ final class DraftRequester {
       this.target = target;
       factor = 2L * target.leaders();
       candidates = target.select(Math.min(maxCount(), maxTransactions));
-      targetNanos = size.targetNanos();
+      targetNanos = size.searchNanos();
     }
 
     private int maxCount() {
@@ -227,7 +223,7 @@ final class DraftRequester {
      */
     private int rank(Group group) {
       if (group == Group.FRESH) {
-        return freshDrafts > 0 || 2 * spentNanos >= targetNanos ? 6 : 3;
+        return hasTriedFresh || 2 * spentNanos >= targetNanos ? 6 : 3;
       }
       int rank = group.isRetry() ? 1 : 2;
       return nanoTime.getAsLong() - shareNanos >= 0 ? 3 + rank : hasFresh ? 0 : rank;
@@ -238,7 +234,7 @@ final class DraftRequester {
       // The size limit suits a whole turn. After a slow failure, a draft of that size would be
       // late.
       double left = 1 - Math.min(0.75, 1.5 * spentNanos / effect.budgetNanos());
-      int count = (int) Math.ceil(maxCount() * left);
+      int count = (int) Math.min(maxAfterFailure, Math.ceil(maxCount() * left));
       var offer =
           new BuildTransactionOffer(
               suspects, this::rank, passed, count, pool.window().wantedBytes());
@@ -255,7 +251,7 @@ final class DraftRequester {
       if (draft instanceof Failed || !culprits.isEmpty()) {
         charge(Math.min(nanos, spentNanos - targetNanos));
       }
-      freshDrafts += tried == Group.FRESH ? 1 : 0;
+      hasTriedFresh |= tried == Group.FRESH;
       boolean goesOn = !added.isEmpty();
       if (draft instanceof Built built) {
         goesOn &= onBuilt(offer, built, culprits);
@@ -277,7 +273,6 @@ final class DraftRequester {
               || offer.waiting().stream().anyMatch(it -> it != Group.DUE));
       boolean owesFresh =
           !hasFresh
-              && freshDrafts < FRESH_DRAFTS
               && (tried == Group.FRESH ? added.size() > 1 : offer.waiting().contains(Group.FRESH));
       if (goesOn
           && (spentNanos + nanos < targetNanos || owesFresh)
@@ -349,13 +344,16 @@ final class DraftRequester {
       }
       if (failed.size() > 1) {
         // Without time for a search, the newer half stays fresh. A bad transaction is usually
-        // older, because earlier leaders have left it out.
+        // older, because earlier leaders have left it out. The next draft is no larger than that
+        // half, so that one succeeds in this turn even if a backlog has several bad ones.
         boolean halves =
             tried == Group.FRESH
                 && failure.isSpecific()
                 && !isDisputed
                 && (nanos + size.validations.lastNanos) * 4 > targetNanos;
-        suspects.onFailed(failed.subList(0, failed.size() / (halves ? 2 : 1)), tried, isDisputed);
+        int count = failed.size() / (halves ? 2 : 1);
+        maxAfterFailure = halves ? passed.size() + failed.size() - count : maxAfterFailure;
+        suspects.onFailed(failed.subList(0, count), tried, isDisputed);
       } else if (suspects.onFailedAlone(first, 4 * factor * nanos, isDisputed)) {
         pool.onBlamed(failed.get(0));
         context.onSkipped().accept(first);

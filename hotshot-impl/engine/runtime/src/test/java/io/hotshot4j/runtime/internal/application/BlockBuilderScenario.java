@@ -61,6 +61,7 @@ abstract class BlockBuilderScenario {
   final EmptyBlocksAfterDaFailure attempts = new EmptyBlocksAfterDaFailure(Duration.ZERO, () -> 0);
   Optional<NextEpoch> end = Optional.empty();
   long now = START;
+  long budgetNanos = 1_000_000_000L;
   View view = new View(1);
   Hash initial = INITIAL;
 
@@ -118,7 +119,7 @@ abstract class BlockBuilderScenario {
 
   BlockBuilder.Job job() {
     return builder.job(
-        new Effect.Build(view, parent().block(), 1_000_000_000),
+        new Effect.Build(view, parent().block(), budgetNanos),
         built -> answers.add(((Input.Built) built.input()).header()));
   }
 

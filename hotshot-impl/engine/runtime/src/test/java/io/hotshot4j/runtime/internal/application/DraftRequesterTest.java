@@ -367,7 +367,7 @@ class DraftRequesterTest extends BlockBuilderScenario {
           List<Transaction> offer = stamp.withoutUndecided(own);
           sizes.add(offer.size());
           if (offer.contains(own.get(0))) {
-            now += 250;
+            now += 400;
             throw new IllegalArgumentException("malformed");
           }
           return offer;
@@ -376,7 +376,36 @@ class DraftRequesterTest extends BlockBuilderScenario {
 
     turn();
 
-    assertEquals(List.of(64, 40), sizes);
+    assertEquals(List.of(64, 22), sizes);
+  }
+
+  @Test
+  void aBacklogWithSeveralSlowFailuresYieldsTransactionsInTheFirstTurn() {
+    budgetNanos = 15_000_000_000L;
+    List<Transaction> all = submit(64, 0);
+    List<Transaction> bad = List.of(all.get(5), all.get(40), all.get(50));
+    throwOn(
+        offer -> {
+          now += 10L * offer.size();
+          return !Collections.disjoint(offer, bad);
+        });
+
+    assertEquals(all.subList(56, 64), turn());
+    assertEquals(List.of(64, 32, 16, 8), offers);
+  }
+
+  @Test
+  void aSearchHasTimeForSeveralCallsOfAFixedCost() {
+    budgetNanos = 15_000_000_000L;
+    List<Transaction> all = submit(8, 0);
+    builder.drafts.size.validations.add(1, 400_000_000L);
+    throwOn(
+        offer -> {
+          now += 400;
+          return offer.contains(all.get(3));
+        });
+
+    assertEquals(without(all, all.subList(3, 4)), Set.copyOf(turns(2)));
   }
 
   @Test
