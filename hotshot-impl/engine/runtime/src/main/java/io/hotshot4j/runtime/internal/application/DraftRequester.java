@@ -185,7 +185,7 @@ final class DraftRequester {
     private final Target target;
     private final List<Transaction> candidates;
     private final long beganNanos = nanoTime.getAsLong();
-    private final long targetNanos;
+    private final long searchNanos;
 
     /** The inverse of this leader's share of the time. All leaders together get half of it. */
     private final long factor;
@@ -209,7 +209,7 @@ final class DraftRequester {
       this.target = target;
       factor = 2L * target.leaders();
       candidates = target.select(Math.min(maxCount(), maxTransactions));
-      targetNanos = size.searchNanos();
+      searchNanos = size.searchNanos();
     }
 
     private int maxCount() {
@@ -223,7 +223,7 @@ final class DraftRequester {
      */
     private int rank(Group group) {
       if (group == Group.FRESH) {
-        return hasTriedFresh || 2 * spentNanos >= targetNanos ? 6 : 3;
+        return hasTriedFresh || 2 * spentNanos >= searchNanos ? 6 : 3;
       }
       int rank = group.isRetry() ? 1 : 2;
       return nanoTime.getAsLong() - shareNanos >= 0 ? 3 + rank : hasFresh ? 0 : rank;
@@ -249,7 +249,7 @@ final class DraftRequester {
       List<Transaction> culprits = onNamed(offer, nanos);
       spentNanos += nanos;
       if (draft instanceof Failed || !culprits.isEmpty()) {
-        charge(Math.min(nanos, spentNanos - targetNanos));
+        charge(Math.min(nanos, spentNanos - searchNanos));
       }
       hasTriedFresh |= tried == Group.FRESH;
       boolean goesOn = !added.isEmpty();
@@ -275,7 +275,7 @@ final class DraftRequester {
           !hasFresh
               && (tried == Group.FRESH ? added.size() > 1 : offer.waiting().contains(Group.FRESH));
       if (goesOn
-          && (spentNanos + nanos < targetNanos || owesFresh)
+          && (spentNanos + nanos < searchNanos || owesFresh)
           && drafts < MAX_DRAFTS
           && nanoTime.getAsLong() - beganNanos < effect.budgetNanos() * 2 / 3) {
         later(this::offer);
@@ -284,7 +284,7 @@ final class DraftRequester {
       }
     }
 
-    /** Makes suspects wait, because a failure has exceeded the turn's target by this time. */
+    /** Makes suspects wait, because a failure has exceeded the turn's search time by this much. */
     private void charge(long nanos) {
       if (nanos > 0) {
         shareNanos = nanoTime.getAsLong() + factor * Math.min(nanos, effect.budgetNanos() / 3);
@@ -318,7 +318,7 @@ final class DraftRequester {
       isDisputed = suspects.onPassed(without(offer.added(), culprits), built.payload());
       ownTransactions = count - BuildSizeLimiter.countUsed(passed, built.payload());
       onSuccess(count);
-      charge(isDisputed ? targetNanos : 0);
+      charge(isDisputed ? searchNanos : 0);
       // Nothing is added to disputed transactions, because only the votes can make them fail.
       return !isDisputed && !offer.isCut() && offer.waiting().stream().anyMatch(it -> rank(it) > 0);
     }
@@ -350,7 +350,7 @@ final class DraftRequester {
             tried == Group.FRESH
                 && failure.isSpecific()
                 && !isDisputed
-                && (nanos + size.validations.lastNanos) * 4 > targetNanos;
+                && (nanos + size.validations.lastNanos) * 4 > searchNanos;
         int count = failed.size() / (halves ? 2 : 1);
         maxAfterFailure = halves ? passed.size() + failed.size() - count : maxAfterFailure;
         suspects.onFailed(failed.subList(0, count), tried, isDisputed);
