@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
@@ -45,21 +46,31 @@ public final class PathPrefetcher {
 
   /**
    * Loads the remaining paths, and returns the trie after these writes, like {@link Trie#with}. The
-   * workers help with hashing, but never read from storage or use its cache.
+   * workers help with hashing, but never read from storage, so that a slow or failing database
+   * cannot occupy them.
    */
   public Trie with(
       SortedMap<Bytes, Optional<Bytes>> writes, Consumer<SubtreeRef> replaced, Workers workers) {
     loadWaiting();
-    var merge =
-        new ParallelMerge(
-            new Trie(this::load, trie.root()), new Trie(this::requireHeld, trie.root()), workers);
-    return new Trie(trie.nodes(), merge.with(writes, replaced).root());
+    if (workers.threads() > 1) {
+      try {
+        List<SubtreeRef> gone = new ArrayList<>();
+        SubtreeRef root =
+            new Trie(this::requireInMemory, trie.root())
+                .merge(trie.root(), 0, new ArrayList<>(writes.entrySet()), gone::add, workers);
+        gone.forEach(replaced);
+        return new Trie(trie.nodes(), root);
+      } catch (NoSuchElementException e) {
+        // A node has been saved and evicted from the cache since the prefetch, so merge here.
+      }
+    }
+    return new Trie(trie.nodes(), new Trie(this::load, trie.root()).with(writes, replaced).root());
   }
 
-  /** Returns a node without changing anything, so several threads may call this at once. */
-  private TrieNode requireHeld(SubtreeRef ref) {
-    TrieNode node = ref.unsaved();
-    return Optional.ofNullable(node != null ? node : held.get(ref.hash())).orElseThrow();
+  /** Returns a node without adding to {@code held}, so several threads may call this at once. */
+  private TrieNode requireInMemory(SubtreeRef ref) {
+    TrieNode node = ref.unsaved() == null ? held.get(ref.hash()) : null;
+    return Optional.ofNullable(node != null ? node : trie.nodes().inMemory(ref)).orElseThrow();
   }
 
   private TrieNode load(SubtreeRef ref) {

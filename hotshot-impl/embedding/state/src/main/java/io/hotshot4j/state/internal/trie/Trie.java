@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Sha256;
+import io.hotshot4j.support.internal.thread.Workers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,12 @@ import org.jspecify.annotations.Nullable;
 
 /** One immutable version of a sorted map. Its shape depends only on its content. */
 public record Trie(TrieNodeLoader nodes, @Nullable SubtreeRef root) {
+  /** With fewer writes in a subtree, waking other threads costs more than it saves. */
+  static final int MIN_PARALLEL_WRITES = 128;
+
+  /** Deeper subtrees are merged on one thread, which needs less stack. In nibbles. */
+  private static final int MAX_PARALLEL_DEPTH = 64;
+
   /** Returns the commitment to the content and its total size. */
   public Hash commitment() {
     return Sha256.hash(header(root));
@@ -68,30 +75,20 @@ public record Trie(TrieNodeLoader nodes, @Nullable SubtreeRef root) {
    * @param replaced receives the nodes of this version that are not in the new one
    */
   public Trie with(SortedMap<Bytes, Optional<Bytes>> writes, Consumer<SubtreeRef> replaced) {
-    return new Trie(nodes, merge(root, 0, new ArrayList<>(writes.entrySet()), replaced, null));
-  }
-
-  /** Has the arguments and the result of {@link #merge}. */
-  interface ChildMerge {
-    @Nullable SubtreeRef merge(
-        @Nullable SubtreeRef old,
-        int known,
-        List<Map.Entry<Bytes, Optional<Bytes>>> writes,
-        Consumer<SubtreeRef> replaced);
+    return new Trie(
+        nodes, merge(root, 0, new ArrayList<>(writes.entrySet()), replaced, Workers.NONE));
   }
 
   /**
-   * Applies sorted writes to a subtree. All their keys share {@code known} nibbles.
-   *
-   * @param below merges each child that has writes, in the order of their keys; null for this
-   *     method
+   * Applies sorted writes to a subtree. All their keys share {@code known} nibbles. The workers use
+   * the loader too, but only the calling thread calls {@code replaced}.
    */
   @Nullable SubtreeRef merge(
       @Nullable SubtreeRef old,
       int known,
       List<Map.Entry<Bytes, Optional<Bytes>>> writes,
       Consumer<SubtreeRef> replaced,
-      @Nullable ChildMerge below) {
+      Workers workers) {
     if (writes.isEmpty()) {
       return old;
     }
@@ -112,31 +109,52 @@ public record Trie(TrieNodeLoader nodes, @Nullable SubtreeRef root) {
           .map(value -> SubtreeRef.to(TrieNode.leaf(first, value)))
           .orElse(null);
     }
-    int slots = 0;
-    List<SubtreeRef> children = new ArrayList<>();
+    @Nullable SubtreeRef[] bySlot = new SubtreeRef[TrieNode.SLOTS];
+    List<Runnable> tasks = new ArrayList<>();
+    List<List<SubtreeRef>> replacedByTask = new ArrayList<>();
     for (int slot = 0, from = 0; slot < TrieNode.SLOTS; slot++) {
       int until = from;
       while (until < writes.size() && TrieNode.slot(writes.get(until).getKey(), depth) == slot) {
         until++;
       }
-      SubtreeRef child = part(old, node, depth, slot);
+      bySlot[slot] = part(old, node, depth, slot);
       if (until > from) {
+        int at = slot;
+        int below = depth + 1;
         var own = writes.subList(from, until);
-        child =
-            below == null
-                ? merge(child, depth + 1, own, replaced, null)
-                : below.merge(child, depth + 1, own, replaced);
-      }
-      if (child != null) {
-        slots |= 1 << slot;
-        children.add(child);
+        if (workers.threads() > 1
+            && writes.size() >= MIN_PARALLEL_WRITES
+            && known < MAX_PARALLEL_DEPTH) {
+          List<SubtreeRef> gone = new ArrayList<>();
+          replacedByTask.add(gone);
+          tasks.add(() -> bySlot[at] = merge(bySlot[at], below, own, gone::add, workers));
+        } else {
+          bySlot[at] = merge(bySlot[at], below, own, replaced, workers);
+        }
       }
       from = until;
+    }
+    if (!tasks.isEmpty()) {
+      workers.runAll(tasks);
+      replacedByTask.forEach(gone -> gone.forEach(replaced));
+    }
+    return branch(first, depth, bySlot);
+  }
+
+  /** Returns the subtree with these children. A single child needs no branch above it. */
+  private static @Nullable SubtreeRef branch(Bytes path, int depth, @Nullable SubtreeRef[] bySlot) {
+    int slots = 0;
+    List<SubtreeRef> children = new ArrayList<>();
+    for (int slot = 0; slot < bySlot.length; slot++) {
+      if (bySlot[slot] != null) {
+        slots |= 1 << slot;
+        children.add(bySlot[slot]);
+      }
     }
     if (children.size() < 2) {
       return children.isEmpty() ? null : children.get(0);
     }
-    return SubtreeRef.to(TrieNode.branch(first, depth, slots, children));
+    return SubtreeRef.to(TrieNode.branch(path, depth, slots, children));
   }
 
   /**

@@ -19,8 +19,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -42,6 +44,13 @@ class ParallelMergeProperties {
     final Map<Hash, TrieNode> records = new ConcurrentHashMap<>();
     final Thread owner = Thread.currentThread();
     @Nullable RuntimeException failure;
+    boolean isCached;
+
+    @Override
+    public @Nullable TrieNode inMemory(SubtreeRef ref) {
+      TrieNode node = ref.unsaved();
+      return node == null && isCached ? records.get(ref.hash()) : node;
+    }
 
     @Override
     public TrieNode load(SubtreeRef ref) {
@@ -110,6 +119,7 @@ class ParallelMergeProperties {
       Trie expected = trie.with(writes, expectedGone::add);
       SubtreeRef root = trie.root();
       int flush = random.nextInt(4);
+      storage.isCached = random.nextBoolean();
       storage.flush(flush == 0 ? root : null);
       PathPrefetcher prefetcher = prefetch(trie, writes);
       storage.flush(flush == 1 ? root : null);
@@ -151,13 +161,48 @@ class ParallelMergeProperties {
 
   @Example
   void onlyALargeBlockUsesThePoolAndItNeedNotRun() {
-    for (int count : List.of(ParallelMerge.MIN_WRITES - 1, ParallelMerge.MIN_WRITES)) {
+    for (int count : List.of(Trie.MIN_PARALLEL_WRITES - 1, Trie.MIN_PARALLEL_WRITES)) {
       List<Runnable> queued = new ArrayList<>();
       Trie empty = new Trie(new Storage(), null);
       var writes = writes(new Random(1), count, 0);
       Trie next = prefetch(empty, writes).with(writes, none -> {}, new Workers(16, queued::add));
       assertEquals(empty.with(writes, none -> {}).commitment(), next.commitment());
-      assertEquals(count < ParallelMerge.MIN_WRITES, queued.isEmpty());
+      assertEquals(count < Trie.MIN_PARALLEL_WRITES, queued.isEmpty());
+    }
+  }
+
+  @Example
+  void nodesThatAFlushHasMovedToTheCacheAreMergedInParallel() {
+    Storage storage = new Storage();
+    var writes = writes(new Random(1), 500, 0);
+    Trie trie = new Trie(storage, null).with(writes, none -> {});
+    PathPrefetcher prefetcher = prefetch(trie, writes);
+    storage.flush(trie.root());
+    storage.isCached = true;
+    List<Runnable> queued = new ArrayList<>();
+    Trie next = prefetcher.with(writes, none -> {}, new Workers(2, queued::add));
+    assertEquals(trie.commitment(), next.commitment());
+    assertFalse(queued.isEmpty());
+  }
+
+  @Example
+  void theDeepestTrieNeedsOnlyASmallStack() {
+    SortedMap<Bytes, Optional<Bytes>> writes = new TreeMap<>();
+    for (int length = 1; length <= TrieNode.MAX_KEY_BYTES; length++) {
+      int count = length == TrieNode.MAX_KEY_BYTES ? 256 : 17;
+      for (int last = 0; last < count; last++) {
+        byte[] key = new byte[length];
+        key[length - 1] = (byte) last;
+        writes.put(Bytes.wrap(key), Optional.of(Bytes.EMPTY));
+      }
+    }
+    Executor smallStack = task -> new Thread(null, task, "merge", 512 << 10).start();
+    Trie empty = new Trie(new Storage(), null);
+    Hash expected = empty.with(writes, none -> {}).commitment();
+    for (Workers workers : List.of(new Workers(2, task -> {}), new Workers(16, pool))) {
+      PathPrefetcher prefetcher = prefetch(empty, writes);
+      Supplier<Trie> merge = () -> prefetcher.with(writes, none -> {}, workers);
+      assertEquals(expected, CompletableFuture.supplyAsync(merge, smallStack).join().commitment());
     }
   }
 
