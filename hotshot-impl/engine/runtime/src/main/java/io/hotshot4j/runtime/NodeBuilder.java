@@ -141,9 +141,9 @@ public final class NodeBuilder {
   }
 
   /**
-   * Sets the most threads that run the tasks of {@link io.hotshot4j.api.app.Screening#prepare},
-   * such as verifying a block's signatures. Half as many others check forwarded transactions. They
-   * start under load, and end when idle. A greater {@link NodeOptions#verifyThreads} overrides it.
+   * Sets how many threads run the tasks of {@link io.hotshot4j.api.app.Screening#prepare}, such as
+   * verifying a block's signatures. Half as many others check forwarded transactions. A greater
+   * {@link NodeOptions#verifyThreads} overrides it.
    *
    * @param threads from 1 to 64, or 0 (the default) for one per processor, up to 32
    */

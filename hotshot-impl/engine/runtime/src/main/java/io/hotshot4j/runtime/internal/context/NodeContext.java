@@ -13,7 +13,6 @@ import io.hotshot4j.runtime.internal.event.EventStream;
 import io.hotshot4j.runtime.internal.event.StepTimer;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
-import io.hotshot4j.runtime.internal.lane.WorkerPool;
 import io.hotshot4j.runtime.internal.net.OutboundSender;
 import io.hotshot4j.runtime.internal.payload.PayloadAssignment;
 import io.hotshot4j.runtime.internal.record.ParentLeafLookup;
@@ -23,12 +22,15 @@ import io.hotshot4j.support.internal.thread.Workers;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Topic;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 
 /** The objects that all parts of one node share. Created before the storage is read. Any thread. */
 public record NodeContext(
@@ -198,11 +200,14 @@ public record NodeContext(
     return lane;
   }
 
-  /** Starts a pool of up to this many threads, which is closed when the node ends. */
+  /** Starts a pool of this many threads, which is closed when the node ends. */
   public Workers workers(String name, int threads) {
-    WorkerPool pool = new WorkerPool(scheduling, name, threads, this::fail);
-    onClose(pool::close);
-    return new Workers(threads, pool);
+    List<Lane> lanes = new CopyOnWriteArrayList<>();
+    onClose(() -> lanes.forEach(Lane::close));
+    while (lanes.size() < threads) {
+      lanes.add(scheduling.lane(name, this::fail));
+    }
+    return Workers.of(lanes.stream().<Executor>map(lane -> lane::execute).toList());
   }
 
   /** Logs a step, and during the start also tells the host that the node waits for it. */

@@ -1,7 +1,10 @@
 package io.hotshot4j.support.internal.thread;
 
+import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -28,6 +31,34 @@ public record Workers(int threads, Executor executor) {
      * @param spare for work that nothing waits for; {@link #NONE} with few processors
      */
     void use(Workers blocks, Workers forwards, Workers spare);
+  }
+
+  /** Returns a pool whose serial executors share one queue, so a blocked task delays no other. */
+  public static Workers of(List<Executor> lanes) {
+    return new Workers(
+        lanes.size(),
+        new SharedQueue(new ConcurrentLinkedDeque<>(), new ConcurrentLinkedDeque<>(lanes)));
+  }
+
+  private record SharedQueue(Deque<Runnable> tasks, Deque<Executor> idle) implements Executor {
+    @Override
+    public void execute(Runnable task) {
+      tasks.add(task);
+      dispatch();
+    }
+
+    /** Gives an idle lane the next task. Called after each addition to either queue. */
+    private void dispatch() {
+      Executor lane = tasks.isEmpty() ? null : idle.poll();
+      if (lane != null) {
+        lane.execute(
+            () -> {
+              Optional.ofNullable(tasks.poll()).ifPresent(Runnable::run);
+              idle.push(lane);
+              dispatch();
+            });
+      }
+    }
   }
 
   /**

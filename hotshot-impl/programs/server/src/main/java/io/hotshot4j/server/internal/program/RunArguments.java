@@ -96,7 +96,7 @@ final class RunArguments {
       paramLabel = "COUNT",
       converter = WorkerThreads.class,
       description =
-          "Most threads that verify and hash a block, from 1 to 64. From 8 on, the node also reads"
+          "Threads that verify and hash a block, from 1 to 64. From 8 on, the node also reads"
               + " state ahead. [default: one per processor, up to 32]")
   int workerThreads;
 
