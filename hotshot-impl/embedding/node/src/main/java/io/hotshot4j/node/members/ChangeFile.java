@@ -2,6 +2,7 @@ package io.hotshot4j.node.members;
 
 import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
@@ -44,6 +45,10 @@ import org.jspecify.annotations.Nullable;
 /** The JSON files that operators exchange: a change, and the entry of a new member. */
 public final class ChangeFile {
   private static final int MAX_LENGTH = 16 << 20;
+
+  /** Enough JSON values for two of the largest committees, and an approval from each member. */
+  private static final int MAX_VALUES = 16 * Committee.MAX_MEMBERS;
+
   private static final Set<String> FIELDS =
       Set.of(
           "genesis",
@@ -200,7 +205,7 @@ public final class ChangeFile {
         throw new IllegalArgumentException(
             text.isEmpty() ? "it is empty" : "it does not begin with '{', as a JSON object must");
       }
-      return parser.apply(Json.parseStrictly(text));
+      return parser.apply(Json.parseStrictly(text, MAX_VALUES));
     } catch (IOException e) {
       throw new ChangeException("cannot read " + file + ": " + FailureText.describe(e), e);
     } catch (ChangeException e) {
@@ -275,7 +280,7 @@ public final class ChangeFile {
    */
   public static Roster parseMembers(String json) {
     return roster(
-        new JsonFileFieldReader(Json.parseStrictly(json), "the text"),
+        new JsonFileFieldReader(Json.parseStrictly(json, MAX_VALUES), "the text"),
         "members",
         Ed25519.verifier());
   }

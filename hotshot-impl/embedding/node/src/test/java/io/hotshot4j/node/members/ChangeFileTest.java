@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Change files as people save them, and the warnings about a proposal. */
@@ -71,6 +72,16 @@ class ChangeFileTest {
             text.substring(0, text.indexOf("\"approvals\"")) + "\"approvals\" : 1 }",
             text + "{}")) {
       assertEquals("invalid_change", assertThrows(ChangeException.class, () -> read(bad)).code());
+    }
+  }
+
+  @Test
+  void moreValuesThanAnyChangeHasAreRefused() {
+    String many = "{\"members\": [" + "{},".repeat(100_000) + "{}]}";
+    for (Executable reading :
+        List.<Executable>of(() -> read(many), () -> ChangeFile.parseMembers(many))) {
+      var failure = assertThrows(RuntimeException.class, reading);
+      assertTrue(String.valueOf(failure.getMessage()).contains("Too large"), failure::toString);
     }
   }
 
