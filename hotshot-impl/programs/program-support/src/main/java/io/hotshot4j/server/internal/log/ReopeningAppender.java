@@ -37,11 +37,12 @@ final class ReopeningAppender extends RollingFileAppender<ILoggingEvent> {
 
   @Override
   protected void subAppend(ILoggingEvent event) {
-    if (followsName && !opened.equals(named())) {
+    // There is no stream if a rotation has closed the old file and failed to open the new one.
+    if (getOutputStream() == null || (followsName && !opened.equals(named()))) {
       try {
         reopen();
       } catch (IOException e) {
-        // The line goes to the previous file, and the next line tries again.
+        // The line goes to the previous file, if there is one, and the next line tries again.
       }
     }
     super.subAppend(event);

@@ -149,11 +149,25 @@ class LogOutputTest {
   }
 
   @Test
+  void aFileThatARotationCouldNotOpenIsTriedAgainAtTheNextLine() throws IOException {
+    Path logs = directory.resolve("logs");
+    open(LogOutput.Format.TEXT, logs.resolve("node.log"));
+    Files.move(logs, directory.resolve("moved"));
+    Files.createFile(logs);
+    appender().rollover();
+    LOG.info("lost");
+    LogOutput.flush();
+    Files.delete(logs);
+    Files.createDirectory(logs);
+    LOG.info("next");
+    LogOutput.flush();
+    assertTrue(Files.readString(logs.resolve("node.log")).contains("next"));
+  }
+
+  @Test
   void withoutSignalsAMovedFileIsNoticedAtTheNextLine() throws IOException {
     Path file = open(LogOutput.Format.TEXT, 1);
-    LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
-    var queue = (LogQueue) context.getLogger("ROOT").iteratorForAppenders().next();
-    ((ReopeningAppender) queue.output()).followName();
+    appender().followName();
     Files.move(file, directory.resolve("moved"));
     LOG.info("next");
     LogOutput.flush();
@@ -171,6 +185,12 @@ class LogOutputTest {
       assertTrue(Files.isSymbolicLink(link), link.toString());
     }
     assertTrue(Files.exists(directory.resolve("real.1")));
+  }
+
+  private static ReopeningAppender appender() {
+    LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+    var queue = (LogQueue) context.getLogger("ROOT").iteratorForAppenders().next();
+    return (ReopeningAppender) queue.output();
   }
 
   private Path open(LogOutput.Format format, int kept) throws IOException {
