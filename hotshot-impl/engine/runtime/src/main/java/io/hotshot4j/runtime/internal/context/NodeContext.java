@@ -21,6 +21,7 @@ import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.thread.Workers;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Topic;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +30,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The objects that all parts of one node share. Created before the storage is read. Any thread. */
 public record NodeContext(
@@ -202,12 +203,20 @@ public record NodeContext(
 
   /** Starts a pool of this many threads, which is closed when the node ends. */
   public Workers workers(String name, int threads) {
-    List<Lane> lanes = new CopyOnWriteArrayList<>();
-    onClose(() -> lanes.forEach(Lane::close));
-    while (lanes.size() < threads) {
-      lanes.add(scheduling.lane(name, this::fail));
+    List<Lane> lanes = new ArrayList<>();
+    AtomicBoolean isClosed = new AtomicBoolean();
+    try {
+      while (lanes.size() < threads) {
+        lanes.add(scheduling.lane(name, this::fail));
+      }
+    } finally {
+      onClose(
+          () -> {
+            isClosed.set(true);
+            lanes.forEach(Lane::close);
+          });
     }
-    return Workers.of(lanes.stream().<Executor>map(lane -> lane::execute).toList());
+    return Workers.of(lanes.stream().<Executor>map(lane -> lane::execute).toList(), isClosed::get);
   }
 
   /** Logs a step, and during the start also tells the host that the node waits for it. */

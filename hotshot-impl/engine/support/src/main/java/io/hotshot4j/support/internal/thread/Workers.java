@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 
 /**
  * A pool of a node's threads. Thread-safe.
@@ -33,14 +34,17 @@ public record Workers(int threads, Executor executor) {
     void use(Workers blocks, Workers forwards, Workers spare);
   }
 
-  /** Returns a pool whose serial executors share one queue, so a blocked task delays no other. */
-  public static Workers of(List<Executor> lanes) {
-    return new Workers(
-        lanes.size(),
-        new SharedQueue(new ConcurrentLinkedDeque<>(), new ConcurrentLinkedDeque<>(lanes)));
+  /**
+   * Returns a pool whose serial executors share one queue, so a blocked task delays no other. Once
+   * it is closed, it drops the tasks that wait.
+   */
+  public static Workers of(List<Executor> lanes, BooleanSupplier isClosed) {
+    Deque<Executor> idle = new ConcurrentLinkedDeque<>(lanes);
+    return new Workers(idle.size(), new SharedQueue(new ConcurrentLinkedDeque<>(), idle, isClosed));
   }
 
-  private record SharedQueue(Deque<Runnable> tasks, Deque<Executor> idle) implements Executor {
+  private record SharedQueue(Deque<Runnable> tasks, Deque<Executor> idle, BooleanSupplier isClosed)
+      implements Executor {
     @Override
     public void execute(Runnable task) {
       tasks.add(task);
@@ -49,6 +53,9 @@ public record Workers(int threads, Executor executor) {
 
     /** Gives an idle lane the next task. Called after each addition to either queue. */
     private void dispatch() {
+      if (isClosed.getAsBoolean()) {
+        tasks.clear();
+      }
       Executor lane = tasks.isEmpty() ? null : idle.poll();
       if (lane != null) {
         lane.execute(

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 class WorkersTest {
   private final Queue<Runnable> first = new ArrayDeque<>();
   private final Queue<Runnable> second = new ArrayDeque<>();
-  private final Workers pool = Workers.of(List.of(first::add, second::add));
+  private boolean isClosed;
+  private final Workers pool = Workers.of(List.of(first::add, second::add), () -> isClosed);
   private final List<Integer> done = new ArrayList<>();
 
   private void add(int... tasks) {
@@ -40,6 +41,17 @@ class WorkersTest {
             });
     drain(first);
     assertEquals(List.of(1, 2, 3, 4, 0), done);
+  }
+
+  @Test
+  void aClosedPoolDropsWaitingAndNewTasks() {
+    pool.executor().execute(() -> isClosed = true);
+    add(1, 2);
+    drain(first);
+    add(3);
+    drain(first);
+    drain(second);
+    assertEquals(List.of(), done);
   }
 
   @Test
