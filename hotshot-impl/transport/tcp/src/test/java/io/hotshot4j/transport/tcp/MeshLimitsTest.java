@@ -33,7 +33,7 @@ class MeshLimitsTest {
 
   private final Networks network = new Networks(3, MIB);
   private final MeshTransport mesh =
-      network.open(network.options(0).withObservers(2), MIB / 4, InetAddress::getAllByName);
+      network.open(network.options(0).withObservers(3), MIB / 4, InetAddress::getAllByName);
   private final Inbox inbox = Inbox.of(mesh);
   private final List<RawPeer> opened = new ArrayList<>();
 
@@ -182,16 +182,26 @@ class MeshLimitsTest {
     inbox.awaitPeers(1, 6);
   }
 
+  /**
+   * Each frame is below the limit, and any two exceed it. Three are needed, because the oldest
+   * frame may grow beyond the limit, and the node may read the connections in any order.
+   */
   @Test
   void incompleteFramesOfNonMembersShareOneLimit() throws Exception {
-    for (int number : new int[] {5, 6}) {
+    List<RawPeer> senders = new ArrayList<>();
+    for (int number : new int[] {5, 6, 7}) {
       join(number, MeshTrafficLane.CONTROL);
-      join(number, MeshTrafficLane.BULK);
+      senders.add(join(number, MeshTrafficLane.BULK));
     }
-    inbox.awaitPeers(5, 6);
-    opened.get(1).write(Arrays.copyOf(claim(MIB), MIB / 7));
-    opened.get(3).write(Arrays.copyOf(claim(MIB), MIB / 7));
-    inbox.await(() -> mesh.status().connected().size() < 2);
+    inbox.awaitPeers(5, 6, 7);
+    try {
+      for (RawPeer sender : senders) {
+        sender.write(Arrays.copyOf(claim(MIB), MIB / 7));
+      }
+    } catch (IOException e) {
+      // The node has closed this connection already.
+    }
+    inbox.await(() -> mesh.status().connected().size() < 3);
   }
 
   /** All connections are decrypted into one array, while an observer's frames wait for time. */
