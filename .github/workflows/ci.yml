@@ -26,7 +26,7 @@ jobs:
           persist-credentials: false
           # The history shows what recent commits affect, and has the previous release.
           fetch-depth: 0
-      # The published jars also run on the newest Java, or on 25 if this step fails.
+      # The published jars also run on the newest Java, unless this step fails.
       - uses: actions/setup-java@v5
         continue-on-error: true
         with:
@@ -35,14 +35,12 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          # The last one builds.
-          java-version: |
-            25
-            17
+          # The last one that is set up builds.
+          java-version: 25
           cache: maven
       - uses: actions/setup-node@v5
         with:
-          node-version: 20
+          node-version: 26
       - uses: actions/cache@v5
         with:
           path: ~/.cache/hotshot4j
@@ -70,7 +68,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - run: |
           examples/demo --background

@@ -75,7 +75,7 @@ launch() {
     java=$JAVA_HOME/bin/java
   fi
   if ! command -v "$java" >/dev/null 2>&1; then
-    say "no java found; install a JDK (17 or later) or set JAVA_HOME"
+    say "no java found; install a JDK (25 or later) or set JAVA_HOME"
     exit 1
   fi
   use_usable_locale

@@ -28,7 +28,7 @@ await() { # DESCRIPTION COMMAND...
   done
 }
 
-javac --release 17 -d classes -cp "$classpath" "$here"/*.java
+javac --release 25 -d classes -cp "$classpath" "$here"/*.java
 [ -n "$anvil" ] || return 0
 HOME=$work "$anvil" --host 127.0.0.1 --port "$port" --slots-in-an-epoch 1 --block-time 0.5 --silent >anvil.log 2>&1 &
 pid[anvil]=$!

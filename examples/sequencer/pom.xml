@@ -193,7 +193,7 @@
         <!-- The launchers start sooner with an archive of the classes that a start takes. They go on without it. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
-        <version>3.1.0</version>
+        <version>3.2.0</version>
         <executions>
           <execution>
             <id>class-archive</id>
@@ -256,7 +256,7 @@
           <plugin>
             <groupId>com.google.cloud.tools</groupId>
             <artifactId>jib-maven-plugin</artifactId>
-            <version>3.5.2</version>
+            <version>3.5.4</version>
             <configuration>
               <from>
                 <image>${jib.from.image}</image>
@@ -295,7 +295,7 @@
         </plugins>
       </build>
       <properties>
-        <jib.from.image>eclipse-temurin:17-jre</jib.from.image>
+        <jib.from.image>eclipse-temurin:25-jre</jib.from.image>
       </properties>
     </profile>
     <profile>

@@ -9,8 +9,8 @@
   <version>1</version>
 
   <properties>
-    <maven.compiler.source>17</maven.compiler.source>
-    <maven.compiler.target>17</maven.compiler.target>
+    <maven.compiler.source>25</maven.compiler.source>
+    <maven.compiler.target>25</maven.compiler.target>
   </properties>
 
   <repositories>
@@ -38,7 +38,7 @@
       <!-- snippet:surefire -->
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
       </plugin>
       <!-- end:surefire -->
       <!-- snippet:shade -->
@@ -73,7 +73,7 @@
         <dependency>
           <groupId>org.jetbrains.kotlin</groupId>
           <artifactId>kotlin-compiler-embeddable</artifactId>
-          <version>2.2.20</version>
+          <version>2.5.0</version>
         </dependency>
       </dependencies>
     </profile>

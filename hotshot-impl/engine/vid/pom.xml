@@ -22,7 +22,7 @@
     <dependency>
       <groupId>org.apache.ozone</groupId>
       <artifactId>hdds-erasurecode</artifactId>
-      <version>1.4.1</version>
+      <version>2.2.2</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>

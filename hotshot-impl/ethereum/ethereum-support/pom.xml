@@ -14,7 +14,7 @@
   <description>Ethereum's encodings, and the HTTP and L1 clients that other modules share.</description>
 
   <properties>
-    <web3j.version>4.13.0</web3j.version>
+    <web3j.version>6.1.0</web3j.version>
   </properties>
 
   <dependencies>

@@ -61,7 +61,7 @@
     <dependency>
       <groupId>org.web3j</groupId>
       <artifactId>crypto</artifactId>
-      <version>4.13.0</version>
+      <version>6.1.0</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>

@@ -29,7 +29,7 @@
     <dependency>
       <groupId>io.nats</groupId>
       <artifactId>jnats</artifactId>
-      <version>2.26.4</version>
+      <version>2.27.0</version>
       <exclusions>
         <exclusion>
           <!-- It has the same packages as the BouncyCastle that hotshot-crypto uses. -->

@@ -76,7 +76,7 @@
     <dependency>
       <groupId>org.conscrypt</groupId>
       <artifactId>conscrypt-openjdk-uber</artifactId>
-      <version>2.5.2</version>
+      <version>2.10.0</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

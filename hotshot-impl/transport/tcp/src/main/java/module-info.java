@@ -6,8 +6,6 @@ module io.hotshot4j.transport.tcp {
   requires io.hotshot4j.vid;
   requires io.hotshot4j.support;
   requires org.slf4j;
-  // Before JDK 22, TLS finds its elliptic curves here.
-  requires jdk.crypto.ec;
 
   // The published jar uses the copy in io.hotshot4j.transport.netty instead.
   requires static io.netty.buffer;

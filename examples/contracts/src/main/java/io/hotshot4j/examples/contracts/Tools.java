@@ -37,14 +37,13 @@ public final class Tools {
         return installed.get();
       }
     }
-    return own.orElseThrow(
-        () ->
-            new IOException(
-                npm.isPresent()
-                    ? "npm installs anvil only with Node.js 20 or later on Linux and macOS; update"
-                        + " Node.js, or install Foundry, so that anvil is on the PATH"
-                    : "npm and anvil are not on the PATH; install Node.js 20 or later with npm,"
-                        + " or Foundry"));
+    return own.orElseThrow(() ->
+        new IOException(
+            npm.isPresent()
+                ? "npm installs anvil only with Node.js 26 or later on Linux and macOS; update"
+                    + " Node.js, or install Foundry, so that anvil is on the PATH"
+                : "npm and anvil are not on the PATH; install Node.js 26 or later with npm,"
+                    + " or Foundry"));
   }
 
   /**
@@ -70,10 +69,8 @@ public final class Tools {
       throws IOException, InterruptedException {
     Path npm =
         onPath("npm", searchPath())
-            .orElseThrow(
-                () ->
-                    new IOException(
-                        "npm is not on the PATH; install Node.js 20 or later with npm"));
+            .orElseThrow(() ->
+                new IOException("npm is not on the PATH; install Node.js 26 or later with npm"));
     new NpmPackageInstaller(cache, npm, owner).install(all);
     return cache.toAbsolutePath();
   }

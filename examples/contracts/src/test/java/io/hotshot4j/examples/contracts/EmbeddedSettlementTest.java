@@ -110,7 +110,7 @@ class EmbeddedSettlementTest {
 
   @Test
   void settlementContinuesAfterAChangeOfMembers(@TempDir Path directory) throws Exception {
-    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 20 or later");
+    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 26 or later");
     List<NodeHome> all =
         IntStream.range(0, 6).mapToObj(i -> NodeHome.of(directory.resolve("node" + i))).toList();
     List<NodeHome> homes = all.subList(0, 4);

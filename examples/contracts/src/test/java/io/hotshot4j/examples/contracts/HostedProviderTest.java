@@ -50,7 +50,7 @@ class HostedProviderTest {
 
   @BeforeEach
   void start() throws Exception {
-    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 20 or later");
+    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 26 or later");
     l1 = new HostedProvider(Tools.anvil(Program.tools()), time, SEED);
     rpc = new JsonRpc(l1.url(), Duration.ofSeconds(30));
     l1.anvil().fund(ACCOUNT);

@@ -58,7 +58,7 @@ class HostedRollupTest {
 
   @Test
   void aDepositArrivesAndAWithdrawalIsPaidOnce(@TempDir Path home) throws Exception {
-    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 20 or later");
+    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 26 or later");
     Genesis genesis = Rollup.genesis(List.of(Seat.of(NodeHome.of(home).key())));
     MemoryNetwork network = MemoryNetwork.create();
     try (HostedProvider l1 = HostedProvider.start(Tools.anvil(Program.tools()))) {

@@ -83,7 +83,7 @@ class StakedStateTest {
 
   @BeforeEach
   void startAnvil(@TempDir Path temporary) throws Exception {
-    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 20 or later");
+    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 26 or later");
     directory = temporary;
     List<String> command =
         List.of(

@@ -130,7 +130,7 @@ class StateRollupTest {
 
   @BeforeEach
   void startAnvil(@TempDir Path temporary) throws Exception {
-    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 20 or later");
+    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 26 or later");
     directory = temporary;
     IntStream.range(0, 4).forEach(i -> keys.add(NodeHome.of(directory.resolve("node" + i)).key()));
     int port = FreePorts.next();
@@ -397,13 +397,11 @@ class StateRollupTest {
             "is the light client", Contract.addressAt(light, 0).toString(),
             "is the stake table", StakeTable.deploy(l1, payer, bridge, StakeTerms.open(1, 1)),
             "40 hex digits", "0x12");
-    refused.forEach(
-        (reason, to) -> {
-          String message =
-              assertThrows(IllegalArgumentException.class, () -> client.checkRecipient(to))
-                  .toString();
-          assertTrue(message.contains(reason), message);
-        });
+    refused.forEach((reason, to) -> {
+      String message =
+          assertThrows(IllegalArgumentException.class, () -> client.checkRecipient(to)).toString();
+      assertTrue(message.contains(reason), message);
+    });
     String contract = "0x" + "c0".repeat(20);
     rpc.call("anvil_setCode", contract, "0x60006000fd"); // It has no getters.
     for (String to : List.of(contract, "0x%040x".formatted(65_536))) {
@@ -422,12 +420,11 @@ class StateRollupTest {
         Map.of(
             "open", StakeTable.deploy(l1, payer, bridge, StakeTerms.open(1, 1)),
             "genesis", StakeTable.deploy(l1, payer, foreign, admitted));
-    tables.forEach(
-        (reason, table) -> {
-          Rollup.Builder<Long> builder = rollup(0, genesis, bridge).stakeTable(table);
-          String message = assertThrows(HotShotException.class, builder::start).toString();
-          assertTrue(message.contains(reason), message);
-        });
+    tables.forEach((reason, table) -> {
+      Rollup.Builder<Long> builder = rollup(0, genesis, bridge).stakeTable(table);
+      String message = assertThrows(HotShotException.class, builder::start).toString();
+      assertTrue(message.contains(reason), message);
+    });
     String table = StakeTable.deploy(l1, payer, bridge, admitted);
     Rollup<Long> rollup = own(rollup(0, genesis, bridge).stakeTable(table).payer(payer).start());
     L1Wallet wallet = own(L1Wallet.connect(l1, bridge, funded(2)));

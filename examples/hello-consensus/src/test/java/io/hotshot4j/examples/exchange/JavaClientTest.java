@@ -124,7 +124,7 @@ class JavaClientTest {
 
   @Test
   void bothKindsOfKeyGoFromDepositToClaim() throws Exception {
-    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 20 or later");
+    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 26 or later");
     Anvil l1 = own(new Anvil(Tools.anvil(Program.tools()), "--slots-in-an-epoch=1"));
     String address = Payer.of(SECRET).requireKey().address().toString();
     l1.fund(address);

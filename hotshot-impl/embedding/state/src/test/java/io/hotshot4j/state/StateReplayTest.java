@@ -333,9 +333,8 @@ class StateReplayTest {
             "consensus/ is missing",
             directory.resolve("none"),
             "does not exist")
-        .forEach(
-            (source, why) ->
-                assertRefused(why, () -> StateReplay.of(source, MACHINE).run(Backend.memory())));
+        .forEach((source, why) ->
+            assertRefused(why, () -> StateReplay.of(source, MACHINE).run(Backend.memory())));
     assertRefused("needs an empty backend", () -> StateReplay.of(home, MACHINE).run(used));
     assertRefused(
         "the last block is",
@@ -366,7 +365,7 @@ class StateReplayTest {
         long others =
             Thread.getAllStackTraces().keySet().stream()
                 .filter(it -> !older.contains(it))
-                .mapToLong(it -> Math.max(0, threads.getThreadCpuTime(it.getId())))
+                .mapToLong(it -> Math.max(0, threads.getThreadCpuTime(it.threadId())))
                 .sum();
         start = Math.min(start, others + threads.getCurrentThreadCpuTime() - replayed);
       }

@@ -44,7 +44,8 @@ class SpecReviewTest {
   private static Ruleset withLeafViewUnchecked(Committee committee) {
     Ruleset real = Ruleset.of(committee);
     List<VoteRule> voting = new ArrayList<>(real.voting());
-    voting.replaceAll(rule -> rule == VoteRule.V3_WELL_FORMED ? ballot -> Optional.empty() : rule);
+    voting.replaceAll(
+        rule -> rule.equals(VoteRule.V3_WELL_FORMED) ? ballot -> Optional.empty() : rule);
     return new Ruleset(voting, real.commit(), real.restart(), real.thresholds());
   }
 

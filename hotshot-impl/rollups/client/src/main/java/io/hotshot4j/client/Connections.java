@@ -25,7 +25,6 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Sends HTTP requests to all nodes, with limits on response size and time, until it is closed.
@@ -38,14 +37,12 @@ final class Connections implements AutoCloseable {
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Set<CompletableFuture<?>> underWay = ConcurrentHashMap.newKeySet();
 
-  /** The HTTP client for all nodes; null once this object is closed. */
-  private volatile @Nullable HttpClient http =
-      own.adopt(
-          HttpClient.newBuilder()
-              .executor(threads)
-              .version(HttpClient.Version.HTTP_1_1)
-              .connectTimeout(Duration.ofSeconds(5))
-              .build());
+  private final HttpClient http =
+      HttpClient.newBuilder()
+          .executor(threads)
+          .version(HttpClient.Version.HTTP_1_1)
+          .connectTimeout(Duration.ofSeconds(5))
+          .build();
 
   /** Returns the executor on which responses are verified. */
   ExecutorService threads() {
@@ -86,11 +83,10 @@ final class Connections implements AutoCloseable {
    * @return the answer, or a {@link NodeFault} that says why there is none
    */
   CompletableFuture<Answer> send(HttpRequest request, int maxBytes, Duration timeout) {
-    HttpClient open = http;
-    if (open == null) {
+    if (isClosed()) {
       return CompletableFuture.failedFuture(new CancellationException("the client is closed"));
     }
-    CompletableFuture<HttpResponse<byte[]>> sent = exchange(open, request, maxBytes);
+    CompletableFuture<HttpResponse<byte[]>> sent = exchange(request, maxBytes);
     underWay.add(sent);
     if (isClosed()) {
       sent.cancel(true);
@@ -99,31 +95,28 @@ final class Connections implements AutoCloseable {
         sent,
         deadlines
             .orTimeout(sent.thenApply(it -> new Answer(it.statusCode(), it.body())), timeout)
-            .whenComplete(
-                (answer, failure) -> {
-                  underWay.remove(sent);
-                  if (failure != null) {
-                    sent.cancel(true);
-                  }
-                })
-            .exceptionally(
-                failure -> {
-                  throw fault(FutureFailures.cause(failure), timeout);
-                }));
+            .whenComplete((answer, failure) -> {
+              underWay.remove(sent);
+              if (failure != null) {
+                sent.cancel(true);
+              }
+            })
+            .exceptionally(failure -> {
+              throw fault(FutureFailures.cause(failure), timeout);
+            }));
   }
 
   /**
    * Sends a request with a blocking call on one of this client's threads. It avoids {@code
    * sendAsync}, which depends on the JVM's common pool.
    */
-  private CompletableFuture<HttpResponse<byte[]>> exchange(
-      HttpClient open, HttpRequest request, int maxBytes) {
+  private CompletableFuture<HttpResponse<byte[]>> exchange(HttpRequest request, int maxBytes) {
     var sent = new CompletableFuture<HttpResponse<byte[]>>();
     var body = BoundedBody.atMost(maxBytes, NodeFault::of);
     Runnable send =
         () -> {
           try {
-            sent.complete(open.send(ContainerHosts.resolve(request), body));
+            sent.complete(http.send(ContainerHosts.resolve(request), body));
           } catch (UnknownHostException e) {
             sent.completeExceptionally(new ConnectException(e.getMessage()));
           } catch (IOException | InterruptedException | RuntimeException | Error e) {
@@ -142,12 +135,11 @@ final class Connections implements AutoCloseable {
 
   /** Returns {@code result}, and makes cancelling it also cancel {@code source}. */
   static <T> CompletableFuture<T> linked(CompletableFuture<?> source, CompletableFuture<T> result) {
-    result.whenComplete(
-        (value, failure) -> {
-          if (result.isCancelled()) {
-            source.cancel(true);
-          }
-        });
+    result.whenComplete((value, failure) -> {
+      if (result.isCancelled()) {
+        source.cancel(true);
+      }
+    });
     return result;
   }
 
@@ -179,9 +171,8 @@ final class Connections implements AutoCloseable {
   @Override
   public void close() {
     closed.countDown();
-    http = null;
     underWay.forEach(request -> request.cancel(true));
     deadlines.close();
-    own.end(threads);
+    own.end(http, threads);
   }
 }

@@ -232,7 +232,8 @@ public abstract class DatabaseFaultsTest {
               RAISE disk_full USING MESSAGE = 'No space left on device';
             END IF;
             RETURN NULL;
-          END $$"""
+          END $$\
+          """
               .formatted(schema));
       server.execute(
           """
@@ -242,7 +243,8 @@ public abstract class DatabaseFaultsTest {
                 || ' FOR EACH ROW EXECUTE FUNCTION %1$s.fail()';
               COMMIT;
             END LOOP;
-          END $$"""
+          END $$\
+          """
               .formatted(schema));
       appendAfter(
           List.of(client),

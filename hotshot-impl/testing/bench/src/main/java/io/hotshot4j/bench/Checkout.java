@@ -29,8 +29,8 @@ record Checkout(Path root) {
       git("archive", "--output", archive.toString(), hash);
       Child.output(copy, "tar", "-xf", archive.toString());
       Files.delete(archive);
-      // The profile jdk17 holds the linters. Test classes are compiled, as modules share them.
-      String options = "-q -B -DskipTests -P!jdk17 -Denforcer.skip -pl :hotshot-bench -am package";
+      // The profile jdk25 holds the linters. Test classes are compiled, as modules share them.
+      String options = "-q -B -DskipTests -P!jdk25 -Denforcer.skip -pl :hotshot-bench -am package";
       Child.output(copy, command(maven, options.split(" ", -1)));
       Files.createFile(built);
     }

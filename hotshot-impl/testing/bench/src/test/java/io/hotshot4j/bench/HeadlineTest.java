@@ -185,7 +185,8 @@ class HeadlineTest {
           *mesh*) exit 1 ;;
           *aeron*-Xmx*) rate=2000 ;;
           *) rate=3000 ;;
-        esac""");
+        esac\
+        """);
     Outcome outcome = headline("--repeat=2", "--starts=mesh,defaults,memory,aeronMemory");
     assertEquals(1, outcome.exitCode());
     assertContains(outcome.toString(), "No result: mesh in round 2");

@@ -17,7 +17,8 @@ class SoakChartTest {
     return Figures.parse(
         """
         {"txPerSecond": %d, "offeredPerSecond": 1000, "latencyP50Millis": 20,
-         "latencyP99Millis": %d, "rssMegabytes": 300}"""
+         "latencyP99Millis": %d, "rssMegabytes": 300}\
+        """
             .formatted(decided, p99));
   }
 

@@ -47,11 +47,13 @@ class RecipesTest {
         - add machine.run(Recipe.of("%1$s", "WORDS THAT ONLY THIS BLOCK HAS")) to a step of
           %s/ProductionRecipesTest.java, or
         - if it cannot run in a test (systemd, Docker, Kubernetes, a firewall), put the line
-          <!-- not run: REASON --> above it.""";
+          <!-- not run: REASON --> above it.\
+      """;
   private static final String NOT_FOUND =
       """
       %s: %d shell blocks contain "%s", by which a *RecipesTest selects one.
-        Change the words in its Recipe.of(...) to some that only that block has; see %s""";
+        Change the words in its Recipe.of(...) to some that only that block has; see %s\
+      """;
 
   @Test
   void everyRecipeIsRun() {

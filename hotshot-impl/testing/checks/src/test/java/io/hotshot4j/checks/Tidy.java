@@ -83,22 +83,6 @@ final class Tidy {
         RELEASE);
   }
 
-  /** Before JDK 17.0.14, {@code createDirectories} refuses a link to a directory. */
-  static List<String> directoriesThatCannotBeLinks(Path root) {
-    Pattern guarded = Pattern.compile("(?s)Files\\.isDirectory\\([^}]*?Files\\.createDirectories");
-    return SourceTree.files(root, ".java").stream()
-        .filter(file -> file.toString().replace('\\', '/').contains("/src/main/java/"))
-        .filter(
-            file ->
-                guarded
-                    .matcher(SourceTree.text(file))
-                    .replaceAll("")
-                    .replace("DurableFiles.createDirectories(", "")
-                    .contains(".createDirectories("))
-        .map(file -> file + ": check Files.isDirectory before Files.createDirectories")
-        .toList();
-  }
-
   /** Tests whose class has a name that the build does not look for. */
   static List<String> testsThatNeverRun(Path root) {
     List<String> complaints = new ArrayList<>();

@@ -35,14 +35,6 @@ class TidyTest {
   }
 
   @Test
-  void aDirectoryMayBeALink() throws IOException {
-    assertEquals(List.of(), Tidy.directoriesThatCannotBeLinks(ROOT));
-    write("src/main/java/A.java", "if (!Files.isDirectory(a)) { Files.createDirectories(a); }");
-    write("src/main/java/B.java", "if (Files.isDirectory(a)) {} Files.createDirectories(b);");
-    assertEquals(1, Tidy.directoriesThatCannotBeLinks(untidy).size());
-  }
-
-  @Test
   void everyTestRuns() throws IOException {
     assertEquals(List.of(), Tidy.testsThatNeverRun(ROOT));
     write("src/test/java/ATest.java", "  @Test\n");

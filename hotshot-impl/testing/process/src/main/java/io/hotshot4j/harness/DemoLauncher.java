@@ -27,9 +27,7 @@ public final class DemoLauncher implements AutoCloseable {
   }
 
   private void link(String path, Path directory) throws IOException {
-    Files.createSymbolicLink(
-        machine.path(path),
-        Files.isDirectory(directory) ? directory : Files.createDirectories(directory));
+    Files.createSymbolicLink(machine.path(path), Files.createDirectories(directory));
   }
 
   /** Writes a file, relative to the root of the copy. */

@@ -86,9 +86,7 @@ public final class Machine {
   }
 
   private static void mkdir(Path directory) throws IOException {
-    if (!Files.isDirectory(directory)) {
-      Files.createDirectories(directory);
-    }
+    Files.createDirectories(directory);
   }
 
   /** Returns where a path of this machine is. A relative one is in the working directory. */

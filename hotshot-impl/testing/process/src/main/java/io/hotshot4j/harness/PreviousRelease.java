@@ -44,9 +44,7 @@ public final class PreviousRelease {
       return link.toRealPath();
     }
     Files.deleteIfExists(link); // Its directory may have been deleted.
-    if (!Files.isDirectory(cache)) {
-      Files.createDirectories(cache);
-    }
+    Files.createDirectories(cache);
     Path tree = Files.createTempDirectory(cache, commit + "-").toRealPath();
     try {
       extract(repository, commit, tree);

@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
     description =
         "Starts a new EVM chain of four members, each with its own EthereumJS client, in place of"
             + " the previous demo's chain. Wallets deploy and call a contract while a client and"
-            + " a member are killed and restarted. Requires Node.js 20 or later.")
+            + " a member are killed and restarted. Requires Node.js 26 or later.")
 public final class EvmDemoProgram extends Program {
   /** The directory of the npm packages, under the data directory. */
   public static final String TOOLS = "evm-tools";

@@ -5,7 +5,6 @@ import com.google.common.io.RecursiveDeleteOption;
 import io.hotshot4j.examples.contracts.Tools;
 import io.hotshot4j.examples.sequencer.demo.Demo;
 import io.hotshot4j.examples.sequencer.demo.DemoException;
-import io.hotshot4j.program.internal.file.Directories;
 import io.hotshot4j.support.internal.file.OwnerOnlyFileCreator;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -45,13 +44,12 @@ public record Workspace(Demo demo, Path bin, Path packages, Path directory, int 
       Demo demo, Path bin, Path cache, Path directory, Optional<Integer> port) {
     int first = demo.begin(port, PORT_COUNT);
     demo.say("installing EthereumJS, viem and ethers (first run only) ...");
-    return Demo.attempt(
-        () -> {
-          Path packages = Tools.packages(cache, Workspace.class, false);
-          delete(directory);
-          Directories.create(directory);
-          return new Workspace(demo, bin, packages, directory.toAbsolutePath(), first);
-        });
+    return Demo.attempt(() -> {
+      Path packages = Tools.packages(cache, Workspace.class, false);
+      delete(directory);
+      Files.createDirectories(directory);
+      return new Workspace(demo, bin, packages, directory.toAbsolutePath(), first);
+    });
   }
 
   /** Deletes a directory if it exists, without following links. */
@@ -76,12 +74,11 @@ public record Workspace(Demo demo, Path bin, Path packages, Path directory, int 
 
   /** Writes a new file that only its owner can read. */
   Path write(String name, String text) {
-    return Demo.attempt(
-        () -> {
-          OwnerOnlyFileCreator.write(
-              file(name), out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
-          return file(name);
-        });
+    return Demo.attempt(() -> {
+      OwnerOnlyFileCreator.write(
+          file(name), out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
+      return file(name);
+    });
   }
 
   /** Runs a command of {@code evm-node} and returns its output. */
@@ -89,17 +86,15 @@ public record Workspace(Demo demo, Path bin, Path packages, Path directory, int 
     List<String> command = new ArrayList<>(List.of(bin.resolve("evm-node").toString()));
     command.addAll(arguments);
     Path errors = demo.log("command");
-    return Demo.attempt(
-        () -> {
-          Process process = new ProcessBuilder(command).redirectError(errors.toFile()).start();
-          process.getOutputStream().close();
-          String output =
-              new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-          if (process.waitFor() != 0) {
-            throw new DemoException(
-                "evm-node " + arguments.get(0) + " failed: " + Files.readString(errors).strip());
-          }
-          return output;
-        });
+    return Demo.attempt(() -> {
+      Process process = new ProcessBuilder(command).redirectError(errors.toFile()).start();
+      process.getOutputStream().close();
+      String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      if (process.waitFor() != 0) {
+        throw new DemoException(
+            "evm-node " + arguments.get(0) + " failed: " + Files.readString(errors).strip());
+      }
+      return output;
+    });
   }
 }

@@ -52,7 +52,7 @@ class FailedRequestsTest {
 
   @BeforeEach
   void start(@TempDir Path directory) throws Exception {
-    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 20 or later");
+    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 26 or later");
     l1 = new Anvil(Tools.anvil(Program.tools()));
     l1.fund(KEY.address().toString());
     chain = new LocalChain(directory, 1);

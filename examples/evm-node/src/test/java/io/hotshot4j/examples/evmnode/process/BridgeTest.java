@@ -47,7 +47,7 @@ class BridgeTest {
   void etherMovesInAndOutOnceAndTheBridgeAlwaysCoversTheCoins() throws Exception {
     assumeTrue(
         Program.isInstalled("npm"),
-        "npm is not on the PATH; install Node.js 20 or later for this test");
+        "npm is not on the PATH; install Node.js 26 or later for this test");
     Path bin = Path.of("..", "bin").toAbsolutePath();
     Demo processes = new Demo(bin, directory, new PrintWriter(out));
     try {

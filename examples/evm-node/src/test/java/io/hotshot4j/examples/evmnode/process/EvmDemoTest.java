@@ -30,7 +30,7 @@ class EvmDemoTest {
   @BeforeEach
   void open(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws IOException {
     launcher = new DemoLauncher(directory);
-    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 20 or later");
+    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 26 or later");
   }
 
   @AfterEach

@@ -60,7 +60,7 @@ class HostedBridgeTest {
 
   @Test
   void aDepositArrivesAndAWithdrawalIsPaidOnce(@TempDir Path directory) throws Exception {
-    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 20 or later");
+    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 26 or later");
     try (HostedProvider l1 = HostedProvider.start(Tools.anvil(Program.tools()));
         LocalChain chain = new LocalChain(directory, 1);
         ProxyProvider client = forWallets(chain.node(0))) {
@@ -130,23 +130,20 @@ class HostedBridgeTest {
   private static ProxyProvider forWallets(Node node) throws IOException {
     JsonRpc client = new JsonRpc(node.client.ethUrl(), Duration.ofSeconds(30));
     ObjectMapper json = new ObjectMapper();
-    return new ProxyProvider(
-        request ->
-            switch (ProxyProvider.method(request)) {
-              case "eth_gasPrice", "eth_estimateGas" -> ProxyProvider.result(Json.quantity(21_000));
-              case "eth_getTransactionCount" ->
-                  ProxyProvider.result(receipt(node).hasNonNull("result") ? "0x1" : "0x0");
-              case "eth_getTransactionReceipt" -> receipt(node);
-              default -> {
-                JsonNode response =
-                    json.readTree(client.post(json.writeValueAsBytes(request)).body());
-                if (response.get("result") instanceof ObjectNode block && block.has("stateRoot")) {
-                  block.put(
-                      "stateRoot", Keccak.hash(Bytes.ofHex("80")).toString()); // The empty trie.
-                }
-                yield response;
-              }
-            });
+    return new ProxyProvider(request ->
+        switch (ProxyProvider.method(request)) {
+          case "eth_gasPrice", "eth_estimateGas" -> ProxyProvider.result(Json.quantity(21_000));
+          case "eth_getTransactionCount" ->
+              ProxyProvider.result(receipt(node).hasNonNull("result") ? "0x1" : "0x0");
+          case "eth_getTransactionReceipt" -> receipt(node);
+          default -> {
+            JsonNode response = json.readTree(client.post(json.writeValueAsBytes(request)).body());
+            if (response.get("result") instanceof ObjectNode block && block.has("stateRoot")) {
+              block.put("stateRoot", Keccak.hash(Bytes.ofHex("80")).toString()); // The empty trie.
+            }
+            yield response;
+          }
+        });
   }
 
   /** Returns the receipt of the chain's only transaction. */

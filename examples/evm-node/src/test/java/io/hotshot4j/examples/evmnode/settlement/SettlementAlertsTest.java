@@ -43,7 +43,7 @@ class SettlementAlertsTest {
 
   @Test
   void eachAlertFiresOnItsFaultAndEndsWithIt(@TempDir Path directory) throws Exception {
-    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 20 or later");
+    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 26 or later");
     assumeTrue(Prometheus.obstacle().isEmpty(), () -> "" + Prometheus.obstacle());
     try (Anvil l1 = new Anvil(Tools.anvil(Program.tools()), "--slots-in-an-epoch=1");
         ProxyProvider provider = new ProxyProvider(l1);
@@ -88,12 +88,11 @@ class SettlementAlertsTest {
           () -> node.ask("/v0/status/l1"));
 
       // Only these reads fail, so that the chain's position moves and the table must be read again.
-      provider.set(
-          (request, next) ->
-              ProxyProvider.method(request).equals("eth_call")
-                      && !request.at("/params/0/to").asText().equalsIgnoreCase(bridge)
-                  ? ProxyProvider.result("0x00")
-                  : next.answer(request));
+      provider.set((request, next) ->
+          ProxyProvider.method(request).equals("eth_call")
+                  && !request.at("/params/0/to").asText().equalsIgnoreCase(bridge)
+              ? ProxyProvider.result("0x00")
+              : next.answer(request));
       await(prometheus, node, "HotShotSettlementUnverified", "HotShotStakesFail");
       Eventually.until(
           "the bridge's first message is overdue",

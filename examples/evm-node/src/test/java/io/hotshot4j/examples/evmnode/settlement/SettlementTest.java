@@ -53,7 +53,7 @@ class SettlementTest {
 
   @Test
   void aContractOnL1ProvesTheHashOfAnExecutionBlock(@TempDir Path directory) throws Exception {
-    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 20 or later");
+    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 26 or later");
     try (Anvil l1 = new Anvil(Tools.anvil(Program.tools()));
         ProxyProvider proxy = new ProxyProvider(l1);
         LocalChain chain = new LocalChain(directory, 2)) {
@@ -70,7 +70,7 @@ class SettlementTest {
   @Test
   void aNodeThatStartedFromASnapshotPostsStatesAndProvesRetainedBlocks(@TempDir Path directory)
       throws Exception {
-    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 20 or later");
+    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 26 or later");
     try (Anvil l1 = new Anvil(Tools.anvil(Program.tools()));
         ProxyProvider proxy = new ProxyProvider(l1);
         LocalChain chain = new LocalChain(directory, 1)) {
@@ -199,11 +199,10 @@ class SettlementTest {
       assertProven(latest, prove(latest));
       assertTrue(assertProven(1, prove(1)).contains("members of epoch 2"));
       try (ProxyProvider past = new ProxyProvider(l1)) {
-        past.set(
-            (request, next) ->
-                ProxyProvider.method(request).equals("eth_blockNumber")
-                    ? ProxyProvider.result("0x" + Long.toHexString(endOnL1))
-                    : next.answer(request));
+        past.set((request, next) ->
+            ProxyProvider.method(request).equals("eth_blockNumber")
+                ? ProxyProvider.result("0x" + Long.toHexString(endOnL1))
+                : next.answer(request));
         assertTrue(
             assertProven(5, prove(5, "--l1-provider=" + past.url()))
                 .contains("members of epoch 1"));

@@ -41,7 +41,7 @@ class StakedChainTest {
   /** The writer is an observer that only one member admits, so it needs the table's URLs. */
   @Test
   void aRegisteredNodeBecomesAMemberAndSignsStates(@TempDir Path directory) throws Exception {
-    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 20 or later");
+    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 26 or later");
     try (Anvil l1 = new Anvil(Tools.anvil(Program.tools()));
         LocalChain chain = new LocalChain(directory, 4)) {
       l1.fund(StakeTable.accountOf(PAYER));
@@ -89,7 +89,7 @@ class StakedChainTest {
 
   @Test
   void anOpenTableIsRefusedTogetherWithABridge(@TempDir Path directory) throws Exception {
-    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 20 or later");
+    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 26 or later");
     try (Anvil l1 = new Anvil(Tools.anvil(Program.tools()));
         LocalChain chain = new LocalChain(directory, 1)) {
       l1.fund(StakeTable.accountOf(PAYER));

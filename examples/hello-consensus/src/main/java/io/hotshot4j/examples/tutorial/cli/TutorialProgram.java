@@ -32,10 +32,11 @@ public final class TutorialProgram {
       Usage: demo --exchange [--port PORT] [--fast-finality=false]
       Follows doc/rollups/tutorial.md in .state/demo-exchange. It starts anvil as L1 and four nodes of
       an exchange. Two wallets deposit, trade, withdraw and claim, and their balances are
-      printed and checked. Then it stops. Requires Bash, curl, and Node.js 20 or later.
+      printed and checked. Then it stops. Requires Bash, curl, and Node.js 26 or later.
         --port PORT   First of 9 consecutive ports. [default: 20000, or 20100 ... if one is in use]
         --fast-finality=false   Run the nodes without fast finality.
-        -h, --help    Show this help.""";
+        -h, --help    Show this help.\
+      """;
   static final int PORTS = 9;
   private static final int STEP_SECONDS = 600;
   private static final int STOP_SECONDS = 20;
@@ -135,12 +136,11 @@ public final class TutorialProgram {
     var done =
         new CompletableFuture<Boolean>().completeOnTimeout(false, STEP_SECONDS, TimeUnit.SECONDS);
     var unused =
-        done.thenAccept(
-            isInTime -> {
-              if (!isInTime) {
-                stop(shell);
-              }
-            });
+        done.thenAccept(isInTime -> {
+          if (!isInTime) {
+            stop(shell);
+          }
+        });
     List<String> lines = new ArrayList<>();
     try {
       for (String line = output.readLine(); !END.equals(line); line = output.readLine()) {
@@ -185,9 +185,7 @@ public final class TutorialProgram {
 
   private static Path withParent(Path file) throws IOException {
     Path parent = file.resolveSibling("");
-    if (!Files.isDirectory(parent)) {
-      Files.createDirectories(parent);
-    }
+    Files.createDirectories(parent);
     return file;
   }
 

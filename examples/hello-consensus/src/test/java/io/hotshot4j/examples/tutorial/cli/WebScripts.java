@@ -24,7 +24,7 @@ record WebScripts(Path directory) {
       List.of("../../hotshot-impl/programs/server/src/main/js", "src/test/js");
 
   static WebScripts install(String name) throws IOException, InterruptedException {
-    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 20 or later");
+    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 26 or later");
     Path directory = Tools.packages(Path.of("target/web"), WebModule.class, true).resolve(name);
     Files.createDirectories(directory);
     for (String source : SOURCES) {

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
             + " with the adaptor inside. Under load, a staker joins, a DA member is killed, a"
             + " transaction is forced through L1, and members prune. A contract then verifies a"
             + " transaction, and a second rollup node reaches the same state. Each run starts a new"
-            + " network. Requires Node.js 20 or later.")
+            + " network. Requires Node.js 26 or later.")
 public final class FullDemoProgram extends Program {
   @Option(names = "--full", required = true, description = "Run this demo.")
   private boolean full;

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
     sortOptions = false,
     description =
         "Starts an L1, a HotShot network, a rollup node and an adaptor as local processes, "
-            + "and traces a wallet's transfer to L1. Requires Node.js 20 or later.")
+            + "and traces a wallet's transfer to L1. Requires Node.js 26 or later.")
 public final class RollupDemoProgram extends Program {
   @Option(names = "--rollup", required = true, description = "Run the rollup demo.")
   private boolean rollup;

@@ -4,7 +4,7 @@ import io.hotshot4j.harness.Program;
 
 /** Programs that are not part of the JVM. */
 final class Programs {
-  static final String MISSING = "npm is not on the PATH; install Node.js 20 or later for this test";
+  static final String MISSING = "npm is not on the PATH; install Node.js 26 or later for this test";
 
   private Programs() {}
 

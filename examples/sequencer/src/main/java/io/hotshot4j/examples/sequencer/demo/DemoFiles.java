@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.sequencer.demo;
 
-import io.hotshot4j.program.internal.file.Directories;
 import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,7 +51,7 @@ record DemoFiles(Path state) {
 
   void clear() {
     try {
-      Directories.create(directory());
+      Files.createDirectories(directory());
       Files.deleteIfExists(list());
     } catch (IOException e) {
       throw new DemoException("cannot use " + directory() + ": " + FailureText.describe(e), e);

@@ -2,7 +2,6 @@ package io.hotshot4j.examples.sequencer.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -70,13 +69,6 @@ class GuideRequestsTest {
         directory.resolve("stream.js"),
         Guides.block("reference/http-api.md", "js").replaceAll("wss?://[^/]+", "ws://" + address)
             + "let seen = 0; stream.addEventListener('message', () => ++seen < 3 || process.exit());");
-    Guides.run(directory, "node", List.of("--check", "stream.js"));
-    assumeTrue(
-        Guides.run(directory, "node", List.of("--help")).contains("experimental-websocket"),
-        "only the syntax was checked: this Node.js has no WebSocket");
-    assertEquals(
-        "0\n1\n2\n",
-        Guides.run(
-            directory, "node", List.of("--experimental-websocket", "--no-warnings", "stream.js")));
+    assertEquals("0\n1\n2\n", Guides.run(directory, "node", List.of("stream.js")));
   }
 }

@@ -63,14 +63,16 @@ class L1HeadersTest {
     assertEquals(
         MAPPER.readTree(
             """
-            {"inbox": "%s", "number": 12, "hash": "%s", "timestamp": 1700000000, "next": 5}"""
+            {"inbox": "%s", "number": 12, "hash": "%s", "timestamp": 1700000000, "next": 5}\
+            """
                 .formatted(INBOX, HASH)),
         api.get("/v0/availability/header/2").path("l1_position"));
     JsonNode header = api.get(ESPRESSO + "header/2");
     assertEquals(
         MAPPER.readTree(
             """
-            {"number": 12, "timestamp": "0x6553f100", "hash": "%s"}"""
+            {"number": 12, "timestamp": "0x6553f100", "hash": "%s"}\
+            """
                 .formatted(HASH)),
         header.path("l1_finalized"));
     assertEquals(header, api.get(ESPRESSO + "block/2").path("header"));
@@ -107,7 +109,8 @@ class L1HeadersTest {
             """
             {"following": false, "position": null, "age_seconds": null, "undelivered": 0,
              "missing_signers": [], "dropped": 0, "problem": null, "stake_table": null,
-             "settlement": null, "payer": null, "problems": []}"""),
+             "settlement": null, "payer": null, "problems": []}\
+            """),
         api.get("/v0/status/l1"));
 
     api.node.l1Position = Optional.of(position(12));
@@ -123,7 +126,8 @@ class L1HeadersTest {
         MAPPER.readTree(
             """
             {"seal": 2, "seats": 5, "not_ready": [], "current": true, "detail": "done",
-             "problem": null}"""),
+             "problem": null}\
+            """),
         api.get("/v0/status/l1").path("stake_table"));
     assertEquals("done", api.get("/live/state").at("/l1/stake_table/detail").textValue());
   }

@@ -114,7 +114,8 @@ class LauncherTest {
         """
         mkdir "$1/examples" && cp -R ../demo ../bin "$1/examples" && cd "$1" || exit
         echo 'echo mvn "$@"; exit 1' > mvn && chmod +x mvn
-        PATH=$1:$PATH sh examples/demo\s""";
+        PATH=$1:$PATH sh examples/demo\s\
+        """;
     return Program.run(
         new ProcessBuilder("sh", "-c", script + arguments, "sh", directory.toString()));
   }

@@ -29,9 +29,7 @@ public final class Workspace implements AutoCloseable {
     if (root == null) {
       Path parent =
           Path.of(System.getProperty("bench.workspace", System.getProperty("java.io.tmpdir")));
-      if (!Files.isDirectory(parent)) {
-        Files.createDirectories(parent);
-      }
+      Files.createDirectories(parent);
 
       root = Files.createTempDirectory(parent, "bench-");
       disk = root;

@@ -77,7 +77,7 @@ public enum StepKind {
     for (Seat seat : network.seats()) {
       for (int i = 0; i < seat.tape.size(); i++) {
         Moment next = seat.tape.get(i);
-        boolean settled = next.view() >= SETTLED_VIEW || scene != Scene.FINE;
+        boolean settled = next.view() >= SETTLED_VIEW || !scene.equals(Scene.FINE);
         if (settled && moment.test(next)) {
           return new Cue(seat.config, seat.recovered, seat.tape.subList(0, i), next);
         }

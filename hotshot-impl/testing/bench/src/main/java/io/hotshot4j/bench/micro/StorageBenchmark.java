@@ -40,9 +40,7 @@ public class StorageBenchmark extends Microbenchmark {
   public void open() throws IOException {
     members = new Members(4);
     Path root = Path.of(System.getProperty("bench.workspace", "target/workspace"));
-    if (!Files.isDirectory(root)) {
-      Files.createDirectories(root);
-    }
+    Files.createDirectories(root);
     directory = Files.createTempDirectory(root, "micro-");
     storage = FileStorage.open(directory);
     storage.recover();

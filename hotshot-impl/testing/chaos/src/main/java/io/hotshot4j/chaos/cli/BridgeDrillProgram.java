@@ -4,7 +4,6 @@ import io.hotshot4j.chaos.bridge.BridgeDrill;
 import io.hotshot4j.examples.contracts.Tools;
 import io.hotshot4j.harness.ScenarioException;
 import io.hotshot4j.program.internal.cli.Programs;
-import io.hotshot4j.program.internal.file.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,7 +67,7 @@ public final class BridgeDrillProgram extends ChaosProgram {
                 () -> ProcessHandle.current().children().forEach(ProcessHandle::destroyForcibly)));
     Path state = Programs.stateRoot();
     try {
-      Directories.create(state);
+      Files.createDirectories(state);
       Path directory = Files.createTempDirectory(state, "bridge-drill-");
       say("seed " + seed + "; the logs and homes are in " + directory);
       Path anvil = Tools.anvil(state.resolve("tools"));

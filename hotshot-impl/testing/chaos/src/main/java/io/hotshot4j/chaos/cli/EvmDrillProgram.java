@@ -18,7 +18,6 @@ import io.hotshot4j.examples.sequencer.demo.DemoException;
 import io.hotshot4j.program.internal.cli.Converters;
 import io.hotshot4j.program.internal.cli.Program;
 import io.hotshot4j.program.internal.cli.Programs;
-import io.hotshot4j.program.internal.file.Directories;
 import io.hotshot4j.program.internal.file.FileFaults;
 import java.io.IOException;
 import java.net.URI;
@@ -46,7 +45,7 @@ import picocli.CommandLine.ParameterException;
         "Runs an EVM chain of four members with transactions from viem and ethers. It kills a client"
             + " and a member, adds a fifth member, kills everything at once, and compares all"
             + " blocks on all clients. Uses EthereumJS unless you name your own clients."
-            + " Requires Node.js 20 or later.")
+            + " Requires Node.js 26 or later.")
 public final class EvmDrillProgram extends Program {
   private static final int MAX_BLOCKS = 10_000;
 
@@ -183,7 +182,7 @@ public final class EvmDrillProgram extends Program {
 
   /** The drill has its own list of processes, so that it can run beside a demo. */
   private void runIn(Path bin, Path state, Optional<Clients> given) throws IOException {
-    Directories.create(state);
+    Files.createDirectories(state);
     Path directory = Files.createTempDirectory(state, "evm-drill-");
     Demo demo = new Demo(bin, directory, program().getOut());
     demo.say("logs and data are in " + directory + " until the drill has passed");
@@ -194,12 +193,11 @@ public final class EvmDrillProgram extends Program {
             state.resolve(EvmDemoProgram.TOOLS),
             directory.resolve("chain"),
             Optional.ofNullable(port));
-    Programs.closeAtExit(
-        () -> {
-          if (Files.exists(directory)) {
-            demo.stop();
-          }
-        });
+    Programs.closeAtExit(() -> {
+      if (Files.exists(directory)) {
+        demo.stop();
+      }
+    });
     Clients clients = given.orElseGet(() -> EthereumJs.configure(space, !"cancun".equals(fork)));
     try (CallRecorder recorder = new CallRecorder()) {
       run(

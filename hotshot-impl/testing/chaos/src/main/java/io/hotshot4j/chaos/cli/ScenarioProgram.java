@@ -35,7 +35,7 @@ abstract class ScenarioProgram extends ChaosProgram {
   /** Creates a new directory for a run, and prints its name after {@code title}. */
   Setup setup(String title, boolean isQuick, long longestPause) throws IOException {
     requireWithin("--rate", rate, 1, 2_000);
-    Path parent = Files.isDirectory(directory) ? directory : Files.createDirectories(directory);
+    Path parent = Files.createDirectories(directory);
     Path place = Files.createTempDirectory(parent, line().getCommandName()).toRealPath();
     say(title + ", seed " + seed + ", state and logs in " + place);
     Duration limit = Duration.ofSeconds(longestPause);
@@ -61,10 +61,8 @@ abstract class ScenarioProgram extends ChaosProgram {
     return Stream.of(all)
         .filter(each -> each.code().equals(code))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    what + " is '" + code + "', not one of " + codes(all)));
+        .orElseThrow(() ->
+            new IllegalArgumentException(what + " is '" + code + "', not one of " + codes(all)));
   }
 
   static String codes(Choice... all) {

@@ -29,7 +29,7 @@ public final class DrillLauncher {
    * Links a drill's directory of npm packages to one that other tests use, to install them once.
    */
   public static void sharePackages(Path link, Path shared) throws IOException {
-    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 20 or later");
+    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 26 or later");
     Files.createSymbolicLink(link, Files.createDirectories(shared).toAbsolutePath());
   }
 

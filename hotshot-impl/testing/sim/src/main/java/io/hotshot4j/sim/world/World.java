@@ -193,7 +193,7 @@ public final class World {
   }
 
   public void log(Supplier<String> what) {
-    if (log != NO_LOG) {
+    if (!log.equals(NO_LOG)) {
       log.accept(time.nowNanos() / 1_000 + " us " + what.get());
     }
   }

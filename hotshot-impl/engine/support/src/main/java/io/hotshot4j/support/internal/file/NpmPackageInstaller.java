@@ -30,9 +30,7 @@ public record NpmPackageInstaller(Path directory, Path npm, Class<?> owner) {
    */
   public void install(boolean all) throws IOException, InterruptedException {
     synchronized (NpmPackageInstaller.class) {
-      if (!Files.isDirectory(directory)) {
-        Files.createDirectories(directory);
-      }
+      Files.createDirectories(directory);
 
       try (FileChannel channel =
               FileChannel.open(

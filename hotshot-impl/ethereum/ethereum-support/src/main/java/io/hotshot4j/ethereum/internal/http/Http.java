@@ -66,8 +66,7 @@ public final class Http implements AutoCloseable {
     this.own = new ClientThreads(threadName);
     this.threads = Executors.newCachedThreadPool(own);
     // Handing each step of an exchange to a pool costs more than a call on loopback does.
-    this.client =
-        own.adopt(builder.executor(Runnable::run).version(HttpClient.Version.HTTP_1_1).build());
+    this.client = builder.executor(Runnable::run).version(HttpClient.Version.HTTP_1_1).build();
   }
 
   /** Creates a client that never uses a proxy. */
@@ -244,6 +243,6 @@ public final class Http implements AutoCloseable {
   public void close() {
     closed = true;
     pending.forEach(response -> response.cancel(true));
-    own.end(threads);
+    own.end(client, threads);
   }
 }

@@ -101,9 +101,8 @@ class JsonRpcTest {
             "{'id':1,'error':'busy'}", "but is the string busy",
             "{'id':'made-up-key'}", "but is the string ...",
             "{'id':1,'error':{}}", "'code' is missing")
-        .forEach(
-            (text, message) ->
-                assertFalse(failure(body(200, text), message) instanceof RpcErrorException));
+        .forEach((text, message) ->
+            assertFalse(failure(body(200, text), message) instanceof RpcErrorException));
 
     handler = body(200, "{'id':1,'result':null,'error':null}");
     assertTrue(rpc().call("m").isNull());
@@ -133,7 +132,8 @@ class JsonRpcTest {
     String text =
         """
         {'error':{'code':-32005,'message':'%s: MADE-UP-KEY or s3cret is over its limit',
-         'data':{'see':['made-up-key',null],'output':'0x12'}}}""";
+         'data':{'see':['made-up-key',null],'output':'0x12'}}}\
+        """;
 
     RpcErrorException error = error(body(429, text.formatted(SECRET_PATH)), "error -32005");
 
@@ -155,13 +155,12 @@ class JsonRpcTest {
             "[{'id':1,'result':1},{'id':null}]",
                 "b at %s: the response to the batch omits this call",
             "{'error':{'code':4,'message':'no batches'}}", "a at %s: error 4: no batches")
-        .forEach(
-            (text, message) -> {
-              handler = body(200, text);
-              assertEquals(
-                  message.formatted(origin),
-                  assertThrows(RpcException.class, () -> rpc().call(calls)).getMessage());
-            });
+        .forEach((text, message) -> {
+          handler = body(200, text);
+          assertEquals(
+              message.formatted(origin),
+              assertThrows(RpcException.class, () -> rpc().call(calls)).getMessage());
+        });
   }
 
   @Test
@@ -284,14 +283,12 @@ class JsonRpcTest {
     assertEquals(7, http.getJson(node, "/status", LONG).field("height").integer());
 
     Map.of("{'message':'too old'}", "too old", "<html>", "HTTP status 410")
-        .forEach(
-            (text, message) -> {
-              handler = body(410, text);
-              assertEquals(
-                  message,
-                  assertThrows(RpcException.class, () -> http.getJson(node, "/", LONG))
-                      .getMessage());
-            });
+        .forEach((text, message) -> {
+          handler = body(410, text);
+          assertEquals(
+              message,
+              assertThrows(RpcException.class, () -> http.getJson(node, "/", LONG)).getMessage());
+        });
   }
 
   @Test

@@ -11,7 +11,6 @@ import io.hotshot4j.program.internal.cli.Passwords;
 import io.hotshot4j.program.internal.cli.Program;
 import io.hotshot4j.program.internal.cli.ProgramNames;
 import io.hotshot4j.program.internal.cli.Programs;
-import io.hotshot4j.program.internal.file.Directories;
 import io.hotshot4j.support.internal.text.FailureText;
 import java.io.Console;
 import java.io.IOException;
@@ -88,7 +87,7 @@ public final class KeyProgram extends Program {
     try {
       Path parent = target.toAbsolutePath().getParent();
       if (parent != null) {
-        Directories.create(parent);
+        Files.createDirectories(parent);
       }
     } catch (IOException e) {
       throw new ProgramException(

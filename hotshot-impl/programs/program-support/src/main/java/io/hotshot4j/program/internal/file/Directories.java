@@ -14,14 +14,6 @@ import java.util.stream.Stream;
 public final class Directories {
   private Directories() {}
 
-  /** Creates a directory and its parents, unless it exists or is a link to a directory. */
-  public static void create(Path directory) throws IOException {
-    // Before JDK 17.0.14, createDirectories refuses a link to a directory.
-    if (!Files.isDirectory(directory)) {
-      Files.createDirectories(directory);
-    }
-  }
-
   /**
    * Creates a node's data directory. Throws if the path seems to belong to a disk that is not
    * mounted, so that an empty directory does not take the place of the real one.
@@ -30,7 +22,7 @@ public final class Directories {
     if (!holdsState(directory)) {
       UnmountedDiskDetector.SYSTEM.requireMounted(directory);
     }
-    create(directory);
+    Files.createDirectories(directory);
   }
 
   /** Stores one line in a file of a data directory, or throws {@link IllegalArgumentException}. */

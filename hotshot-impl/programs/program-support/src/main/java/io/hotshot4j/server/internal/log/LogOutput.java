@@ -13,7 +13,6 @@ import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
 import ch.qos.logback.core.util.Duration;
 import ch.qos.logback.core.util.FileSize;
 import io.hotshot4j.program.internal.ProgramException;
-import io.hotshot4j.program.internal.file.Directories;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import io.hotshot4j.support.internal.warmup.WarmUpThreadDetector;
 import java.io.IOException;
@@ -193,7 +192,7 @@ public final class LogOutput {
   private static OutputStreamAppender<ILoggingEvent> rolling(LogFile file, LoggerContext context)
       throws IOException {
     Path given = file.path().toAbsolutePath();
-    Directories.create(given.resolveSibling(""));
+    Files.createDirectories(given.resolveSibling(""));
     // Fail here if the file cannot be written, because Logback would not report it.
     Files.newOutputStream(given, StandardOpenOption.CREATE, StandardOpenOption.APPEND).close();
     if (!Files.isRegularFile(given)) {

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
  */
 public class TextLines extends PatternLayoutEncoder {
   /** Creates the encoder. {@code logback.xml} also uses this constructor. */
+  @SuppressWarnings("this-escape") // The subclasses only keep former names, and have no state.
   public TextLines() {
     setPattern(
         "%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z',UTC} %-5level %logger{0}"

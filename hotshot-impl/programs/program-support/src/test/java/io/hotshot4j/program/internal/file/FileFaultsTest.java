@@ -22,8 +22,9 @@ class FileFaultsTest {
     Path link = Files.createSymbolicLink(root.resolve("link"), Path.of("gone"));
     assertEquals(root.resolve("a") + " does not exist", why(() -> Files.size(root.resolve("a"))));
     assertEquals(
-        file + " is a file, not a directory", why(() -> Directories.create(file.resolve("a"))));
-    String dangling = why(() -> Directories.create(link.resolve("a")));
+        file + " is a file, not a directory",
+        why(() -> Files.createDirectories(file.resolve("a"))));
+    String dangling = why(() -> Files.createDirectories(link.resolve("a")));
     assertTrue(dangling.startsWith(link + " is a link to gone"), dangling);
     assertEquals("Is a directory", why(() -> Files.readAllBytes(root)));
   }
@@ -41,10 +42,9 @@ class FileFaultsTest {
     Path closed = Files.createDirectory(root.resolve("closed"));
     Files.setPosixFilePermissions(closed, PosixFilePermissions.fromString("r-x------"));
     String why =
-        why(
-            () -> {
-              throw new AccessDeniedException(closed.resolve("lock").toString());
-            });
+        why(() -> {
+          throw new AccessDeniedException(closed.resolve("lock").toString());
+        });
     String owner = Files.getOwner(closed).getName();
     assertTrue(why.contains(closed + " belongs to " + owner + " and has mode r-x------"), why);
   }

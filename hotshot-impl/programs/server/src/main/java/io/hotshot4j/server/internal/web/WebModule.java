@@ -47,7 +47,7 @@ public final class WebModule {
       packages.install(false);
     } catch (IOException e) {
       throw new IOException(
-          "cannot install viem, which needs Node.js 20 or later with npm: " + e.getMessage(), e);
+          "cannot install viem, which needs Node.js 26 or later with npm: " + e.getMessage(), e);
     }
     for (String name : SOURCES) {
       try (InputStream source = requireNonNull(WebModule.class.getResourceAsStream(name), name)) {

@@ -68,9 +68,7 @@ public final class JraftReplica implements Loaded {
   private static NodeOptions options(PeerSetup setup, EchoStateMachine stateMachine)
       throws IOException {
     Path directory = setup.directory();
-    if (!Files.isDirectory(directory)) {
-      Files.createDirectories(directory);
-    }
+    Files.createDirectories(directory);
 
     List<PeerId> peers = IntStream.range(0, setup.nodes()).mapToObj(i -> peer(setup, i)).toList();
     RaftOptions raft = new RaftOptions();

@@ -44,8 +44,8 @@ public final class PartialFrameLimiter {
     Holder leaving = null;
     synchronized (this) {
       Holder eldest = held.isEmpty() ? holder : held.keySet().iterator().next();
-      if (total + bytes > limit && eldest != holder) {
-        if (waitedFor != eldest) {
+      if (total + bytes > limit && !eldest.equals(holder)) {
+        if (!eldest.equals(waitedFor)) {
           waitedFor = eldest;
           waitingSince = now;
         }
@@ -68,7 +68,7 @@ public final class PartialFrameLimiter {
   public synchronized void release(Holder holder) {
     Long bytes = held.remove(holder);
     total -= bytes == null ? 0 : bytes;
-    waitedFor = waitedFor == holder ? null : waitedFor;
+    waitedFor = holder.equals(waitedFor) ? null : waitedFor;
   }
 
   /** Changes the limit on the total bytes held. */

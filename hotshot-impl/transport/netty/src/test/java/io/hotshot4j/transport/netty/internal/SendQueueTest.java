@@ -90,6 +90,7 @@ class SendQueueTest {
   }
 
   @Test
+  @SuppressWarnings("ReferenceEquality") // A copy of the array must not count.
   void aChannelThatCopiesGetsLargePayloadsThemselvesInOrder() {
     final class Encrypting extends EmbeddedChannel implements SendQueue.Copying {}
     Encrypting encrypting = new Encrypting();
