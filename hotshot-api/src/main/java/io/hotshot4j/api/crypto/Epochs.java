@@ -225,10 +225,8 @@ public final class Epochs implements EpochHistory {
   private boolean isCertified(CommitCertificate commits) {
     return membership(commits.epoch())
         .filter(each -> supports(each) && each.domain().hasCommitVotes())
-        .filter(
-            each ->
-                isSigned(
-                    each, commits.statement(each.domain()), commits.signers(), commits.proof()))
+        .filter(each ->
+            isSigned(each, commits.statement(each.domain()), commits.signers(), commits.proof()))
         .isPresent();
   }
 
@@ -316,19 +314,17 @@ public final class Epochs implements EpochHistory {
     return Optional.of(known(block.epoch()).root().leaf())
         .filter(block::isChildOf)
         .or(() -> parents.apply(block).filter(block::isChildOf))
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    ("the parent of the block at height %s is not available; if the node's log is damaged,"
-                            + " restore it from a backup, or start with an empty one")
-                        .formatted(block.height())));
+        .orElseThrow(() ->
+            new IllegalStateException(
+                ("the parent of the block at height %s is not available; if the node's log is damaged,"
+                        + " restore it from a backup, or start with an empty one")
+                    .formatted(block.height())));
   }
 
   private Membership known(Epoch epoch) {
     return membership(epoch)
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "epoch " + epoch + " is not known; the latest is " + latest().epoch()));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "epoch " + epoch + " is not known; the latest is " + latest().epoch()));
   }
 }

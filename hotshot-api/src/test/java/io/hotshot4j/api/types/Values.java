@@ -45,12 +45,10 @@ final class Values {
 
   static Arbitrary<Block> blocks() {
     return Combinators.combine(views(), epochs(), leaves(), headers())
-        .as(
-            (view, epoch, parent, header) ->
-                new Block(
-                    new Leaf(
-                        view, epoch, parent.height(), parent.commitment(), header.commitment()),
-                    header));
+        .as((view, epoch, parent, header) ->
+            new Block(
+                new Leaf(view, epoch, parent.height(), parent.commitment(), header.commitment()),
+                header));
   }
 
   static Arbitrary<SignerSet> signers() {
@@ -98,14 +96,13 @@ final class Values {
             Arbitraries.integers().between(1024, Genesis.DEFAULT_MAX_BLOCK_BYTES),
             bytes(100),
             Arbitraries.oneOf(Arbitraries.just(Hash.ZERO), hashes()))
-        .as(
-            (chain, committee, transactions, size, application, state) ->
-                Genesis.of(committee)
-                    .withChainId(chain)
-                    .withMaxTransactions(transactions)
-                    .withMaxBlockBytes(size)
-                    .withApplication(application)
-                    .withInitialState(state));
+        .as((chain, committee, transactions, size, application, state) ->
+            Genesis.of(committee)
+                .withChainId(chain)
+                .withMaxTransactions(transactions)
+                .withMaxBlockBytes(size)
+                .withApplication(application)
+                .withInitialState(state));
   }
 
   static Arbitrary<Payload> payloads() {

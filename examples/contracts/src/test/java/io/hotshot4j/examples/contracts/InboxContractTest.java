@@ -334,15 +334,14 @@ class InboxContractTest {
         new BridgeCreation(BridgeKind.EVM, GENESIS, Epoch.FIRST, GENESIS, 1, InboxContract.WINDOW);
 
     wallet()
-        .pay(
-            payment -> {
-              for (int run = 0; run < 2; run++) {
-                contracts.create(payment);
-                contracts.fund(payment, ETHER.multiply(BigInteger.valueOf(run)), ETHER);
-              }
-              // Another run had read the same balance.
-              return assertThrows(IOException.class, () -> contracts.fund(payment, ETHER, ETHER));
-            });
+        .pay(payment -> {
+          for (int run = 0; run < 2; run++) {
+            contracts.create(payment);
+            contracts.fund(payment, ETHER.multiply(BigInteger.valueOf(run)), ETHER);
+          }
+          // Another run had read the same balance.
+          return assertThrows(IOException.class, () -> contracts.fund(payment, ETHER, ETHER));
+        });
 
     InboxContract bridge = new InboxContract(l1.rpc(), contracts.bridge());
     assertEquals(Optional.of(contracts.lightClient()), bridge.lightClient());

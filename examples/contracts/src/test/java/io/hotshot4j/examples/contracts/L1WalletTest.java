@@ -84,10 +84,9 @@ class L1WalletTest {
             "provider", () -> L1Wallet.connect((URI) null, bridge, PAYER),
             "bridge", () -> L1Wallet.connect(url, null, PAYER),
             "payer", () -> L1Wallet.connect(url, bridge, null))
-        .forEach(
-            (name, call) ->
-                assertTrue(
-                    assertThrows(IllegalArgumentException.class, call).toString().contains(name),
-                    name));
+        .forEach((name, call) ->
+            assertTrue(
+                assertThrows(IllegalArgumentException.class, call).toString().contains(name),
+                name));
   }
 }

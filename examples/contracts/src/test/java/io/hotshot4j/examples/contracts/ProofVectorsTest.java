@@ -209,10 +209,9 @@ class ProofVectorsTest {
   static Payload payload(String transactions) {
     return Payload.of(
         List.of(transactions.split(" ")).stream()
-            .map(
-                each ->
-                    new NamespacedTransaction(each.charAt(0) - '0', Bytes.ofUtf8(each.substring(1)))
-                        .toTransaction())
+            .map(each ->
+                new NamespacedTransaction(each.charAt(0) - '0', Bytes.ofUtf8(each.substring(1)))
+                    .toTransaction())
             .toList());
   }
 

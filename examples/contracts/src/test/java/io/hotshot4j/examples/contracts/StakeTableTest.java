@@ -246,11 +246,10 @@ class StakeTableTest {
           new BridgeCreation(
               BridgeKind.EVM, GENESIS.hash(), new Epoch(epoch), committee, 1, Duration.ofHours(1));
       Sender.wallet(new L1Client(List.of(l1.rpc()), Scheduler.SYSTEM), Payer.of(PAYER))
-          .pay(
-              payment -> {
-                bridge.create(payment);
-                return bridge;
-              });
+          .pay(payment -> {
+            bridge.create(payment);
+            return bridge;
+          });
       lightClient = bridge.bridge().toString();
       assertEquals(bridge.lightClient().toString(), deploy(OPEN).lightClient());
       List<URI> nodes = epoch == 1 ? List.of() : List.of(node(seats(0, 1)));
@@ -393,15 +392,14 @@ class StakeTableTest {
     try (ProxyProvider provider = new ProxyProvider(l1);
         StakeTable table = StakeTable.builder(address, provider.url()).payer(PAYER).connect()) {
       AtomicBoolean hasRaced = new AtomicBoolean();
-      provider.set(
-          (request, next) -> {
-            if (ProxyProvider.method(request).equals("eth_call")
-                && !request.at("/params/0").has("to")
-                && !hasRaced.getAndSet(true)) {
-              ((ArrayNode) request.get("params")).set(1, "pending");
-            }
-            return next.answer(request);
-          });
+      provider.set((request, next) -> {
+        if (ProxyProvider.method(request).equals("eth_call")
+            && !request.at("/params/0").has("to")
+            && !hasRaced.getAndSet(true)) {
+          ((ArrayNode) request.get("params")).set(1, "pending");
+        }
+        return next.answer(request);
+      });
       table.register(KEYS.get(0), 10, "");
       assertTrue(hasRaced.get());
       assertEquals(10, balanceGwei());
@@ -413,11 +411,10 @@ class StakeTableTest {
     deploy(OPEN);
     try (ProxyProvider provider = new ProxyProvider(l1);
         StakeTable table = StakeTable.builder(address, provider.url()).payer(PAYER).connect()) {
-      provider.set(
-          (request, next) ->
-              request.toString().contains("finalized")
-                  ? ProxyProvider.result(null)
-                  : next.answer(request));
+      provider.set((request, next) ->
+          request.toString().contains("finalized")
+              ? ProxyProvider.result(null)
+              : next.answer(request));
       refused("a finalized block", () -> table.register(KEYS.get(0), 10, ""));
       assertEquals(0, balanceGwei());
     }

@@ -94,9 +94,8 @@ final class Book {
 
   private CanonicalWriter written() {
     CanonicalWriter writer = new CanonicalWriter(64);
-    accounts.forEach(
-        (name, account) ->
-            writer.bytes(Bytes.ofUtf8(name)).i64(account.balance()).i64(account.transfers()));
+    accounts.forEach((name, account) ->
+        writer.bytes(Bytes.ofUtf8(name)).i64(account.balance()).i64(account.transfers()));
     return writer;
   }
 

@@ -145,14 +145,13 @@ public final class UnixTransport implements Transport {
       try (var sockets = Files.newDirectoryStream(directory, "*.sock")) {
         for (Path other : sockets) {
           if (other.compareTo(socket) < 0 && dialed.add(other)) {
-            spawn(
-                () -> {
-                  try {
-                    serve(SocketChannel.open(UnixDomainSocketAddress.of(other)), handler);
-                  } finally {
-                    dialed.remove(other);
-                  }
-                });
+            spawn(() -> {
+              try {
+                serve(SocketChannel.open(UnixDomainSocketAddress.of(other)), handler);
+              } finally {
+                dialed.remove(other);
+              }
+            });
           }
         }
       }
@@ -213,14 +212,13 @@ public final class UnixTransport implements Transport {
   /** Runs a task on its own thread, or returns false if the transport is closed. */
   private synchronized boolean spawn(Task task) {
     if (running) {
-      threads.execute(
-          () -> {
-            try {
-              task.run();
-            } catch (IOException | InterruptedException | RejectedExecutionException e) {
-              LOG.debug("A task of {} has ended: {}", socket, e.toString());
-            }
-          });
+      threads.execute(() -> {
+        try {
+          task.run();
+        } catch (IOException | InterruptedException | RejectedExecutionException e) {
+          LOG.debug("A task of {} has ended: {}", socket, e.toString());
+        }
+      });
     }
     return running;
   }

@@ -120,9 +120,7 @@ class CdnNodeTest {
     network.transfer();
     assertTrue(registry.get("hotshot.height.decided").gauge().value() > height);
     String guide = Files.readString(Path.of("../../doc/reference/monitoring.md"));
-    registry.forEachMeter(
-        meter ->
-            assertTrue(
-                guide.contains("`" + meter.getId().getName() + "`"), meter.getId()::getName));
+    registry.forEachMeter(meter ->
+        assertTrue(guide.contains("`" + meter.getId().getName() + "`"), meter.getId()::getName));
   }
 }

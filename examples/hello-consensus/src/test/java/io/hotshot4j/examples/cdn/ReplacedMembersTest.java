@@ -148,11 +148,10 @@ class ReplacedMembersTest {
               GENESIS,
               Ed25519.suite(Ed25519.insecureKeyPair(seed)),
               directory.resolve("node-" + seed));
-      starts.add(
-          () -> {
-            nodes.put(seed, node.start(new Succeeded(seed, decided), NodeOptions.defaults()));
-            return null;
-          });
+      starts.add(() -> {
+        nodes.put(seed, node.start(new Succeeded(seed, decided), NodeOptions.defaults()));
+        return null;
+      });
     }
     for (Future<Void> started : starter.invokeAll(starts, 1, TimeUnit.MINUTES)) {
       started.get();

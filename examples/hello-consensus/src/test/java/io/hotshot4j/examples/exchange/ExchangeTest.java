@@ -279,9 +279,8 @@ class ExchangeTest {
 
   private long total(Counters<Account> asset) {
     long held =
-        read(
-            state ->
-                asset.equals(CASH) ? held(state, BUY) + state.getLong("fees") : held(state, SELL));
+        read(state ->
+            asset.equals(CASH) ? held(state, BUY) + state.getLong("fees") : held(state, SELL));
     return held + read(state -> asset.scan(state).mapToLong(Map.Entry::getValue).sum());
   }
 

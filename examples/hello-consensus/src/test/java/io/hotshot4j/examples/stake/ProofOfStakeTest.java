@@ -190,12 +190,11 @@ class ProofOfStakeTest extends ApplicationTck {
         .ownPool(ProofOfStake::submit)
         .transactions(number -> traffic(signers.subList(0, 5), version, number))
         .state(this::state)
-        .log(
-            line -> {
-              if (line.contains("loses its log")) {
-                lostLogs.add(line);
-              }
-            })
+        .log(line -> {
+          if (line.contains("loses its log")) {
+            lostLogs.add(line);
+          }
+        })
         .seed(seed)
         .run();
 

@@ -139,10 +139,9 @@ class NodeGuideTest {
     int port = ports[index];
     String[] peers = {"127.0.0.1:" + ports[0]};
     // snippet:cdn
-    builder.transport(
-        run ->
-            CdnClient.connect(
-                run, url, cdn -> FallbackTransport.of(MeshTransport.open(run, port, peers), cdn)));
+    builder.transport(run ->
+        CdnClient.connect(
+            run, url, cdn -> FallbackTransport.of(MeshTransport.open(run, port, peers), cdn)));
     // end:cdn
     return builder.with(
         new NodeExtension() {

@@ -109,28 +109,26 @@ class StateStartTest {
   @Tag("slow")
   void memory() throws Exception {
     MemoryNetwork network = MemoryNetwork.create();
-    exercise(
-        (builder, index) -> {
-          // snippet:memory
-          builder.transport(run -> network.endpoint(run.id()));
-          // end:memory
-        });
+    exercise((builder, index) -> {
+      // snippet:memory
+      builder.transport(run -> network.endpoint(run.id()));
+      // end:memory
+    });
   }
 
   @Test
   @Tag("slow")
   void mesh() throws Exception {
     int[] ports = IntStream.generate(FreePorts::next).limit(5).toArray();
-    exercise(
-        (builder, index) -> {
-          // A restart finds the port and the peers in the home.
-          boolean isNew = !nodes.containsKey(index);
-          int port = isNew ? ports[index] : 0;
-          String[] peers = isNew ? new String[] {"127.0.0.1:" + ports[1]} : new String[0];
-          // snippet:mesh
-          builder.transport(run -> MeshTransport.open(run, port, peers));
-          // end:mesh
-        });
+    exercise((builder, index) -> {
+      // A restart finds the port and the peers in the home.
+      boolean isNew = !nodes.containsKey(index);
+      int port = isNew ? ports[index] : 0;
+      String[] peers = isNew ? new String[] {"127.0.0.1:" + ports[1]} : new String[0];
+      // snippet:mesh
+      builder.transport(run -> MeshTransport.open(run, port, peers));
+      // end:mesh
+    });
   }
 
   @Test
@@ -138,12 +136,11 @@ class StateStartTest {
   void cdn() throws Exception {
     try (CdnServer server = cdnServer()) {
       String url = "tcp://127.0.0.1:" + server.port();
-      exercise(
-          (builder, index) -> {
-            // snippet:cdn
-            builder.transport(run -> CdnClient.connect(run, url));
-            // end:cdn
-          });
+      exercise((builder, index) -> {
+        // snippet:cdn
+        builder.transport(run -> CdnClient.connect(run, url));
+        // end:cdn
+      });
     }
   }
 
@@ -159,11 +156,10 @@ class StateStartTest {
       assertThrows(
           TransportException.class,
           builder(homes.get(0))
-                  .transport(
-                      node -> {
-                        Thread.currentThread().interrupt();
-                        return CdnClient.connect(node, url);
-                      })
+                  .transport(node -> {
+                    Thread.currentThread().interrupt();
+                    return CdnClient.connect(node, url);
+                  })
               ::start);
       assertTrue(Thread.interrupted());
       FileStorage.open(homes.get(0).resolve("consensus")).close(); // The lock was released.
@@ -195,12 +191,11 @@ class StateStartTest {
             .start();
     try {
       String url = "nats://127.0.0.1:" + port;
-      exercise(
-          (builder, index) -> {
-            // snippet:nats
-            builder.transport(run -> NatsTransport.open(run, url));
-            // end:nats
-          });
+      exercise((builder, index) -> {
+        // snippet:nats
+        builder.transport(run -> NatsTransport.open(run, url));
+        // end:nats
+      });
     } finally {
       server.destroyForcibly().waitFor();
     }

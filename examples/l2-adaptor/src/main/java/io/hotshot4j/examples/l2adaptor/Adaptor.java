@@ -49,11 +49,10 @@ public final class Adaptor implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final CloseableStack parts =
-      new CloseableStack(
-          e ->
-              LOG.warn(
-                  "closing failed; the shutdown continues. Please report this bug with the stack trace",
-                  e));
+      new CloseableStack(e ->
+          LOG.warn(
+              "closing failed; the shutdown continues. Please report this bug with the stack trace",
+              e));
 
   private final RpcServer server;
 
@@ -85,10 +84,8 @@ public final class Adaptor implements AutoCloseable {
     NetworkWait wait = parts.add(new NetworkWait(settings, waits));
     try {
       Hash genesis =
-          wait.until(
-              () ->
-                  KnownNetwork.genesis(
-                      settings.genesis(), settings.storage(), settings.sequencers()));
+          wait.until(() ->
+              KnownNetwork.genesis(settings.genesis(), settings.storage(), settings.sequencers()));
       Optional<EthereumAddress> contract = settings.contract();
       Optional<L1Client> l1 =
           Optional.of(settings.providers())

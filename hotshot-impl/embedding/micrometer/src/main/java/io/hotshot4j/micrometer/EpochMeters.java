@@ -202,12 +202,11 @@ final class EpochMeters {
 
   private void keepCountersOf(Committee committee) {
     committee.members().forEach(member -> votes(member.key())); // A silent member shows as 0.
-    votes.forEach(
-        (key, counter) -> {
-          if (committee.indexOf(key).isEmpty() && votes.remove(key, counter)) {
-            registry.remove(counter);
-          }
-        });
+    votes.forEach((key, counter) -> {
+      if (committee.indexOf(key).isEmpty() && votes.remove(key, counter)) {
+        registry.remove(counter);
+      }
+    });
     keep(counters, key -> committee.indexOf(key).isPresent());
     List<PublicKey> former =
         contradictions.keySet().stream().filter(key -> committee.indexOf(key).isEmpty()).toList();

@@ -230,12 +230,11 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
         s -> flag(s.role() == Role.MEMBER));
     gauge(
         target, "connected", "1 while a quorum of members is reachable.", s -> flag(s.connected()));
-    ready.ifPresent(
-        isReady ->
-            Gauge.builder("hotshot.ready", isReady, each -> flag(each.getAsBoolean()))
-                .description("1 if the node is ready to serve clients, otherwise 0.")
-                .strongReference(true)
-                .register(target));
+    ready.ifPresent(isReady ->
+        Gauge.builder("hotshot.ready", isReady, each -> flag(each.getAsBoolean()))
+            .description("1 if the node is ready to serve clients, otherwise 0.")
+            .strongReference(true)
+            .register(target));
     gauge(
         target,
         "stalled",

@@ -62,13 +62,12 @@ final class HomeConsensusStorage extends ForwardingStorage {
     if (other.isPresent() && signed.votes().isPresent()) {
       throw new IOException(other.get() + ". Each member needs its own storage");
     }
-    other.ifPresent(
-        why ->
-            LOG.get()
-                .warn(
-                    "this node's key has changed: {}. Unless you changed the key on purpose, stop the"
-                        + " node and give it the right key; the key file may be damaged, or the data may be"
-                        + " another node's",
-                    why));
+    other.ifPresent(why ->
+        LOG.get()
+            .warn(
+                "this node's key has changed: {}. Unless you changed the key on purpose, stop the"
+                    + " node and give it the right key; the key file may be damaged, or the data may be"
+                    + " another node's",
+                why));
   }
 }

@@ -163,12 +163,11 @@ public final class Node implements AutoCloseable {
 
   private void start(NodeRunLifecycle next) {
     Transport transport = next.connect();
-    storageUse.run(
-        () -> {
-          if (!next.isClosed()) {
-            next.start(transport, engine != null);
-          }
-        });
+    storageUse.run(() -> {
+      if (!next.isClosed()) {
+        next.start(transport, engine != null);
+      }
+    });
   }
 
   private void startInBackground(NodeRunLifecycle next) {
@@ -273,11 +272,10 @@ public final class Node implements AutoCloseable {
 
     @Override
     public void leave(String why) {
-      transition.run(
-          () -> {
-            plan.extensions().forEach(extension -> extension.onLeave(why));
-            closeRun(why);
-          });
+      transition.run(() -> {
+        plan.extensions().forEach(extension -> extension.onLeave(why));
+        closeRun(why);
+      });
     }
 
     @Override
@@ -286,21 +284,19 @@ public final class Node implements AutoCloseable {
     }
 
     private void comeBack(boolean wasDisplaced) {
-      transition.run(
-          () -> {
-            storageUse.run(() -> plan.extensions().forEach(NodeExtension::onReturn));
-            newRun(wasDisplaced).ifPresent(Node.this::startInBackground);
-          });
+      transition.run(() -> {
+        storageUse.run(() -> plan.extensions().forEach(NodeExtension::onReturn));
+        newRun(wasDisplaced).ifPresent(Node.this::startInBackground);
+      });
     }
 
     @Override
     public void reclaim() throws IOException {
-      storageUse.run(
-          () -> {
-            for (NodeExtension extension : plan.extensions()) {
-              extension.reclaim();
-            }
-          });
+      storageUse.run(() -> {
+        for (NodeExtension extension : plan.extensions()) {
+          extension.reclaim();
+        }
+      });
     }
   }
 

@@ -131,9 +131,8 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
   }
 
   static CloseableStack resources() {
-    return new CloseableStack(
-        e ->
-            LOG.get().warn("Failed to close a component of the node; the stored state is safe", e));
+    return new CloseableStack(e ->
+        LOG.get().warn("Failed to close a component of the node; the stored state is safe", e));
   }
 
   /** Calls the transport factory, which may wait for the network. Closing interrupts it. */
@@ -246,10 +245,9 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
     outcome.started(this, engine);
     plan.home().ifPresent(home -> home.store(network));
     managed.ifPresent(it -> it.attach(engine));
-    managed.ifPresent(
-        it ->
-            CallbackFailureTagger.call("failure", it::failure)
-                .whenComplete((nothing, failure) -> fail(failure)));
+    managed.ifPresent(it ->
+        CallbackFailureTagger.call("failure", it::failure)
+            .whenComplete((nothing, failure) -> fail(failure)));
     if (mayHaveChain && engine.status().decidedHeight().isAfter(BlockHeight.GENESIS)) {
       l1StartupTimeBudget = Optional.of(new L1StartupTimeBudget(plan.time()::nanoTime));
     }

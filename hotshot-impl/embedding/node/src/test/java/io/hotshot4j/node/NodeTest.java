@@ -286,19 +286,18 @@ class NodeTest {
     Node node =
         builder()
             .own(() -> steps.add("shared resource closed"))
-            .transport(
-                run -> {
-                  steps.add("waiting");
-                  try {
-                    throw new AssertionError(absences.take());
-                  } catch (InterruptedException e) {
-                    while (closer.getState() != Thread.State.TIMED_WAITING && steps.isEmpty()) {
-                      Thread.yield();
-                    }
-                    steps.add("interrupted");
-                    throw new NodeException("interrupted", e);
-                  }
-                })
+            .transport(run -> {
+              steps.add("waiting");
+              try {
+                throw new AssertionError(absences.take());
+              } catch (InterruptedException e) {
+                while (closer.getState() != Thread.State.TIMED_WAITING && steps.isEmpty()) {
+                  Thread.yield();
+                }
+                steps.add("interrupted");
+                throw new NodeException("interrupted", e);
+              }
+            })
             .startInBackground();
     assertEquals("waiting", steps.take());
     assertFalse(node.readiness().isReady());

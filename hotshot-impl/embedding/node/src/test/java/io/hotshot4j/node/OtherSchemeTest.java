@@ -57,27 +57,25 @@ class OtherSchemeTest {
   private Node.Builder withoutSuite(NodeHome home) {
     return Node.builder(home)
         .genesis(genesis)
-        .options(
-            it ->
-                it.withStartMode(StartMode.FOUNDING)
-                    .withTiming(it.timing().withProposeTimes(Duration.ZERO, Duration.ofMillis(50))))
+        .options(it ->
+            it.withStartMode(StartMode.FOUNDING)
+                .withTiming(it.timing().withProposeTimes(Duration.ZERO, Duration.ofMillis(50))))
         .transport(run -> MemoryNetwork.create().endpoint(run.id()))
-        .application(
-            run ->
-                new Application() {
-                  @Override
-                  public CompletionStage<Verdict> validate(ProposedBlock block) {
-                    return CompletableFuture.completedStage(Verdict.accept(block.parentState()));
-                  }
+        .application(run ->
+            new Application() {
+              @Override
+              public CompletionStage<Verdict> validate(ProposedBlock block) {
+                return CompletableFuture.completedStage(Verdict.accept(block.parentState()));
+              }
 
-                  @Override
-                  public CompletionStage<Void> onDecide(DecidedBlock block) {
-                    if (!block.block().leaf().epoch().equals(Epoch.FIRST)) {
-                      secondEpoch.complete(block.block());
-                    }
-                    return CompletableFuture.completedStage(null);
-                  }
-                });
+              @Override
+              public CompletionStage<Void> onDecide(DecidedBlock block) {
+                if (!block.block().leaf().epoch().equals(Epoch.FIRST)) {
+                  secondEpoch.complete(block.block());
+                }
+                return CompletableFuture.completedStage(null);
+              }
+            });
   }
 
   private static ChainTools tools(NodeHome home) {

@@ -423,11 +423,10 @@ final class PerRunComponentFactory<R> implements NodeExtension {
     parts.waiter().engine = Optional.of(engine);
     // Write the report on close too, in case the host closes the node before onEngineFailure.
     var end = engine.termination().toCompletableFuture();
-    run.own(
-        () ->
-            Optional.ofNullable(end.getNow(null))
-                .flatMap(it -> it.cause())
-                .ifPresent(this::onEngineFailure));
+    run.own(() ->
+        Optional.ofNullable(end.getNow(null))
+            .flatMap(it -> it.cause())
+            .ifPresent(this::onEngineFailure));
     RequestFrontend<R> frontend = RequestFrontend.start(context);
     Optional.ofNullable(started).ifPresent(last -> frontend.inheritApproval(last.frontend()));
     frontend.refuseWhile(() -> outage.reason(SHORT_OUTAGE));

@@ -258,11 +258,10 @@ public interface ReplicatedState<R> extends AutoCloseable {
   default CompletionStage<@Nullable Void> ended() {
     return engine()
         .termination()
-        .thenCompose(
-            end ->
-                end.cause()
-                    .map(CompletableFuture::<Void>failedStage)
-                    .orElseGet(() -> CompletableFuture.allOf()));
+        .thenCompose(end ->
+            end.cause()
+                .map(CompletableFuture::<Void>failedStage)
+                .orElseGet(() -> CompletableFuture.allOf()));
   }
 
   /** Returns a summary of the applied state. */

@@ -169,18 +169,17 @@ public final class StateBuilder<R> {
 
   /** Sets how the transport is created. The node starts and closes it. */
   public StateBuilder<R> transport(Function<LocalNode, ? extends Transport> factory) {
-    node.transport(
-        run -> {
-          // Open the backend first, so that an unusable one fails before the node waits for the
-          // network or stores its genesis.
-          runs.open(
-              run,
-              machine,
-              backend,
-              new PerRunComponentFactory.Settings(
-                  cacheBytes, readsAhead, lifetime, history, receiptBytes, startMode, tables));
-          return factory.apply(run);
-        });
+    node.transport(run -> {
+      // Open the backend first, so that an unusable one fails before the node waits for the
+      // network or stores its genesis.
+      runs.open(
+          run,
+          machine,
+          backend,
+          new PerRunComponentFactory.Settings(
+              cacheBytes, readsAhead, lifetime, history, receiptBytes, startMode, tables));
+      return factory.apply(run);
+    });
     return this;
   }
 
@@ -189,12 +188,11 @@ public final class StateBuilder<R> {
    * that snapshots and the retention of blocks are {@linkplain NodeOptions#AUTOMATIC automatic}.
    */
   public StateBuilder<R> options(UnaryOperator<NodeOptions> change) {
-    node.options(
-        before -> {
-          NodeOptions after = Objects.requireNonNull(change.apply(before), "options");
-          startMode = after.startMode();
-          return after;
-        });
+    node.options(before -> {
+      NodeOptions after = Objects.requireNonNull(change.apply(before), "options");
+      startMode = after.startMode();
+      return after;
+    });
     return this;
   }
 

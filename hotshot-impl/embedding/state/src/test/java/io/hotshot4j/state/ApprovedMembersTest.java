@@ -49,13 +49,12 @@ class ApprovedMembersTest {
             COUNTER, Backend.jdbc("jdbc:sqlite:" + home.path().resolve("state.db")))
         .home(home)
         .genesis(genesis)
-        .transport(
-            local ->
-                MeshTransport.open(
-                    MeshOptions.of(local)
-                        .withHost("127.0.0.1")
-                        .withPort(port)
-                        .withPeers(List.of(first))))
+        .transport(local ->
+            MeshTransport.open(
+                MeshOptions.of(local)
+                    .withHost("127.0.0.1")
+                    .withPort(port)
+                    .withPeers(List.of(first))))
         .options(options -> options.withSnapshotEvery(10).withRetainedBlocks(5))
         .with(members)
         .start();

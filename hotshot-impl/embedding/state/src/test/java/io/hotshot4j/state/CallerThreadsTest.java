@@ -35,15 +35,14 @@ class CallerThreadsTest {
   void queriesThatBlockDelayNoWrite() {
     Semaphore gate = new Semaphore(0);
     var reads =
-        Stream.generate(
-                () ->
-                    node.read(
-                        Consistency.LOCAL,
-                        state -> {
-                          begun.release();
-                          gate.acquireUninterruptibly();
-                          return true;
-                        }))
+        Stream.generate(() ->
+                node.read(
+                    Consistency.LOCAL,
+                    state -> {
+                      begun.release();
+                      gate.acquireUninterruptibly();
+                      return true;
+                    }))
             .limit(40)
             .toList();
     begun.acquireUninterruptibly(4);

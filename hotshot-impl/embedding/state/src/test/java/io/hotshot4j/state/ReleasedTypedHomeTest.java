@@ -74,11 +74,10 @@ class ReleasedTypedHomeTest {
     var writer = new CanonicalWriter(1 << 16);
     state.scan("").forEach(entry -> writer.bytes(entry.getKey()).bytes(entry.getValue()));
     BOOK.scan(state)
-        .forEach(
-            entry ->
-                writer
-                    .bytes(BOOK.keys().encode(entry.getKey()))
-                    .bytes(BOOK.values().encode(entry.getValue())));
+        .forEach(entry ->
+            writer
+                .bytes(BOOK.keys().encode(entry.getKey()))
+                .bytes(BOOK.values().encode(entry.getValue())));
     state.withdrawals(ALICE.bytes(), 0).forEach(withdrawal -> writer.bytes(withdrawal.encoded()));
     return writer.sha256();
   }

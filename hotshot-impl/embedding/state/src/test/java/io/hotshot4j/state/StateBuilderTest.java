@@ -211,11 +211,10 @@ class StateBuilderTest {
       builder()
           .genesis(genesis)
           .options(options -> options.withTiming(configured))
-          .transport(
-              node -> {
-                node.suggestTiming(suggested);
-                return MemoryNetwork.create().endpoint(node.id());
-              })
+          .transport(node -> {
+            node.suggestTiming(suggested);
+            return MemoryNetwork.create().endpoint(node.id());
+          })
           .with(onStart(run -> used.add(run.options().timing())))
           .start()
           .close();

@@ -109,13 +109,12 @@ class WalletsTest {
   @Test
   @Tag("slow")
   void anObserverHasAPostponedCallTriedAgain() throws Exception {
-    start(
-        (state, transaction, block) ->
-            transaction.utf8().equals("start")
-                ? Outcome.done(state.add("due", block.time().toEpochMilli() + 1_500))
-                : block.time().toEpochMilli() < state.getLong("due")
-                    ? Outcome.later()
-                    : Outcome.done(1L));
+    start((state, transaction, block) ->
+        transaction.utf8().equals("start")
+            ? Outcome.done(state.add("due", block.time().toEpochMilli() + 1_500))
+            : block.time().toEpochMilli() < state.getLong("due")
+                ? Outcome.later()
+                : Outcome.done(1L));
     nodes.get(2).execute(Transaction.ofUtf8("start")).get(60, SECONDS);
     assertEquals(1, nodes.get(2).execute(sign(0)).get(25, SECONDS).result());
   }

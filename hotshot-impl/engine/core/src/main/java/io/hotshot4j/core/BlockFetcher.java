@@ -173,20 +173,19 @@ final class BlockFetcher {
    */
   List<Request> due(long nowNanos, long minWaitNanos, Predicate<PeerId> isPresent) {
     List<Request> requests = new ArrayList<>();
-    wants.forEach(
-        (leaf, missingItem) -> {
-          if (missingItem.dueNanos <= nowNanos) {
-            PeerId peer = missingItem.next(isPresent);
-            requests.add(new Request(peer, missingItem.request));
-            missingItem.attempts++;
-            if (isPresent.test(peer)) {
-              missingItem.dueNanos = nowNanos + Math.max(missingItem.retryNanos, minWaitNanos);
-              missingItem.retryNanos = Math.min(2 * missingItem.retryNanos, LONGEST_RETRY_NANOS);
-            } else {
-              missingItem.dueNanos = nowNanos + FIRST_RETRY_NANOS;
-            }
-          }
-        });
+    wants.forEach((leaf, missingItem) -> {
+      if (missingItem.dueNanos <= nowNanos) {
+        PeerId peer = missingItem.next(isPresent);
+        requests.add(new Request(peer, missingItem.request));
+        missingItem.attempts++;
+        if (isPresent.test(peer)) {
+          missingItem.dueNanos = nowNanos + Math.max(missingItem.retryNanos, minWaitNanos);
+          missingItem.retryNanos = Math.min(2 * missingItem.retryNanos, LONGEST_RETRY_NANOS);
+        } else {
+          missingItem.dueNanos = nowNanos + FIRST_RETRY_NANOS;
+        }
+      }
+    });
     return requests;
   }
 

@@ -190,9 +190,8 @@ final class Committer {
     return state
         .tree
         .find(child.block().leaf().parent())
-        .filter(
-            parent ->
-                state.config.rules().commit().decides(parent.block().leaf(), child.block().leaf()));
+        .filter(parent ->
+            state.config.rules().commit().decides(parent.block().leaf(), child.block().leaf()));
   }
 
   /** Processes a verified range, and has the replica learn the certificate of its proof. */

@@ -98,23 +98,21 @@ final class DataAvailability {
     }
     votes
         .add(vote)
-        .ifPresent(
-            first ->
-                misbehaviour.equivocation(Kind.DA_VOTE, vote.signer(), vote.view(), first, vote));
+        .ifPresent(first ->
+            misbehaviour.equivocation(Kind.DA_VOTE, vote.signer(), vote.view(), first, vote));
     DaCertificate known = certificates.get(vote.view());
     if (known != null && known.payload().equals(vote.payload()) && known.vid().equals(vote.vid())) {
       return;
     }
     votes
         .certificate(vote)
-        .ifPresent(
-            certificate -> {
-              state.trace(new TraceEvent.DaCertificateFormed(certificate));
-              certificates.put(certificate.view(), certificate);
-              if (!state.votesGoToEveryone() && state.leads(vote.view())) {
-                state.send(Recipients.EVERYONE, new DaCertified(certificate));
-              }
-            });
+        .ifPresent(certificate -> {
+          state.trace(new TraceEvent.DaCertificateFormed(certificate));
+          certificates.put(certificate.view(), certificate);
+          if (!state.votesGoToEveryone() && state.leads(vote.view())) {
+            state.send(Recipients.EVERYONE, new DaCertified(certificate));
+          }
+        });
   }
 
   /**

@@ -65,11 +65,10 @@ final class RejoinReportSender {
         tooSoon
             ? Optional.empty()
             : report(nonce, requester).filter(said -> said.draft().isPlausible());
-    report.ifPresent(
-        said -> {
-          answered.put(from, state.now);
-          state.attest(state.record, said, Recipients.only(from));
-        });
+    report.ifPresent(said -> {
+      answered.put(from, state.now);
+      state.attest(state.record, said, Recipients.only(from));
+    });
     return report.isPresent();
   }
 

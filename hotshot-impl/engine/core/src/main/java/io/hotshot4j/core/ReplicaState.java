@@ -327,13 +327,12 @@ final class ReplicaState {
    */
   void restore(Recovered.Undecided stored) {
     tree.insert(stored.block(), stored.justify())
-        .ifPresent(
-            entry -> {
-              entry.stored();
-              if (stored.available()) {
-                entry.holdPayload();
-              }
-            });
+        .ifPresent(entry -> {
+          entry.stored();
+          if (stored.available()) {
+            entry.holdPayload();
+          }
+        });
   }
 
   /** Remembers a block, and hands it to the log if its payload is held already. */

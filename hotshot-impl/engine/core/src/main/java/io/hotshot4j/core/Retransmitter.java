@@ -191,23 +191,21 @@ final class Retransmitter {
         .lastVote()
         .filter(choice -> choice.view().equals(state.view()) && isKept(choice))
         .filter(choice -> choice.view().isAfter(stored.floor())) // Skips a reset's vote (B3).
-        .ifPresent(
-            choice ->
-                attestAgain(
-                    new UnsignedVote(
-                        choice.view(), state.epoch(), choice.leaf(), state.self.getAsInt())));
+        .ifPresent(choice ->
+            attestAgain(
+                new UnsignedVote(
+                    choice.view(), state.epoch(), choice.leaf(), state.self.getAsInt())));
     stored
         .lastDaVote()
         .filter(choice -> choice.view().equals(state.view()) && isKept(choice))
-        .ifPresent(
-            choice ->
-                attestAgain(
-                    new UnsignedDaVote(
-                        choice.view(),
-                        state.epoch(),
-                        choice.payload(),
-                        choice.vid(),
-                        state.self.getAsInt())));
+        .ifPresent(choice ->
+            attestAgain(
+                new UnsignedDaVote(
+                    choice.view(),
+                    state.epoch(),
+                    choice.payload(),
+                    choice.vid(),
+                    state.self.getAsInt())));
     restateTimeout();
   }
 
@@ -217,16 +215,15 @@ final class Retransmitter {
         .lastTimeout()
         .filter(choice -> choice.view().equals(state.view()))
         .filter(choice -> choice.highQcView().equals(stored.highQc().view()))
-        .ifPresent(
-            choice ->
-                attestAgain(
-                    new UnsignedTimeout(
-                        choice.view(),
-                        state.epoch(),
-                        state.self.getAsInt(),
-                        stored.highQc(),
-                        state.openingTc(),
-                        Optional.empty())));
+        .ifPresent(choice ->
+            attestAgain(
+                new UnsignedTimeout(
+                    choice.view(),
+                    state.epoch(),
+                    state.self.getAsInt(),
+                    stored.highQc(),
+                    state.openingTc(),
+                    Optional.empty())));
   }
 
   /**
@@ -243,10 +240,9 @@ final class Retransmitter {
     return state.tree.entries().stream()
         .filter(Entry::payloadHeld)
         .map(entry -> entry.block().header())
-        .anyMatch(
-            header ->
-                header.payloadCommitment().equals(choice.payload())
-                    && header.vidCommitment().equals(choice.vid()));
+        .anyMatch(header ->
+            header.payloadCommitment().equals(choice.payload())
+                && header.vidCommitment().equals(choice.vid()));
   }
 
   private void restateProposal(SafetyRecord.LeafChoice choice) {

@@ -119,9 +119,8 @@ final class TimeoutRouting {
       IntStream byStake = draws(-view - repetitions).limit(ResponderSubsetSelector.FIRST);
       IntStream inTurn =
           IntStream.range(0, size)
-              .filter(
-                  member ->
-                      ResponderSubsetSelector.isRotatedIn(size, member, view, repetitions - 1));
+              .filter(member ->
+                  ResponderSubsetSelector.isRotatedIn(size, member, view, repetitions - 1));
       chosen = IntStream.concat(chosen, IntStream.concat(byStake, inTurn));
     }
     return chosen.distinct().boxed().toList();
@@ -129,10 +128,9 @@ final class TimeoutRouting {
 
   private IntStream draws(long seed) {
     return IntStream.range(0, DRAWS)
-        .map(
-            i ->
-                state.leaders.leader(
-                    new View(1L + ResponderSubsetSelector.scramble(seed * DRAWS + i))));
+        .map(i ->
+            state.leaders.leader(
+                new View(1L + ResponderSubsetSelector.scramble(seed * DRAWS + i))));
   }
 
   /**

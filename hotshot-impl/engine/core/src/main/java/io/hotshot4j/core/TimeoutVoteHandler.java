@@ -129,9 +129,8 @@ final class TimeoutVoteHandler {
     }
     collector
         .add(timeout)
-        .ifPresent(
-            first ->
-                misbehaviour.equivocation(Kind.TIMEOUT, timeout.signer(), view, first, timeout));
+        .ifPresent(first ->
+            misbehaviour.equivocation(Kind.TIMEOUT, timeout.signer(), view, first, timeout));
     Optional<TimeoutCertificate> formed = collector.certificate(view);
     if (formed.isPresent()) {
       changeView(

@@ -181,10 +181,9 @@ final class Actor implements Effect.Visitor {
     if (stage.guarded) {
       guard
           .objection(effect.after(), effect.statement())
-          .ifPresent(
-              what -> {
-                throw new AssertionError(Stage.letter(index) + ": " + what);
-              });
+          .ifPresent(what -> {
+            throw new AssertionError(Stage.letter(index) + ": " + what);
+          });
     }
     record = Optional.of(effect.after());
     Message message =

@@ -82,9 +82,8 @@ class BlockRangePrefetcherTest {
         (from, message) -> {
           if (message instanceof RangeRequest request) {
             answer(bad, manner, (int) request.from().value())
-                .ifPresent(
-                    range ->
-                        cluster.agenda.after(100 * Cluster.MILLI, () -> bad.forge(from, range)));
+                .ifPresent(range ->
+                    cluster.agenda.after(100 * Cluster.MILLI, () -> bad.forge(from, range)));
           }
         });
   }

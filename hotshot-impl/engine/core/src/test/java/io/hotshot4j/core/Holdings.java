@@ -67,10 +67,8 @@ final class Holdings {
     return stored.values().stream()
         .filter(each -> each.block().view().isAfter(decided))
         .sorted(Comparator.comparing(each -> each.block().view()))
-        .map(
-            each ->
-                new Recovered.Undecided(
-                    each.block(), each.justify(), have(each.block().commitment())))
+        .map(each ->
+            new Recovered.Undecided(each.block(), each.justify(), have(each.block().commitment())))
         .toList();
   }
 
@@ -82,25 +80,22 @@ final class Holdings {
   Optional<BlockResponse> answer(BlockRequest request) {
     boolean sent = dispersed && whole && request.withPayload() && complete.contains(request.leaf());
     return Optional.ofNullable(stored.get(request.leaf()))
-        .map(
-            block ->
-                sent
-                    ? new BlockResponse(
-                        block.block(), block.justify(), payloads.apply(block).encoded())
-                    : block);
+        .map(block ->
+            sent
+                ? new BlockResponse(block.block(), block.justify(), payloads.apply(block).encoded())
+                : block);
   }
 
   Optional<VidShare> answer(ShareRequest request) {
     return Optional.ofNullable(stored.get(request.leaf()))
         .filter(block -> whole && complete.contains(request.leaf()))
-        .map(
-            block ->
-                new VidShare(
-                    block.block().view(),
-                    block.block().header().vidCommitment(),
-                    request.member(),
-                    Bytes.EMPTY,
-                    Bytes.ofUtf8("share")));
+        .map(block ->
+            new VidShare(
+                block.block().view(),
+                block.block().header().vidCommitment(),
+                request.member(),
+                Bytes.EMPTY,
+                Bytes.ofUtf8("share")));
   }
 
   /** What was in memory only. */

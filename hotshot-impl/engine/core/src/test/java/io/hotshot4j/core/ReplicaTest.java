@@ -43,11 +43,10 @@ class ReplicaTest {
     cluster.run(50);
     cluster.node(2).submit("hello");
     cluster.run(100);
-    cluster.nodes.forEach(
-        node -> {
-          assertEquals(1, node.height());
-          assertEquals(3, node.view().value());
-        });
+    cluster.nodes.forEach(node -> {
+      assertEquals(1, node.height());
+      assertEquals(3, node.view().value());
+    });
   }
 
   /** V6: what the node cannot store it must not vote for, even if the application accepts it. */
@@ -109,11 +108,10 @@ class ReplicaTest {
     cluster.node(3).kill();
     cluster.run(600);
     IntStream.range(0, 20)
-        .forEach(
-            i -> {
-              cluster.node(i % 3).submit("transaction " + i);
-              cluster.runUntil("a decide", () -> allDecided(cluster, i + 1), 60);
-            });
+        .forEach(i -> {
+          cluster.node(i % 3).submit("transaction " + i);
+          cluster.runUntil("a decide", () -> allDecided(cluster, i + 1), 60);
+        });
     new Spoken(cluster).assertSameChain();
   }
 

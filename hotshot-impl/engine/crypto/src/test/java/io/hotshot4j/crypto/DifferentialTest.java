@@ -190,10 +190,8 @@ class DifferentialTest {
     List<Ed25519VerificationBatch.Signed> all =
         Stream.generate(() -> fresh(random))
             .limit(150)
-            .map(
-                each ->
-                    new Ed25519VerificationBatch.Signed(
-                        each.key(), each.message(), each.signature()))
+            .map(each ->
+                new Ed25519VerificationBatch.Signed(each.key(), each.message(), each.signature()))
             .toList();
     new Ed25519Verifier(keys).valid(all.subList(Ed25519VerificationBatch.SIZE, all.size()), false);
     assertEquals(

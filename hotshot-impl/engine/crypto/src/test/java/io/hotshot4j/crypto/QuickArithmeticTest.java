@@ -26,10 +26,9 @@ class QuickArithmeticTest {
   /** Around 0, p and the limits of limbs. */
   private static final List<BigInteger> EDGES =
       Stream.of(0, 51, 102, 153, 204, 255)
-          .flatMap(
-              bits ->
-                  Stream.of(-20, -19, -1, 0, 1, 18, 19)
-                      .map(near -> BigInteger.TWO.pow(bits).add(BigInteger.valueOf(near)).mod(P)))
+          .flatMap(bits ->
+              Stream.of(-20, -19, -1, 0, 1, 18, 19)
+                  .map(near -> BigInteger.TWO.pow(bits).add(BigInteger.valueOf(near)).mod(P)))
           .toList();
 
   private static BigInteger number(Random random) {

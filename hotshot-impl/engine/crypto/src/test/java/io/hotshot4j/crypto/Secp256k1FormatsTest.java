@@ -79,13 +79,12 @@ class Secp256k1FormatsTest {
             "another scheme",
             pem(Pem.SEC1, "3000"),
             "damaged")
-        .forEach(
-            (text, problem) -> {
-              String message =
-                  assertThrows(KeyFileException.class, () -> read(text.getBytes(UTF_8))).toString();
-              assertTrue(message.contains(problem), message);
-              assertFalse(message.contains("abababab"), message);
-            });
+        .forEach((text, problem) -> {
+          String message =
+              assertThrows(KeyFileException.class, () -> read(text.getBytes(UTF_8))).toString();
+          assertTrue(message.contains(problem), message);
+          assertFalse(message.contains("abababab"), message);
+        });
   }
 
   @Test

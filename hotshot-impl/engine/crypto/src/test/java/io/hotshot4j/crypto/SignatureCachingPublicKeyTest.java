@@ -29,11 +29,10 @@ class SignatureCachingPublicKeyTest {
 
   /** Says yes to signatures that begin with the message. */
   private final SignatureCachingPublicKey key =
-      new SignatureCachingPublicKey(
-          (message, signature) -> {
-            checks++;
-            return signature.slice(0, message.length()).equals(message);
-          });
+      new SignatureCachingPublicKey((message, signature) -> {
+        checks++;
+        return signature.slice(0, message.length()).equals(message);
+      });
 
   private static Bytes signature(String message, int filler) {
     Bytes text = Bytes.ofUtf8(message);

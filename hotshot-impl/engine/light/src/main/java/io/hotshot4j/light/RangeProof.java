@@ -140,13 +140,12 @@ public record RangeProof(List<Content> blocks, List<Leaf> above, Optional<Commit
   public Optional<String> objectionToBlocks(long from, BlockProof below, Block newer) {
     return start(from)
         .or(this::linkage)
-        .or(
-            () ->
-                below.verify(last(), newer)
-                    ? Optional.empty()
-                    : Optional.of(
-                        "block %s is not an ancestor of the final block %s"
-                            .formatted(last().height(), newer.height())));
+        .or(() ->
+            below.verify(last(), newer)
+                ? Optional.empty()
+                : Optional.of(
+                    "block %s is not an ancestor of the final block %s"
+                        .formatted(last().height(), newer.height())));
   }
 
   /**

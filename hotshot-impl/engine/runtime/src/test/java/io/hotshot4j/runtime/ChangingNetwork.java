@@ -213,9 +213,8 @@ final class ChangingNetwork implements AutoCloseable {
   @Override
   public String toString() {
     StringBuilder text = new StringBuilder();
-    nodes.forEach(
-        (index, node) ->
-            text.append("\n  node %d: %s %s".formatted(index, node.epochStatus(), node.status())));
+    nodes.forEach((index, node) ->
+        text.append("\n  node %d: %s %s".formatted(index, node.epochStatus(), node.status())));
     return text.toString();
   }
 

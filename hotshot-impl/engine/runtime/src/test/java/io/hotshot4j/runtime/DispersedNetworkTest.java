@@ -282,9 +282,8 @@ class DispersedNetworkTest {
   private static boolean hasDecidedTransactionsOf(TestNetwork network, int leader) {
     return LongStream.rangeClosed(1, network.node(0).status().decidedHeight().value())
         .mapToObj(height -> network.node(0).decided(new BlockHeight(height)).orElseThrow())
-        .anyMatch(
-            block ->
-                block.view().value() % MEMBERS == leader && !block.payload().encoded().isEmpty());
+        .anyMatch(block ->
+            block.view().value() % MEMBERS == leader && !block.payload().encoded().isEmpty());
   }
 
   private static void assertRestartKeeps(TestNetwork network, Set<String> texts) {
@@ -304,12 +303,11 @@ class DispersedNetworkTest {
     network
         .dispersed(9)
         .payloads
-        .forEach(
-            (height, handedOver) ->
-                assertEquals(
-                    Optional.of(handedOver),
-                    network.node(9).decided(new BlockHeight(height)).map(DecidedBlock::payload),
-                    "height " + height));
+        .forEach((height, handedOver) ->
+            assertEquals(
+                Optional.of(handedOver),
+                network.node(9).decided(new BlockHeight(height)).map(DecidedBlock::payload),
+                "height " + height));
   }
 
   @Test

@@ -19,11 +19,10 @@ class Miscounting extends Tally {
   @Override
   public CompletionStage<Verdict> validate(ProposedBlock block) {
     return super.validate(block)
-        .thenApply(
-            verdict ->
-                ((Verdict.Accepted) verdict).state().reference() instanceof State next
-                        && next.count() >= count
-                    ? Verdict.accept(StateRef.of(WRONG))
-                    : verdict);
+        .thenApply(verdict ->
+            ((Verdict.Accepted) verdict).state().reference() instanceof State next
+                    && next.count() >= count
+                ? Verdict.accept(StateRef.of(WRONG))
+                : verdict);
   }
 }

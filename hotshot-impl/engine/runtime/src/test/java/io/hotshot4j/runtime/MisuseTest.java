@@ -143,12 +143,11 @@ class MisuseTest {
         network
             .node(0)
             .termination()
-            .thenRun(
-                () -> {
-                  while (closer.getState() != Thread.State.TIMED_WAITING && !checked.get()) {
-                    Thread.yield();
-                  }
-                });
+            .thenRun(() -> {
+              while (closer.getState() != Thread.State.TIMED_WAITING && !checked.get()) {
+                Thread.yield();
+              }
+            });
       }
       List<String> left =
           Thread.getAllStackTraces().keySet().stream()

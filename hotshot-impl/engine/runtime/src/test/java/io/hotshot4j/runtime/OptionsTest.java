@@ -76,9 +76,8 @@ class OptionsTest {
   private static boolean isAnyThreadSpinning() {
     return Thread.getAllStackTraces().values().stream()
         .flatMap(Arrays::stream)
-        .anyMatch(
-            frame ->
-                frame.getClassName().endsWith(".SpinWait") && frame.getMethodName().equals("spin"));
+        .anyMatch(frame ->
+            frame.getClassName().endsWith(".SpinWait") && frame.getMethodName().equals("spin"));
   }
 
   @Test
@@ -263,10 +262,9 @@ class OptionsTest {
           "the decide event",
           () ->
               seen.stream()
-                  .anyMatch(
-                      event ->
-                          event instanceof NodeEvent.BlockDecided decided
-                              && decided.transactions() == 1));
+                  .anyMatch(event ->
+                      event instanceof NodeEvent.BlockDecided decided
+                          && decided.transactions() == 1));
     }
     completed.join();
     for (int i = 1; i < seen.size(); i++) {

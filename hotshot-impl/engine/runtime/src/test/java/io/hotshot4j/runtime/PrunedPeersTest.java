@@ -84,10 +84,8 @@ class PrunedPeersTest {
 
       answer = withoutBlocks(LENGTH);
       List.of(one, two)
-          .forEach(
-              peer ->
-                  peer.say(
-                      new Certificates(history.proof(LENGTH - 1).childQc(), Optional.empty())));
+          .forEach(peer ->
+              peer.say(new Certificates(history.proof(LENGTH - 1).childQc(), Optional.empty())));
       awaitExplanation(node);
 
       answer =

@@ -127,10 +127,9 @@ class StreamedTransferTest {
       var offer =
           honest
               .offer()
-              .map(
-                  it ->
-                      new SnapshotResponse.Offer(
-                          it.block(), it.proof(), claim.applyAsInt(it.length()), it.hash()));
+              .map(it ->
+                  new SnapshotResponse.Offer(
+                      it.block(), it.proof(), claim.applyAsInt(it.length()), it.hash()));
       return Optional.of(new SnapshotResponse(offer, index, Bytes.wrap(bytes)));
     }
   }
@@ -160,12 +159,10 @@ class StreamedTransferTest {
     CompletableFuture<Optional<SnapshotWithBlockRecord>> found = fetch.next();
     for (long nanos = 0; !found.isDone() && !stop.getAsBoolean(); nanos += TICK) {
       assertTrue(nanos < maxSeconds * SECOND, node.log::toString);
-      members.forEach(
-          (peer, member) ->
-              member
-                  .reply()
-                  .ifPresent(
-                      reply -> fetch.onFrame(peer, Bytes.wrap(CODEC.encode(reply).toFrame()))));
+      members.forEach((peer, member) ->
+          member
+              .reply()
+              .ifPresent(reply -> fetch.onFrame(peer, Bytes.wrap(CODEC.encode(reply).toFrame()))));
       time.advance(TICK);
     }
     Optional<SnapshotWithBlockRecord> record = found.getNow(Optional.empty());

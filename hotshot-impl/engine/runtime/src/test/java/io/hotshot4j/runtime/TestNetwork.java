@@ -144,14 +144,13 @@ final class TestNetwork implements AutoCloseable {
   @Override
   public String toString() {
     StringBuilder text = new StringBuilder();
-    nodes.forEach(
-        (index, node) ->
-            text.append("\n node ")
-                .append(index)
-                .append(": ")
-                .append(known(index))
-                .append(" transactions, ")
-                .append(node.status()));
+    nodes.forEach((index, node) ->
+        text.append("\n node ")
+            .append(index)
+            .append(": ")
+            .append(known(index))
+            .append(" transactions, ")
+            .append(node.status()));
     return text.toString();
   }
 

@@ -38,10 +38,9 @@ class UncountedPayloadTest {
     @Override
     public CompletionStage<BlockDraft> build(BuildContext context) {
       return super.build(context)
-          .thenApply(
-              draft ->
-                  BlockDraft.of(
-                      Payload.of(sorted(draft.payload().transactions())), context.parentState()));
+          .thenApply(draft ->
+              BlockDraft.of(
+                  Payload.of(sorted(draft.payload().transactions())), context.parentState()));
     }
 
     @Override
@@ -63,12 +62,11 @@ class UncountedPayloadTest {
     @Override
     public CompletionStage<BlockDraft> build(BuildContext context) {
       return super.build(context)
-          .thenApply(
-              draft -> {
-                List<Transaction> reversed = new ArrayList<>(draft.payload().transactions());
-                Collections.reverse(reversed);
-                return BlockDraft.of(Payload.of(reversed), context.parentState());
-              });
+          .thenApply(draft -> {
+            List<Transaction> reversed = new ArrayList<>(draft.payload().transactions());
+            Collections.reverse(reversed);
+            return BlockDraft.of(Payload.of(reversed), context.parentState());
+          });
     }
   }
 

@@ -47,9 +47,8 @@ class VidProperties {
     Arbitrary<byte[]> payloads =
         Arbitraries.bytes().array(byte[].class).ofMinSize(1).ofMaxSize(3000);
     return Combinators.combine(stakes, payloads, Arbitraries.longs())
-        .as(
-            (s, p, seed) ->
-                new Case(VidSchemeTest.committee(s), Bytes.wrap(p), table(p.length, seed), seed));
+        .as((s, p, seed) ->
+            new Case(VidSchemeTest.committee(s), Bytes.wrap(p), table(p.length, seed), seed));
   }
 
   private static NamespaceRanges table(int length, long seed) {

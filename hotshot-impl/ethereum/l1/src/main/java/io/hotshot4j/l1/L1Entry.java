@@ -27,14 +27,13 @@ public record L1Entry(L1Batch batch, SortedMap<Integer, Signature> signatures) {
   /** Copies the signatures, and checks their indices and lengths. */
   public L1Entry {
     SortedMap<Integer, Signature> ascending = new TreeMap<>();
-    signatures.forEach(
-        (member, signature) -> {
-          if (member < 0 || signature.encoded().length() != SIGNATURE_BYTES) {
-            throw new IllegalArgumentException(
-                "a signature must have 64 bytes, and a member's index must be at least 0");
-          }
-          ascending.put(member, signature);
-        });
+    signatures.forEach((member, signature) -> {
+      if (member < 0 || signature.encoded().length() != SIGNATURE_BYTES) {
+        throw new IllegalArgumentException(
+            "a signature must have 64 bytes, and a member's index must be at least 0");
+      }
+      ascending.put(member, signature);
+    });
     signatures = Collections.unmodifiableSortedMap(ascending);
   }
 

@@ -54,19 +54,18 @@ final class PacedProvider implements Provider {
 
   @Override
   public <T> T poll(boolean isQuiet, long named, Poll<T> poll) throws IOException {
-    return l1.fromOne(
-        provider -> {
-          boolean isNew = source != null && !provider.equals(source);
-          source = provider;
-          boolean forgets = isNew || !isPaced || !isQuiet || hasPassed(MAX_AGE, forgottenNanos);
-          if (forgets) {
-            forgottenNanos = l1.scheduler().nanoTime();
-            terms = null;
-            forgetQueue();
-          }
-          asksForFinality = forgets || named > finalized || l1.pace().equals(L1Client.FASTEST_PACE);
-          return poll.read(isNew);
-        });
+    return l1.fromOne(provider -> {
+      boolean isNew = source != null && !provider.equals(source);
+      source = provider;
+      boolean forgets = isNew || !isPaced || !isQuiet || hasPassed(MAX_AGE, forgottenNanos);
+      if (forgets) {
+        forgottenNanos = l1.scheduler().nanoTime();
+        terms = null;
+        forgetQueue();
+      }
+      asksForFinality = forgets || named > finalized || l1.pace().equals(L1Client.FASTEST_PACE);
+      return poll.read(isNew);
+    });
   }
 
   private void forgetQueue() {

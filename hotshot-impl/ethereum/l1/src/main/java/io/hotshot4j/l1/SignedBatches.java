@@ -99,14 +99,12 @@ final class SignedBatches {
   /** Returns a member's signatures on the stored batches, by batch hash. */
   synchronized Map<Hash, BatchSignature> by(PublicKey member) {
     Map<Hash, BatchSignature> all = new HashMap<>();
-    signed.forEach(
-        (hash, known) -> {
-          Signature signature = known.signatures.get(member);
-          if (signature != null) {
-            all.put(
-                hash, new BatchSignature(member, known.batch.block().number(), hash, signature));
-          }
-        });
+    signed.forEach((hash, known) -> {
+      Signature signature = known.signatures.get(member);
+      if (signature != null) {
+        all.put(hash, new BatchSignature(member, known.batch.block().number(), hash, signature));
+      }
+    });
     return all;
   }
 

@@ -122,17 +122,14 @@ class L1ClientTest {
                 ? error(429, 0, "", "1").post(body)
                 : first.answer(body);
     List<FutureTask<Long>> rounds =
-        Stream.generate(
-                () ->
-                    new FutureTask<>(
-                        () ->
-                            one.fromOne(
-                                provider -> {
-                                  for (int i = 1; i < 40; i++) {
-                                    read(provider);
-                                  }
-                                  return read(provider);
-                                })))
+        Stream.generate(() ->
+                new FutureTask<>(() ->
+                    one.fromOne(provider -> {
+                      for (int i = 1; i < 40; i++) {
+                        read(provider);
+                      }
+                      return read(provider);
+                    })))
             .limit(3)
             .toList();
     rounds.forEach(round -> time.start("round", round));
@@ -344,12 +341,11 @@ class L1ClientTest {
 
   @Test
   void oneFalseChainIdKeepsNoProviderOut() throws IOException {
-    first.next.add(
-        body -> {
-          TimedProvider other = new TimedProvider(time);
-          other.chain = 5;
-          return other.answer(body);
-        });
+    first.next.add(body -> {
+      TimedProvider other = new TimedProvider(time);
+      other.chain = 5;
+      return other.answer(body);
+    });
     read(both);
     first.otherwise = failing(RpcException.Kind.UNREACHABLE);
     read(both);
@@ -390,12 +386,11 @@ class L1ClientTest {
     second.lag = () -> 2;
     assertEquals(
         0,
-        both.<Long>fromOne(
-            provider -> {
-              long before = read(provider);
-              first.otherwise = error(402, 0, "", "");
-              return read(both) - before;
-            }));
+        both.<Long>fromOne(provider -> {
+          long before = read(provider);
+          first.otherwise = error(402, 0, "", "");
+          return read(both) - before;
+        }));
   }
 
   @ParameterizedTest

@@ -71,15 +71,14 @@ public final class Adaptor implements AutoCloseable {
     contract =
         settings
             .writer()
-            .map(
-                it ->
-                    new ContractLink(
-                        parts.add(L1Client.open(settings.providers)),
-                        it,
-                        genesis,
-                        source,
-                        namespace,
-                        settings.firstHeight));
+            .map(it ->
+                new ContractLink(
+                    parts.add(L1Client.open(settings.providers)),
+                    it,
+                    genesis,
+                    source,
+                    namespace,
+                    settings.firstHeight));
     long given = settings.firstHeight.orElse(1L);
     Follower.NodeCall<Long> firstHeight =
         contract.isPresent() ? contract.get()::firstHeight : () -> given;
@@ -98,11 +97,10 @@ public final class Adaptor implements AutoCloseable {
                 settings.storage,
                 sender,
                 System::nanoTime));
-    parts.add(
-        () -> {
-          sender.shutdownNow();
-          sender.awaitTermination(10, TimeUnit.SECONDS);
-        });
+    parts.add(() -> {
+      sender.shutdownNow();
+      sender.awaitTermination(10, TimeUnit.SECONDS);
+    });
     feed =
         new NodeFeed(
             source,
@@ -123,21 +121,19 @@ public final class Adaptor implements AutoCloseable {
     CloseableStack readers = parts.add(resources());
     parts
         .add(network)
-        .start(
-            hotshot -> {
-              contract.ifPresent(link -> link.start(readers, hotshot, payer, nodes, storage));
-              readers.add(feed).follower().start();
-            });
+        .start(hotshot -> {
+          contract.ifPresent(link -> link.start(readers, hotshot, payer, nodes, storage));
+          readers.add(feed).follower().start();
+        });
     network.requireRightSettings(position.isEmpty() ? FIRST_START_WAIT : RESTART_WAIT);
   }
 
   private static CloseableStack resources() {
-    return new CloseableStack(
-        e ->
-            LOG.warn(
-                "closing failed; the shutdown continues. Please report this bug with the stack"
-                    + " trace",
-                e));
+    return new CloseableStack(e ->
+        LOG.warn(
+            "closing failed; the shutdown continues. Please report this bug with the stack"
+                + " trace",
+            e));
   }
 
   /**
@@ -406,16 +402,9 @@ public final class Adaptor implements AutoCloseable {
 
     private Optional<WriterSettings> writer() {
       Duration age = maxStateAge.orElse(interval.multipliedBy(5));
-      return contract.map(
-          at ->
-              new WriterSettings(
-                  at,
-                  interval,
-                  WriterSettings.FEE_RAISE_DELAY,
-                  gasPerDay,
-                  maxGasPrice,
-                  age,
-                  inbox));
+      return contract.map(at ->
+          new WriterSettings(
+              at, interval, WriterSettings.FEE_RAISE_DELAY, gasPerDay, maxGasPrice, age, inbox));
     }
 
     private static void require(boolean condition, String message) {

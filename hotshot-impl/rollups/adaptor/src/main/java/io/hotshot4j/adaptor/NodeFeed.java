@@ -165,22 +165,20 @@ final class NodeFeed implements AutoCloseable {
   private void execute(List<OrderedTransaction> block, long until)
       throws IOException, InterruptedException {
     stored =
-        call(
-            () -> {
-              // A call that failed may have been committed all the same.
-              long height = inDoubt ? height() : stored;
-              moved = height != stored && height != until;
-              if (moved) {
-                throw new IOException(
-                    "its position has moved from height " + stored + " to " + height);
-              }
-              inDoubt = true;
-              if (height < until) {
-                node.execute(block, positions.apply(until));
-              }
-              inDoubt = false;
-              return until;
-            });
+        call(() -> {
+          // A call that failed may have been committed all the same.
+          long height = inDoubt ? height() : stored;
+          moved = height != stored && height != until;
+          if (moved) {
+            throw new IOException("its position has moved from height " + stored + " to " + height);
+          }
+          inDoubt = true;
+          if (height < until) {
+            node.execute(block, positions.apply(until));
+          }
+          inDoubt = false;
+          return until;
+        });
     storedAt = time.nanoTime();
     follower.reached(until);
   }

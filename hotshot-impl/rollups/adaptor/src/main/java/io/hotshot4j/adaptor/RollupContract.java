@@ -106,19 +106,15 @@ public final class RollupContract {
       OpaqueData reader = new OpaqueData(rollup.namespace());
       try (PostedParts parts =
           PostedParts.download(l1.patientProviders().get(0), rollup.address(), PAUSE)) {
-        parts.forEach(
-            (height, part) -> {
-              List<OrderedTransaction> block = read(reader, height, part);
-              if (!block.isEmpty() && height >= start.map(Position::height).orElse(0L)) {
-                node.execute(
-                    block,
-                    new Position(
-                        genesis,
-                        rollup.namespace(),
-                        height + 1,
-                        start.flatMap(Position::checkpoint)));
-              }
-            });
+        parts.forEach((height, part) -> {
+          List<OrderedTransaction> block = read(reader, height, part);
+          if (!block.isEmpty() && height >= start.map(Position::height).orElse(0L)) {
+            node.execute(
+                block,
+                new Position(
+                    genesis, rollup.namespace(), height + 1, start.flatMap(Position::checkpoint)));
+          }
+        });
       }
     }
   }

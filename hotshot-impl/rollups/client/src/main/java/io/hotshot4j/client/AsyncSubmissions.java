@@ -121,21 +121,20 @@ final class AsyncSubmissions {
       round
           .node()
           .submit(transaction)
-          .whenComplete(
-              (hash, failure) -> {
-                try {
-                  if (failure == null) {
-                    round.succeeded();
-                    overdue.accepted(round.node(), hash, sentAt);
-                    room.release(bytes);
-                    result.complete(hash);
-                  } else {
-                    failed(FutureFailures.cause(failure));
-                  }
-                } catch (RuntimeException | Error e) {
-                  fail(e); // Thrown by the listener.
-                }
-              });
+          .whenComplete((hash, failure) -> {
+            try {
+              if (failure == null) {
+                round.succeeded();
+                overdue.accepted(round.node(), hash, sentAt);
+                room.release(bytes);
+                result.complete(hash);
+              } else {
+                failed(FutureFailures.cause(failure));
+              }
+            } catch (RuntimeException | Error e) {
+              fail(e); // Thrown by the listener.
+            }
+          });
     }
 
     private void failed(Throwable cause) {
@@ -145,11 +144,10 @@ final class AsyncSubmissions {
         send();
       } else if (round.metFullPool() && retries < RETRIES) {
         pause(retries++)
-            .thenRun(
-                () -> {
-                  round = new Round(failover);
-                  send();
-                });
+            .thenRun(() -> {
+              round = new Round(failover);
+              send();
+            });
       } else {
         fail(round.failure());
       }

@@ -122,10 +122,9 @@ final class EndsFetch {
       }
       follower
           .add(end)
-          .ifPresent(
-              objection -> {
-                throw NodeFault.of(objection);
-              });
+          .ifPresent(objection -> {
+            throw NodeFault.of(objection);
+          });
     }
     reader.end();
     return count > 0 && from.value() + count < latest;

@@ -22,13 +22,12 @@ final class GenesisFetch {
     for (URI uri : uris) {
       CompletableFuture<Genesis> answer =
           NodeConnection.genesis(uri, connections, timeouts.answer())
-              .thenApply(
-                  genesis -> {
-                    if (genesis.hash().equals(wanted)) {
-                      found.complete(genesis);
-                    }
-                    return genesis;
-                  });
+              .thenApply(genesis -> {
+                if (genesis.hash().equals(wanted)) {
+                  found.complete(genesis);
+                }
+                return genesis;
+              });
       answers.add(answer);
       HotShotClient.await(
           uri, connections.deadlines.orElse(either(found, answer), true, timeouts.lag()));

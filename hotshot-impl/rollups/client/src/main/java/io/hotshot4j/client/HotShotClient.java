@@ -242,18 +242,16 @@ public final class HotShotClient implements AutoCloseable {
    */
   public Hash submit(long namespace, Bytes payload) {
     Transaction transaction = new NamespacedTransaction(namespace, payload).toTransaction();
-    return ask(
-        node -> {
-          long sentAt = overdue.now();
-          CompletableFuture<Hash> sent = node.submit(transaction);
-          return Connections.linked(
-              sent,
-              sent.thenApply(
-                  hash -> {
-                    overdue.accepted(node, hash, sentAt);
-                    return hash;
-                  }));
-        });
+    return ask(node -> {
+      long sentAt = overdue.now();
+      CompletableFuture<Hash> sent = node.submit(transaction);
+      return Connections.linked(
+          sent,
+          sent.thenApply(hash -> {
+            overdue.accepted(node, hash, sentAt);
+            return hash;
+          }));
+    });
   }
 
   /**
@@ -356,11 +354,10 @@ public final class HotShotClient implements AutoCloseable {
    * or throws a {@link ClientException}.
    */
   public List<Hash> auditPath(Block older, Block newer) {
-    return ask(
-        node ->
-            network.hasDaCommittee()
-                ? node.settled().auditPath(older, newer)
-                : node.auditPath(older, newer));
+    return ask(node ->
+        network.hasDaCommittee()
+            ? node.settled().auditPath(older, newer)
+            : node.auditPath(older, newer));
   }
 
   /**

@@ -75,10 +75,9 @@ final class Network {
   void requireSupported(BlockHeight height) {
     finality
         .upgradeFor(height)
-        .ifPresent(
-            reason -> {
-              throw NodeFault.upgrade(reason);
-            });
+        .ifPresent(reason -> {
+          throw NodeFault.upgrade(reason);
+        });
   }
 
   void requireSame(Genesis other) {

@@ -138,26 +138,24 @@ final class NodeConnection {
   /** Fetches the height of the node's latest block, which is an unverified claim. */
   CompletableFuture<Long> height() {
     return ask(request(uri, "status/block-height").build(), SMALL_BYTES, timeouts.answer())
-        .thenApply(
-            answer -> {
-              String height = successful(answer).text().strip();
-              if (!height.matches("[0-9]{1,18}")) {
-                throw NodeFault.of("the block height is not a number: " + answer.problem());
-              }
-              return Long.parseLong(height);
-            });
+        .thenApply(answer -> {
+          String height = successful(answer).text().strip();
+          if (!height.matches("[0-9]{1,18}")) {
+            throw NodeFault.of("the block height is not a number: " + answer.problem());
+          }
+          return Long.parseLong(height);
+        });
   }
 
   /** Fetches a transaction's status, and verifies the proof if it is decided. */
   CompletableFuture<TransactionStatus> status(Hash transaction) {
     return ask(request(uri, "submit/status/" + transaction).build(), SMALL_BYTES, timeouts.answer())
-        .thenCompose(
-            answer ->
-                switch (decode(successful(answer), bytes -> new CanonicalReader(bytes).u8())) {
-                  case 0 -> CompletableFuture.completedFuture(TransactionStatus.UNKNOWN);
-                  case 1 -> CompletableFuture.completedFuture(TransactionStatus.PENDING);
-                  default -> place(transaction).thenApply(TransactionStatus::decided);
-                });
+        .thenCompose(answer ->
+            switch (decode(successful(answer), bytes -> new CanonicalReader(bytes).u8())) {
+              case 0 -> CompletableFuture.completedFuture(TransactionStatus.UNKNOWN);
+              case 1 -> CompletableFuture.completedFuture(TransactionStatus.PENDING);
+              default -> place(transaction).thenApply(TransactionStatus::decided);
+            });
   }
 
   /** Fetches and verifies the height at which a transaction was decided. */
@@ -181,33 +179,29 @@ final class NodeConnection {
       throw NodeFault.of(failure);
     }
     return isFinal(block, Optional.of(finality))
-        .thenCompose(
-            isFinal ->
-                isFinal && network.hasDaCommittee()
-                    ? settled().entry(block).thenApply(entry -> entry.form().equals(block))
-                    : CompletableFuture.completedFuture(isFinal))
-        .thenApply(
-            holds -> {
-              if (!holds) {
-                throw NodeFault.of(failure);
-              }
-              return block.height().value();
-            });
+        .thenCompose(isFinal ->
+            isFinal && network.hasDaCommittee()
+                ? settled().entry(block).thenApply(entry -> entry.form().equals(block))
+                : CompletableFuture.completedFuture(isFinal))
+        .thenApply(holds -> {
+          if (!holds) {
+            throw NodeFault.of(failure);
+          }
+          return block.height().value();
+        });
   }
 
   CompletableFuture<Boolean> isFinal(Block block, Optional<CommitProof> proof) {
     Leaf leaf = block.leaf();
     FinalityVerifier verifier = network.finality();
     return evidence(FinalityVerifier.epochAfter(block), leaf.height(), leaf)
-        .thenApply(
-            ancestry ->
-                ancestry
-                    .map(known -> known.proof().verify(leaf, known.end()))
-                    .orElseGet(
-                        () ->
-                            proof
-                                .map(it -> verifier.isFinal(leaf, it))
-                                .orElseGet(() -> verifier.isGenesis(leaf))));
+        .thenApply(ancestry ->
+            ancestry
+                .map(known -> known.proof().verify(leaf, known.end()))
+                .orElseGet(() ->
+                    proof
+                        .map(it -> verifier.isFinal(leaf, it))
+                        .orElseGet(() -> verifier.isGenesis(leaf))));
   }
 
   /**
@@ -276,16 +270,15 @@ final class NodeConnection {
   CompletableFuture<Optional<Ancestry>> evidence(Epoch epoch, BlockHeight first, Leaf last) {
     FinalityVerifier verifier = network.finality();
     return learn(epoch)
-        .thenCompose(
-            ignored -> {
-              network.requireSupported(first);
-              requireKnown(epoch);
-              return verifier
-                  .endAbove(last)
-                  .filter(end -> !verifier.isGenesis(last))
-                  .map(end -> ancestry(last, end))
-                  .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
-            });
+        .thenCompose(ignored -> {
+          network.requireSupported(first);
+          requireKnown(epoch);
+          return verifier
+              .endAbove(last)
+              .filter(end -> !verifier.isGenesis(last))
+              .map(end -> ancestry(last, end))
+              .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
+        });
   }
 
   private CompletableFuture<Optional<Ancestry>> ancestry(Leaf leaf, Block end) {
@@ -303,13 +296,12 @@ final class NodeConnection {
   CompletableFuture<List<Hash>> auditPath(Block older, Block newer) {
 
     return ancestry(older.leaf(), newer)
-        .thenApply(
-            claim ->
-                claim
-                    .map(Ancestry::proof)
-                    .filter(it -> it.verify(older.leaf(), newer))
-                    .orElseThrow(() -> NodeFault.of("the audit path is false"))
-                    .path());
+        .thenApply(claim ->
+            claim
+                .map(Ancestry::proof)
+                .filter(it -> it.verify(older.leaf(), newer))
+                .orElseThrow(() -> NodeFault.of("the audit path is false"))
+                .path());
   }
 
   /**
@@ -385,15 +377,14 @@ final class NodeConnection {
               return read;
             });
     return evidence(range.epoch(), height(from), range.last())
-        .thenApply(
-            ancestry -> {
-              Optional<String> objection =
-                  ancestry
-                      .map(known -> range.objection(namespace, from, known.proof(), known.end()))
-                      .orElseGet(() -> range.objection(namespace, from, network.finality()));
-              NodeFault.refuse(objection);
-              return batch(from, range, answer);
-            });
+        .thenApply(ancestry -> {
+          Optional<String> objection =
+              ancestry
+                  .map(known -> range.objection(namespace, from, known.proof(), known.end()))
+                  .orElseGet(() -> range.objection(namespace, from, network.finality()));
+          NodeFault.refuse(objection);
+          return batch(from, range, answer);
+        });
   }
 
   Batch batch(long from, RangeProof range, Answer answer) {
@@ -444,11 +435,10 @@ final class NodeConnection {
       return CompletableFuture.completedFuture(null);
     }
     return genesis(uri, connections, timeouts.answer())
-        .thenAccept(
-            found -> {
-              network.requireSame(found);
-              isMember = true;
-            });
+        .thenAccept(found -> {
+          network.requireSame(found);
+          isMember = true;
+        });
   }
 
   static HttpRequest.Builder request(URI uri, String path) {

@@ -126,22 +126,21 @@ final class ProvenHeight {
       return CompletableFuture.completedFuture(claim);
     }
     return node.block(claim)
-        .handle(
-            (block, failure) -> {
-              if (failure == null) {
-                proven(claim);
-                return claim;
-              }
-              if (!(FutureFailures.cause(failure) instanceof NodeFault fault)) {
-                throw new CompletionException(FutureFailures.cause(failure));
-              }
-              if (fault.needsUpgrade()) {
-                return claim; // No node could prove it to this release.
-              }
-              throw NodeFault.of(
-                  "the node claims height %d, but does not prove it: %s"
-                      .formatted(claim, fault.reason()));
-            });
+        .handle((block, failure) -> {
+          if (failure == null) {
+            proven(claim);
+            return claim;
+          }
+          if (!(FutureFailures.cause(failure) instanceof NodeFault fault)) {
+            throw new CompletionException(FutureFailures.cause(failure));
+          }
+          if (fault.needsUpgrade()) {
+            return claim; // No node could prove it to this release.
+          }
+          throw NodeFault.of(
+              "the node claims height %d, but does not prove it: %s"
+                  .formatted(claim, fault.reason()));
+        });
   }
 
   /** Switches away from the node if it is behind or slow, and returns the highest known height. */

@@ -74,18 +74,16 @@ record SettledReads(
     Range range = NodeConnection.decode(answer, Range::decode);
     RangeProof blocks = range.blocks();
     return node.evidence(blocks.epoch(), NodeConnection.height(from), blocks.last())
-        .thenAccept(
-            ancestry ->
-                NodeFault.refuse(
-                    ancestry
-                        .map(known -> blocks.objectionToBlocks(from, known.proof(), known.end()))
-                        .orElseGet(() -> blocks.objectionToBlocks(from, network.finality()))))
+        .thenAccept(ancestry ->
+            NodeFault.refuse(
+                ancestry
+                    .map(known -> blocks.objectionToBlocks(from, known.proof(), known.end()))
+                    .orElseGet(() -> blocks.objectionToBlocks(from, network.finality()))))
         .thenCompose(isFinal -> tree(range.proof()))
-        .thenApply(
-            tree -> {
-              NodeFault.refuse(blocks.objectionToContent(namespace, tree, range.proof().paths()));
-              return node.batch(from, blocks, answer);
-            });
+        .thenApply(tree -> {
+          NodeFault.refuse(blocks.objectionToContent(namespace, tree, range.proof().paths()));
+          return node.batch(from, blocks, answer);
+        });
   }
 
   private record Decided(Block block, Optional<CommitProof> proof) {
@@ -122,19 +120,17 @@ record SettledReads(
               }
               long subject = claim.proof().map(it -> it.subject().height().value()).orElse(height);
               return node.isFinal(block, claim.proof())
-                  .thenCompose(
-                      isFinal -> {
-                        if (isFinal) {
-                          return CompletableFuture.completedFuture(block);
-                        }
-                        if (!mayUseDescendant || subject <= height) {
-                          throw NodeFault.of(
-                              "there is no proof that a quorum decided block " + height);
-                        }
-                        return block(subject, false)
-                            .thenCompose(newer -> node.auditPath(block, newer))
-                            .thenApply(path -> block);
-                      });
+                  .thenCompose(isFinal -> {
+                    if (isFinal) {
+                      return CompletableFuture.completedFuture(block);
+                    }
+                    if (!mayUseDescendant || subject <= height) {
+                      throw NodeFault.of("there is no proof that a quorum decided block " + height);
+                    }
+                    return block(subject, false)
+                        .thenCompose(newer -> node.auditPath(block, newer))
+                        .thenApply(path -> block);
+                  });
             },
             connections.threads());
   }
@@ -154,11 +150,9 @@ record SettledReads(
               NodeConnection.decode(
                   NodeConnection.successful(answer), bytes -> rest(new CanonicalReader(bytes), 1));
           return tree(proof)
-              .thenApply(
-                  tree ->
-                      tree.flatMap(it -> entry(block, it, proof.paths().get(0)))
-                          .orElseThrow(
-                              () -> NodeFault.of("no certificate covers block " + height)));
+              .thenApply(tree ->
+                  tree.flatMap(it -> entry(block, it, proof.paths().get(0)))
+                      .orElseThrow(() -> NodeFault.of("no certificate covers block " + height)));
         });
   }
 
@@ -182,14 +176,13 @@ record SettledReads(
           BlockProof path =
               NodeConnection.decode(NodeConnection.successful(answer), SettledReads::path);
           return entry(newer)
-              .thenApply(
-                  top -> {
-                    if (Stream.of(older, PayloadVerifier.standIn(older))
-                        .noneMatch(form -> path.verify(form.leaf(), size, top.rootBelow()))) {
-                      throw NodeFault.of("the audit path is false");
-                    }
-                    return path.path();
-                  });
+              .thenApply(top -> {
+                if (Stream.of(older, PayloadVerifier.standIn(older))
+                    .noneMatch(form -> path.verify(form.leaf(), size, top.rootBelow()))) {
+                  throw NodeFault.of("the audit path is false");
+                }
+                return path.path();
+              });
         });
   }
 
@@ -210,14 +203,13 @@ record SettledReads(
     TreeCertificate certificate =
         NodeConnection.decode(proof.certificate(), TreeCertificate::decode);
     return node.learn(certificate.signers())
-        .thenApply(
-            ignored -> {
-              if (!network.finality().knows(certificate.signers())) {
-                network.requireSupported(latest().root().height().next());
-              }
-              node.requireKnown(certificate.signers());
-              return Optional.of(network.certificates().verify(certificate, latest()));
-            });
+        .thenApply(ignored -> {
+          if (!network.finality().knows(certificate.signers())) {
+            network.requireSupported(latest().root().height().next());
+          }
+          node.requireKnown(certificate.signers());
+          return Optional.of(network.certificates().verify(certificate, latest()));
+        });
   }
 
   /**
@@ -243,10 +235,9 @@ record SettledReads(
                 answer.isNotFound("dispersed")
                     ? block(height)
                         .thenCompose(isFinal -> node.epochs())
-                        .thenApply(
-                            epochs -> {
-                              throw beforeTree(height, epochs);
-                            })
+                        .thenApply(epochs -> {
+                          throw beforeTree(height, epochs);
+                        })
                     : verify.apply(answer).exceptionallyCompose(retry),
             connections.threads()));
   }

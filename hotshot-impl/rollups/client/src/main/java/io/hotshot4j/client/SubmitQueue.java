@@ -139,13 +139,12 @@ final class SubmitQueue {
     Entry entry = load.entries().get(0);
     return routes
         .single(entry.transaction())
-        .exceptionallyCompose(
-            failure ->
-                FutureFailures.cause(failure) instanceof NodeFault fault
-                        && fault.isRefusal()
-                        && !entry.isOversized()
-                    ? retryAsBatch(entry.transaction(), fault)
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            FutureFailures.cause(failure) instanceof NodeFault fault
+                    && fault.isRefusal()
+                    && !entry.isOversized()
+                ? retryAsBatch(entry.transaction(), fault)
+                : CompletableFuture.failedFuture(failure));
   }
 
   /**

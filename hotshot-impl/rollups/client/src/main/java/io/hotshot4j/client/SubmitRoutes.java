@@ -34,20 +34,19 @@ record SubmitRoutes(Post post) {
   /** Submits one transaction through the route that every release has. */
   CompletableFuture<List<Optional<NodeFault>>> single(Transaction transaction) {
     return post.send(SINGLE, transaction.bytes().toByteArray())
-        .thenApply(
-            answer -> {
-              if (answer.status() == 400 || answer.status() == 413) {
-                throw NodeFault.refusal(answer.problem());
-              }
-              if (!successful(answer).text().equals("\"" + transaction.hash() + "\"")) {
-                throw NodeFault.of(
-                    "the node did not acknowledge transaction "
-                        + transaction.hash()
-                        + ": "
-                        + answer.problem());
-              }
-              return List.of(Optional.empty());
-            });
+        .thenApply(answer -> {
+          if (answer.status() == 400 || answer.status() == 413) {
+            throw NodeFault.refusal(answer.problem());
+          }
+          if (!successful(answer).text().equals("\"" + transaction.hash() + "\"")) {
+            throw NodeFault.of(
+                "the node did not acknowledge transaction "
+                    + transaction.hash()
+                    + ": "
+                    + answer.problem());
+          }
+          return List.of(Optional.empty());
+        });
   }
 
   /**
@@ -61,14 +60,13 @@ record SubmitRoutes(Post post) {
       transaction.bytes().putInto(body.putInt(transaction.bytes().length()));
     }
     return post.send(BATCH, body.array())
-        .thenApply(
-            answer -> {
-              int status = answer.status();
-              if (status / 100 == 4 && status != 401 && status != 429) {
-                throw NodeFault.undelivered(answer.problem());
-              }
-              return results(transactions, successful(answer).body());
-            });
+        .thenApply(answer -> {
+          int status = answer.status();
+          if (status / 100 == 4 && status != 401 && status != 429) {
+            throw NodeFault.undelivered(answer.problem());
+          }
+          return results(transactions, successful(answer).body());
+        });
   }
 
   private static Answer successful(Answer answer) {

@@ -106,12 +106,11 @@ class LyingNodesTest {
   private static UnaryOperator<RangeProof> inOneBlock(UnaryOperator<List<Transaction>> change) {
     return truth -> {
       List<RangeProof.Content> blocks = new ArrayList<>(truth.blocks());
-      blocks.replaceAll(
-          each ->
-              each.block().height().value() == 4
-                  ? new RangeProof.Content(
-                      each.block(), each.proof(), change.apply(each.transactions()))
-                  : each);
+      blocks.replaceAll(each ->
+          each.block().height().value() == 4
+              ? new RangeProof.Content(
+                  each.block(), each.proof(), change.apply(each.transactions()))
+              : each);
       return new RangeProof(blocks, truth.above(), truth.finality());
     };
   }
@@ -143,11 +142,10 @@ class LyingNodesTest {
   @Test
   void oneThatSkipsABlock() throws Exception {
     bad.lie =
-        blocks(
-            all -> {
-              all.remove(3);
-              return all;
-            });
+        blocks(all -> {
+          all.remove(3);
+          return all;
+        });
     requireFoundOut("block 5 follows block 3 but is not its child");
   }
 
@@ -160,11 +158,10 @@ class LyingNodesTest {
   @Test
   void oneThatRepeatsABlock() throws Exception {
     bad.lie =
-        blocks(
-            all -> {
-              all.add(3, all.get(3));
-              return all;
-            });
+        blocks(all -> {
+          all.add(3, all.get(3));
+          return all;
+        });
     requireFoundOut("block 4 follows block 4 but is not its child");
   }
 

@@ -155,11 +155,10 @@ final class ScriptedTree implements Function<String, Answer> {
     NamespaceProof empty = NamespaceTree.of(Payload.EMPTY).prove(namespace);
     return new RangeProof(
         plain.blocks().stream()
-            .map(
-                it ->
-                    claimedVoid.contains(it.block().height().value())
-                        ? new RangeProof.Content(it.block(), empty, List.of())
-                        : it)
+            .map(it ->
+                claimedVoid.contains(it.block().height().value())
+                    ? new RangeProof.Content(it.block(), empty, List.of())
+                    : it)
             .toList(),
         plain.above(),
         plain.finality());

@@ -288,12 +288,11 @@ class SubmissionsTest {
     CompletableFuture<Hash> last =
         client
             .submitAsync(NAMESPACE, payload(0))
-            .thenCompose(
-                hash -> {
-                  first.gate = new CountDownLatch(1);
-                  client.submitAsync(NAMESPACE, payload(1));
-                  return client.submitAsync(NAMESPACE, Bytes.wrap(new byte[32 << 20]));
-                });
+            .thenCompose(hash -> {
+              first.gate = new CountDownLatch(1);
+              client.submitAsync(NAMESPACE, payload(1));
+              return client.submitAsync(NAMESPACE, Bytes.wrap(new byte[32 << 20]));
+            });
     gate.countDown();
     assertFails("32 MiB of submissions are pending", last);
   }
@@ -313,10 +312,9 @@ class SubmissionsTest {
     first.fails = true;
     HotShotClient client =
         client(SHORT, first)
-            .withListener(
-                (node, reason) -> {
-                  throw new ArithmeticException();
-                });
+            .withListener((node, reason) -> {
+              throw new ArithmeticException();
+            });
     CompletableFuture<Hash> result = client.submitAsync(NAMESPACE, payload(0));
     assertInstanceOf(
         ArithmeticException.class,

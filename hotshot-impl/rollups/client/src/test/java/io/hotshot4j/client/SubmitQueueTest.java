@@ -49,11 +49,10 @@ class SubmitQueueTest {
   private long nanos;
   private final SubmitQueue queue =
       new SubmitQueue(
-          new SubmitRoutes(
-              (route, body) -> {
-                sent.add(new Sent(route, body, new CompletableFuture<>()));
-                return sent.getLast().answer();
-              }),
+          new SubmitRoutes((route, body) -> {
+            sent.add(new Sent(route, body, new CompletableFuture<>()));
+            return sent.getLast().answer();
+          }),
           Runnable::run,
           () -> nanos,
           FALLBACK);

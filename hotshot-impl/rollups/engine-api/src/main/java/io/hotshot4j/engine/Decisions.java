@@ -79,16 +79,15 @@ final class Decisions {
    */
   synchronized CompletableFuture<?> restore(Block at) {
     if (isStarted) {
-      return worker.run(
-          () -> {
-            if (at.height().isAfter(follower.height())) {
-              follower.skipTo(at);
-              positions.onDecided(at);
-              stalls.onProgress();
-              worker.synchronize();
-            }
-            return at;
-          });
+      return worker.run(() -> {
+        if (at.height().isAfter(follower.height())) {
+          follower.skipTo(at);
+          positions.onDecided(at);
+          stalls.onProgress();
+          worker.synchronize();
+        }
+        return at;
+      });
     }
     if (at.height().isAfter(resumed)) {
       follower.skipTo(at);
@@ -111,14 +110,13 @@ final class Decisions {
     positions.onDecided(block.block());
     embedded.ifPresent(any -> stalls.onProgress());
     embedded.flatMap(it -> it.block().l1Entry()).ifPresent(pool::force);
-    return worker.ensure(
-        () -> {
-          if (embedded.isPresent()) {
-            follower.announce(embedded.get());
-            headStart.consider();
-          }
-          settle();
-        });
+    return worker.ensure(() -> {
+      if (embedded.isPresent()) {
+        follower.announce(embedded.get());
+        headStart.consider();
+      }
+      settle();
+    });
   }
 
   void onSettled(BlockHeight height) {

@@ -497,14 +497,13 @@ public sealed class EngineApplication implements ManagedApplication, PositionWri
       StateRef decided = StateRef.of(block.block().header().stateCommitment());
       return CompletableFuture.completedStage(Verdict.accept(decided));
     }
-    return worker.call(
-        () -> {
-          Verdict verdict = checker.validate(block, proposers.proposer(block.block()), isForVote);
-          if (verdict instanceof Verdict.Accepted) {
-            producer.headStart.onAccepted(block.block(), proposers);
-          }
-          return verdict;
-        });
+    return worker.call(() -> {
+      Verdict verdict = checker.validate(block, proposers.proposer(block.block()), isForVote);
+      if (verdict instanceof Verdict.Accepted) {
+        producer.headStart.onAccepted(block.block(), proposers);
+      }
+      return verdict;
+    });
   }
 
   /**

@@ -99,10 +99,9 @@ final class Follower {
     Optional<Hash> kept = embedded.map(latest -> latest.block().hash());
     executed
         .values()
-        .removeIf(
-            each ->
-                !each.carrier().height().isAfter(decided)
-                    && !kept.equals(Optional.of(each.block().hash())));
+        .removeIf(each ->
+            !each.carrier().height().isAfter(decided)
+                && !kept.equals(Optional.of(each.block().hash())));
   }
 
   /**
@@ -236,11 +235,10 @@ final class Follower {
     return tip()
         .map(known -> known.id().hash())
         .or(() -> restored)
-        .orElseGet(
-            () ->
-                height.value() == 0
-                    ? client.anchor().hash()
-                    : chain.block(height.value()).block().header().stateCommitment());
+        .orElseGet(() ->
+            height.value() == 0
+                ? client.anchor().hash()
+                : chain.block(height.value()).block().header().stateCommitment());
   }
 
   private PeerSync.Underway syncFromPeers(BlockId latest) throws JsonException {

@@ -117,9 +117,8 @@ final class HeadStart {
     return last.filter(build -> build.place().view().equals(place.view()))
         .filter(build -> !BlockRules.isBackdated(build.attributes().timestamp(), place))
         .filter(build -> build.place().parentLeaf().equals(place.parentLeaf()))
-        .filter(
-            build ->
-                pace.nextSlot(build.place().timestampMillis())
-                    == pace.nextSlot(place.timestampMillis()));
+        .filter(build ->
+            pace.nextSlot(build.place().timestampMillis())
+                == pace.nextSlot(place.timestampMillis()));
   }
 }

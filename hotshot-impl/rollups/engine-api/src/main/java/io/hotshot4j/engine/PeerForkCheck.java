@@ -75,13 +75,12 @@ final class PeerForkCheck {
     return groups.entrySet().stream()
             .sorted((one, other) -> other.getValue().size() - one.getValue().size())
             .limit(MAX_SCHEDULES)
-            .map(
-                group ->
-                    "; %s %s %s"
-                        .formatted(
-                            survey.names(group.getValue()),
-                            group.getValue().size() == 1 ? "has" : "have",
-                            ForkSchedule.describe(group.getKey())))
+            .map(group ->
+                "; %s %s %s"
+                    .formatted(
+                        survey.names(group.getValue()),
+                        group.getValue().size() == 1 ? "has" : "have",
+                        ForkSchedule.describe(group.getKey())))
             .collect(Collectors.joining("", "this node has " + ForkSchedule.describe(own), ""))
         + (groups.size() > MAX_SCHEDULES ? "; more members differ" : "");
   }

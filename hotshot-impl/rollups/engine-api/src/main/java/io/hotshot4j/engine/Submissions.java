@@ -43,11 +43,10 @@ final class Submissions {
     CompletionStage<SubmitResult> result = node.submit(entry);
     var unused =
         result
-            .thenCompose(
-                answer ->
-                    answer == SubmitResult.ACCEPTED
-                        ? node.submitForReceipt(entry)
-                        : CompletableFuture.completedFuture(null))
+            .thenCompose(answer ->
+                answer == SubmitResult.ACCEPTED
+                    ? node.submitForReceipt(entry)
+                    : CompletableFuture.completedFuture(null))
             .whenComplete((decided, failure) -> largeBytes.release(cost));
     return result;
   }

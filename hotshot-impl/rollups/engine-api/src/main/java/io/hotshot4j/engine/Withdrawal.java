@@ -45,13 +45,12 @@ record Withdrawal(long index, Bytes address, long gwei) {
   /** Returns a list of {@code WithdrawalV1}. */
   static List<?> toJson(List<Withdrawal> all) {
     return all.stream()
-        .map(
-            each ->
-                Map.of(
-                    "index", Json.quantity(each.index),
-                    "validatorIndex", Json.quantity(0),
-                    "address", each.address,
-                    "amount", Json.quantity(each.gwei)))
+        .map(each ->
+            Map.of(
+                "index", Json.quantity(each.index),
+                "validatorIndex", Json.quantity(0),
+                "address", each.address,
+                "amount", Json.quantity(each.gwei)))
         .toList();
   }
 }

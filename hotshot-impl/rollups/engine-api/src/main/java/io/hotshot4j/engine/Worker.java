@@ -69,11 +69,10 @@ final class Worker {
    * have been waiting. Does not block.
    */
   void start() {
-    thread.execute(
-        () -> {
-          synchronize();
-          attached.complete(null);
-        });
+    thread.execute(() -> {
+      synchronize();
+      attached.complete(null);
+    });
   }
 
   /**
@@ -84,13 +83,12 @@ final class Worker {
     if (trouble.isPresent()) {
       return CompletableFuture.failedFuture(unusable());
     }
-    return run(
-        () -> {
-          if (trouble.isPresent()) {
-            throw unusable();
-          }
-          return task.run();
-        });
+    return run(() -> {
+      if (trouble.isPresent()) {
+        throw unusable();
+      }
+      return task.run();
+    });
   }
 
   private RuntimeException unusable() {
@@ -245,11 +243,10 @@ final class Worker {
     return fatal
         .map(reason -> String.valueOf(reason.getMessage()))
         .or(() -> trouble)
-        .or(
-            () ->
-                attached.isDone()
-                    ? Optional.empty()
-                    : Optional.of("connecting to the execution client"));
+        .or(() ->
+            attached.isDone()
+                ? Optional.empty()
+                : Optional.of("connecting to the execution client"));
   }
 
   boolean hasDiverged() {

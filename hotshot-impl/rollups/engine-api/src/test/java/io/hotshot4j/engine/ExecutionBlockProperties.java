@@ -72,11 +72,10 @@ class ExecutionBlockProperties {
     return new ExecutionBlock(
         fields,
         IntStream.range(0, random.nextInt(4))
-            .mapToObj(
-                nonce ->
-                    random.nextBoolean()
-                        ? Transactions.withBlob(nonce, hash(random))
-                        : Transactions.call(nonce, random.nextInt(100)))
+            .mapToObj(nonce ->
+                random.nextBoolean()
+                    ? Transactions.withBlob(nonce, hash(random))
+                    : Transactions.call(nonce, random.nextInt(100)))
             .toList(),
         Stream.of("00", "01", "7f", "80", "ff")
             .filter(type -> random.nextBoolean())

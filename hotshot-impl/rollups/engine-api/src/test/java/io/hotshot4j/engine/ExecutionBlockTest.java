@@ -94,9 +94,8 @@ class ExecutionBlockTest {
     Payload payload =
         Payload.of(
             Stream.of(entries.replace("F", FIELDS.encoded().toHex()).split(" "))
-                .map(
-                    each ->
-                        ExecutionBlock.entry(each.charAt(0) - '0', Bytes.ofHex(each.substring(2))))
+                .map(each ->
+                    ExecutionBlock.entry(each.charAt(0) - '0', Bytes.ofHex(each.substring(2))))
                 .toList());
 
     assertFails(DecodeException.class, message, () -> ExecutionBlock.of(payload));
@@ -135,11 +134,10 @@ class ExecutionBlockTest {
             "excess blob gas",
             549,
             "extra data")
-        .forEach(
-            (offset, name) -> {
-              byte[] bytes = FIELDS.encoded().toByteArray();
-              bytes[offset] = (byte) 0x80;
-              assertFails(DecodeException.class, name, () -> Fields.decode(Bytes.wrap(bytes)));
-            });
+        .forEach((offset, name) -> {
+          byte[] bytes = FIELDS.encoded().toByteArray();
+          bytes[offset] = (byte) 0x80;
+          assertFails(DecodeException.class, name, () -> Fields.decode(Bytes.wrap(bytes)));
+        });
   }
 }

@@ -65,9 +65,8 @@ class ForkScheduleTest {
                 "Prague must begin at that time or earlier",
             "{'config': {'cancunTime': 1}, 'timestamp': 'now'}",
                 "'timestamp' must be a decimal or hexadecimal number")
-        .forEach(
-            (json, fault) ->
-                assertContains(
-                    "genesis.json", assertFails(EngineException.class, fault, () -> read(json))));
+        .forEach((json, fault) ->
+            assertContains(
+                "genesis.json", assertFails(EngineException.class, fault, () -> read(json))));
   }
 }

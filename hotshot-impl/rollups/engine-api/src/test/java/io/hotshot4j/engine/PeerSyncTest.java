@@ -261,14 +261,13 @@ class PeerSyncTest {
     member.awaitTrouble("number unknown");
     assertTrue(
         member.client.log("forkchoice").stream()
-            .noneMatch(
-                each ->
-                    each.call()
-                        .params()
-                        .path(0)
-                        .path("finalizedBlockHash")
-                        .asText()
-                        .equals(hashOf(last()).toString())));
+            .noneMatch(each ->
+                each.call()
+                    .params()
+                    .path(0)
+                    .path("finalizedBlockHash")
+                    .asText()
+                    .equals(hashOf(last()).toString())));
     member.client.syncFrom(leader.client);
     member.awaitRecovery();
     member.assertLabels(5, 5, 0);

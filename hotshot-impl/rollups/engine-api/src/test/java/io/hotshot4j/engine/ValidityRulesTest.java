@@ -125,12 +125,11 @@ class ValidityRulesTest {
             "HTTP status 502",
             (call, usual) -> Answer.http(502, usual.get().body()));
 
-    answers.forEach(
-        (message, hook) -> {
-          member.client.always(call -> call.is("newPayload"), hook);
-          member.assertNoVerdict(message, foreign(1));
-          member.client.clearHooks();
-        });
+    answers.forEach((message, hook) -> {
+      member.client.always(call -> call.is("newPayload"), hook);
+      member.assertNoVerdict(message, foreign(1));
+      member.client.clearHooks();
+    });
 
     member.assertAccepts(foreign(1));
   }
@@ -157,11 +156,10 @@ class ValidityRulesTest {
             "must start with its type", json -> json.putArray("transactions").add("0x"),
             "'stateRoot' is missing", json -> json.remove("stateRoot"));
 
-    edits.forEach(
-        (message, edit) -> {
-          member.client.once("getPayload", edited("/executionPayload", edit));
-          assertFails(EngineException.class, message, () -> member.build(1));
-        });
+    edits.forEach((message, edit) -> {
+      member.client.once("getPayload", edited("/executionPayload", edit));
+      assertFails(EngineException.class, message, () -> member.build(1));
+    });
 
     assertEquals(0, member.application.status().builtBlocks());
     member.assertAccepts(member.build(2));

@@ -201,11 +201,10 @@ public final class Rollup<R> implements AutoCloseable {
       BridgeCreation contracts =
           BridgeKind.state(l1.call("eth_chainId").counter()).startingWith(first, step, window);
       return Sender.wallet(l1, account, options)
-          .pay(
-              payment -> {
-                contracts.create(payment);
-                return contracts.bridge().toString();
-              });
+          .pay(payment -> {
+            contracts.create(payment);
+            return contracts.bridge().toString();
+          });
     }
   }
 
@@ -288,10 +287,9 @@ public final class Rollup<R> implements AutoCloseable {
     AcceptedState accepted =
         kind.contract()
             .acceptedState()
-            .orElseThrow(
-                () ->
-                    new IOException(
-                        "the light client has no state yet; check that a node has a payer"));
+            .orElseThrow(() ->
+                new IOException(
+                    "the light client has no state yet; check that a node has a payer"));
     CertifiedStateProof proof;
     try {
       proof = await(state.prove(Consistency.at(new BlockHeight(accepted.height())), key));

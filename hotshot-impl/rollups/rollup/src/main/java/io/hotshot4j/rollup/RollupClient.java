@@ -90,13 +90,12 @@ public final class RollupClient implements AutoCloseable {
             .map(it -> new FinalityVerifier(from.genesis, Ed25519.quorumScheme(), it))
             .orElseGet(() -> new FinalityVerifier(from.genesis, Ed25519.quorumScheme()));
     wallet =
-        from.bridge.map(
-            it ->
-                L1Wallet.connect(
-                    from.providers,
-                    it.toString(),
-                    required(from.secret, "account").toHex(),
-                    from.payments));
+        from.bridge.map(it ->
+            L1Wallet.connect(
+                from.providers,
+                it.toString(),
+                required(from.secret, "account").toHex(),
+                from.payments));
     nodes = new NodeRotation(from.nodes, from.perAttempt, from.total, from.time);
     nodes.tokens.putAll(from.tokens);
   }
@@ -123,10 +122,8 @@ public final class RollupClient implements AutoCloseable {
   public PublicKey client() {
     return signer
         .map(Signer::publicKey)
-        .orElseGet(
-            () ->
-                new PublicKey(
-                    EthereumKey.of(required(secret, "account or signer")).address().bytes()));
+        .orElseGet(() ->
+            new PublicKey(EthereumKey.of(required(secret, "account or signer")).address().bytes()));
   }
 
   /**

@@ -165,9 +165,8 @@ public final class RollupReader {
 
   private String path(String route, Map<String, String> parameters) {
     StringBuilder path = new StringBuilder("/v0/" + route + "?consistency=at_least:" + atLeast);
-    parameters.forEach(
-        (name, value) ->
-            path.append('&').append(name).append('=').append(URLEncoder.encode(value, UTF_8)));
+    parameters.forEach((name, value) ->
+        path.append('&').append(name).append('=').append(URLEncoder.encode(value, UTF_8)));
     return path.toString();
   }
 }

@@ -137,15 +137,14 @@ class EthereumTest {
             Settlement.builder().build(),
             "a stake table",
             StakedMembers.builder(OneMember.BOB, UNUSED.get(0), Members.create(), follower).build())
-        .forEach(
-            (name, extension) ->
-                assertFails(
-                    RuntimeException.class,
-                    name + " supports only Ed25519",
-                    OneMember.node(home.resolve(name), genesis)
-                            .crypto(Secp256k1.suite(key))
-                            .with(extension)
-                        ::start));
+        .forEach((name, extension) ->
+            assertFails(
+                RuntimeException.class,
+                name + " supports only Ed25519",
+                OneMember.node(home.resolve(name), genesis)
+                        .crypto(Secp256k1.suite(key))
+                        .with(extension)
+                    ::start));
     assertFails(
         IllegalArgumentException.class,
         "only Ed25519",

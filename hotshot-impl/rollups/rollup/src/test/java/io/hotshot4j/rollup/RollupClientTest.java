@@ -380,10 +380,8 @@ class RollupClientTest {
             "1 to 3", () -> client(it -> it.agreeingNodes(4)),
             "positive", () -> client(it -> it.maxProofAge(Duration.ZERO)),
             "Builder.bridge", () -> client(it -> it).deposit(1))
-        .forEach(
-            (part, call) ->
-                assertTrue(
-                    assertThrows(RuntimeException.class, call).toString().contains(part), part));
+        .forEach((part, call) ->
+            assertTrue(assertThrows(RuntimeException.class, call).toString().contains(part), part));
   }
 
   @Test

@@ -71,9 +71,8 @@ final class SampleChain {
   static Trie state(String ofAlice, boolean isMigrating) {
     SortedMap<Bytes, Optional<Bytes>> entries = new TreeMap<>();
     Map.of("alice", ofAlice, "al", "1", "bob", "2")
-        .forEach(
-            (key, value) ->
-                entries.put(Bytes.ofUtf8("\0" + key), Optional.of(Bytes.ofUtf8(value))));
+        .forEach((key, value) ->
+            entries.put(Bytes.ofUtf8("\0" + key), Optional.of(Bytes.ofUtf8(value))));
     entries.put(
         Bytes.ofHex("04"),
         Optional.of(new CanonicalWriter(10).u8(3).u8(isMigrating ? 1 : 0).i64(1).toBytes()));

@@ -138,14 +138,13 @@ public final class L1Contracts implements AutoCloseable {
   private String deploy(String contract, Bytes creation) throws IOException, InterruptedException {
     ParentChain.requireEvm(l1);
     return sender()
-        .pay(
-            payment -> {
-              try {
-                return payment.create(creation, BigInteger.ZERO).toString();
-              } catch (IOException e) {
-                throw CreationGas.explain(contract, e);
-              }
-            });
+        .pay(payment -> {
+          try {
+            return payment.create(creation, BigInteger.ZERO).toString();
+          } catch (IOException e) {
+            throw CreationGas.explain(contract, e);
+          }
+        });
   }
 
   /**
@@ -242,15 +241,14 @@ public final class L1Contracts implements AutoCloseable {
     }
     BridgeDeployment.requireUnopened(l1, contracts.bridge());
     sender()
-        .pay(
-            payment -> {
-              contracts.create(payment);
-              BigInteger balance = l1.balance(contracts.bridge().toString());
-              if (balance.compareTo(funding) < 0) {
-                contracts.fund(payment, balance, funding.subtract(balance));
-              }
-              return plan;
-            });
+        .pay(payment -> {
+          contracts.create(payment);
+          BigInteger balance = l1.balance(contracts.bridge().toString());
+          if (balance.compareTo(funding) < 0) {
+            contracts.fund(payment, balance, funding.subtract(balance));
+          }
+          return plan;
+        });
   }
 
   /**
@@ -292,12 +290,11 @@ public final class L1Contracts implements AutoCloseable {
   public boolean isOpen(L1Position position, boolean finalized) throws IOException {
     // Check that this is the chain's L1: a contract can have the same address on every L1.
     L1Block reached = position.block();
-    l1.fromOne(
-        provider -> {
-          Hash found = L1Header.read(provider, reached.number()).hash();
-          L1Header.requireSame(reached.number(), reached.hash(), found);
-          return found;
-        });
+    l1.fromOne(provider -> {
+      Hash found = L1Header.read(provider, reached.number()).hash();
+      L1Header.requireSame(reached.number(), reached.hash(), found);
+      return found;
+    });
     Contract bridge = new Contract(l1, new EthereumAddress(position.inbox()));
     return finalized ? BridgeOpening.isFinal(l1, bridge) : BridgeOpening.isOpen(bridge, "latest");
   }

@@ -113,11 +113,10 @@ public final class LightClient implements AutoCloseable {
     writer =
         settings
             .payer()
-            .map(
-                any ->
-                    kind.isEmpty()
-                        ? create.apply(updates)
-                        : kind.get().writer(genesis.hash(), updates, create));
+            .map(any ->
+                kind.isEmpty()
+                    ? create.apply(updates)
+                    : kind.get().writer(genesis.hash(), updates, create));
     LOG.info("following the light client {} on L1", address);
     follower.start();
     writer.ifPresent(BatchWriter::start);
@@ -181,13 +180,12 @@ public final class LightClient implements AutoCloseable {
 
   /** Returns this node's progress in posting states, or empty without a {@link Builder#payer}. */
   public Optional<WriterStatus> writer() {
-    return writer.map(
-        it ->
-            new WriterStatus(
-                it.writtenUntil(),
-                it.stateUpdates(),
-                it.gasUsedToday(),
-                it.failure().map(L1Fault::getMessage)));
+    return writer.map(it ->
+        new WriterStatus(
+            it.writtenUntil(),
+            it.stateUpdates(),
+            it.gasUsedToday(),
+            it.failure().map(L1Fault::getMessage)));
   }
 
   /** Stops the threads. A transaction that has been sent may still be mined. */

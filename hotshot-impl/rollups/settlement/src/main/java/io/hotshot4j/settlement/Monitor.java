@@ -123,11 +123,10 @@ final class Monitor {
         Cause.PAYER_LOW,
         balance
             .filter(any -> client.flatMap(it -> it.writer).filter(BatchWriter::isLow).isPresent())
-            .map(
-                wei ->
-                    "the payer has "
-                        + wei
-                        + " wei, which does not cover a day at the current gas price; fund it"),
+            .map(wei ->
+                "the payer has "
+                    + wei
+                    + " wei, which does not cover a day at the current gas price; fund it"),
         retry);
     long height =
         settled.accumulateAndGet(client.map(LightClient::settledHeight).orElse(0L), Math::max);
@@ -144,11 +143,10 @@ final class Monitor {
         contracts.stateAge(),
         settings
             .payer()
-            .map(
-                any ->
-                    client
-                        .flatMap(LightClient::writer)
-                        .orElse(new LightClient.WriterStatus(0, 0, 0, Optional.empty()))),
+            .map(any ->
+                client
+                    .flatMap(LightClient::writer)
+                    .orElse(new LightClient.WriterStatus(0, 0, 0, Optional.empty()))),
         balance);
   }
 

@@ -252,11 +252,10 @@ public final class Settlement implements NodeExtension {
 
   private KeyPair key(NodeRun run) {
     return key.or(run::key)
-        .orElseThrow(
-            () ->
-                new NodeException(
-                    "Settlement derives its Ethereum key from the node's key, but this node has a"
-                        + " CryptoSuite instead; set Settlement.Builder.key"));
+        .orElseThrow(() ->
+            new NodeException(
+                "Settlement derives its Ethereum key from the node's key, but this node has a"
+                    + " CryptoSuite instead; set Settlement.Builder.key"));
   }
 
   private Optional<EthereumCommittee> committee(Genesis genesis, Epoch epoch) {
@@ -264,11 +263,8 @@ public final class Settlement implements NodeExtension {
       Optional<Roster> roster =
           members
               .flatMap(it -> it.roster(epoch))
-              .or(
-                  () ->
-                      epoch.equals(Epoch.FIRST)
-                          ? Optional.of(Roster.of(genesis))
-                          : Optional.empty());
+              .or(() ->
+                  epoch.equals(Epoch.FIRST) ? Optional.of(Roster.of(genesis)) : Optional.empty());
       roster.ifPresent(known -> committees.put(epoch, Committees.of(known)));
     }
     return Optional.ofNullable(committees.get(epoch));
@@ -467,11 +463,10 @@ public final class Settlement implements NodeExtension {
         return tree()
             .map(it -> it.path(height, until))
             .orElseGet(() -> paths.apply(new BlockHeight(height), new BlockHeight(until)))
-            .orElseThrow(
-                () ->
-                    new IOException(
-                        "this node has no audit path from block %d to the root at height %d"
-                            .formatted(height, until)));
+            .orElseThrow(() ->
+                new IOException(
+                    "this node has no audit path from block %d to the root at height %d"
+                        .formatted(height, until)));
       }
     };
   }

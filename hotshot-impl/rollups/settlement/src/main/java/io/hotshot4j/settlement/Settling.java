@@ -63,10 +63,9 @@ final class Settling implements NodeExtension {
     Rounds rounds = run.own(new Rounds(run));
     // Once the chain follows the bridge, a provider that contradicts it must not stop a start.
     if (!hasStarted && !isFollowed()) {
-      rounds.kind.ifPresent(
-          kind ->
-              kind.checkAtStart(
-                  L1StartupTimeBudget.limit(run.find(L1StartupTimeBudget.class), CHECK_LIMIT)));
+      rounds.kind.ifPresent(kind ->
+          kind.checkAtStart(
+              L1StartupTimeBudget.limit(run.find(L1StartupTimeBudget.class), CHECK_LIMIT)));
     }
     hasStarted = true;
     monitor.watch(run);

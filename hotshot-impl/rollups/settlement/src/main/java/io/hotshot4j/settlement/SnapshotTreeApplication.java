@@ -36,12 +36,8 @@ final class SnapshotTreeApplication extends TreeApplication implements SnapshotA
   public CompletionStage<Bytes> snapshot(DecidedBlock at) {
     return inner
         .snapshot(at)
-        .thenCompose(
-            own ->
-                tree()
-                    .certifier()
-                    .certify(at.height().value())
-                    .thenApply(it -> it.appendedTo(own)));
+        .thenCompose(own ->
+            tree().certifier().certify(at.height().value()).thenApply(it -> it.appendedTo(own)));
   }
 
   @Override
@@ -63,13 +59,12 @@ final class SnapshotTreeApplication extends TreeApplication implements SnapshotA
   private CompletionStage<Hash> restore(Block at, CertifiedSettlementTree.SplitSnapshot parts) {
     return inner
         .restore(at, parts.own())
-        .thenApply(
-            commitment -> {
-              if (commitment.equals(at.header().stateCommitment())) {
-                tree().adopt(parts.tree());
-              }
-              return commitment;
-            });
+        .thenApply(commitment -> {
+          if (commitment.equals(at.header().stateCommitment())) {
+            tree().adopt(parts.tree());
+          }
+          return commitment;
+        });
   }
 
   private CompletionStage<CertifiedSettlementTree.SplitSnapshot> split(Block at, Bytes snapshot) {

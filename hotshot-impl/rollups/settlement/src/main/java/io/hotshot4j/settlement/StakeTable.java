@@ -394,11 +394,10 @@ public final class StakeTable implements AutoCloseable {
   public Sealed seal() throws IOException, InterruptedException {
     checks().requireReached(contract.nextSeal(), "the table can be sealed again");
     return sender()
-        .pay(
-            payment -> {
-              payment.update(contract.address(), AbiWriter.selector("seal()"));
-              return lastSeal().orElseThrow(() -> new IOException("the provider has no seal yet"));
-            });
+        .pay(payment -> {
+          payment.update(contract.address(), AbiWriter.selector("seal()"));
+          return lastSeal().orElseThrow(() -> new IOException("the provider has no seal yet"));
+        });
   }
 
   /**

@@ -53,11 +53,10 @@ final class Comparison {
     return new Side(
         side,
         other,
-        new Recorder(
-            (name, value) -> {
-              names.add(name);
-              samples.add(round, side + name, value);
-            }));
+        new Recorder((name, value) -> {
+          names.add(name);
+          samples.add(round, side + name, value);
+        }));
   }
 
   String table() {

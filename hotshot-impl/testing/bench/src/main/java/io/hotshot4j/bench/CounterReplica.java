@@ -48,14 +48,13 @@ final class CounterReplica implements LocalCluster.Replica {
       Bytes bytes = Bytes.wrap(packed, at, length);
       long id = LoadTransaction.idOf(bytes::get);
       node.execute(Transaction.of(bytes))
-          .whenComplete(
-              (applied, failure) -> {
-                if (failure == null) {
-                  outcomes.decided(new long[] {id});
-                } else {
-                  outcomes.failed(id);
-                }
-              });
+          .whenComplete((applied, failure) -> {
+            if (failure == null) {
+              outcomes.decided(new long[] {id});
+            } else {
+              outcomes.failed(id);
+            }
+          });
     }
   }
 

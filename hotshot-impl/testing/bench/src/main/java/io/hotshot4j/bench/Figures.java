@@ -193,12 +193,11 @@ final class Figures {
   /** For people. */
   String table() {
     StringBuilder table = new StringBuilder();
-    values.forEach(
-        (name, value) -> {
-          if (!(value instanceof Figures)) {
-            table.append(String.format(Locale.ROOT, "  %-28s %12s%n", name, text(value)));
-          }
-        });
+    values.forEach((name, value) -> {
+      if (!(value instanceof Figures)) {
+        table.append(String.format(Locale.ROOT, "  %-28s %12s%n", name, text(value)));
+      }
+    });
     return table.toString();
   }
 

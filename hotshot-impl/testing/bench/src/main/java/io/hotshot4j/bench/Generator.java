@@ -233,12 +233,11 @@ final class Generator implements AutoCloseable {
     }
 
     void addWaiting(Histogram sum, long now, long atLeast) {
-      waiting.forEach(
-          planned -> {
-            if (now - planned > atLeast) {
-              sum.recordValue(now - planned);
-            }
-          });
+      waiting.forEach(planned -> {
+        if (now - planned > atLeast) {
+          sum.recordValue(now - planned);
+        }
+      });
     }
 
     @Override

@@ -202,12 +202,11 @@ final class Headline extends Series {
   /** Returns the starts without an undisturbed result. The figures play no part in this choice. */
   private List<Start> dueIn(int number) {
     return starts.stream()
-        .filter(
-            start ->
-                samples
-                    .number(number, start.key(HeadlineReport.OTHER_LOAD))
-                    .filter(load -> load <= TOLERATED_OTHER_LOAD)
-                    .isEmpty())
+        .filter(start ->
+            samples
+                .number(number, start.key(HeadlineReport.OTHER_LOAD))
+                .filter(load -> load <= TOLERATED_OTHER_LOAD)
+                .isEmpty())
         .toList();
   }
 

@@ -64,13 +64,12 @@ final class Samples {
   Ratio ratio(String name, String base) {
     List<Double> pairs = new ArrayList<>();
     byRound(name)
-        .forEach(
-            (round, value) -> {
-              String other = byRound(base).get(round);
-              if (other != null) {
-                pairs.add(Double.parseDouble(value) / Double.parseDouble(other));
-              }
-            });
+        .forEach((round, value) -> {
+          String other = byRound(base).get(round);
+          if (other != null) {
+            pairs.add(Double.parseDouble(value) / Double.parseDouble(other));
+          }
+        });
     return new Ratio(spread(name).median() / spread(base).median(), pairs);
   }
 

@@ -120,19 +120,18 @@ final class TransferRun implements AutoCloseable {
       Collections.rotate(order, 1);
     }
     List<Double> direct = rates.getOrDefault(Route.DIRECT, List.of());
-    rates.forEach(
-        (route, own) -> {
-          figures.record(route.title + ", " + RATE, average(own));
-          if (route != Route.DIRECT) {
-            var ratios =
-                IntStream.range(0, rounds)
-                    .mapToDouble(i -> 100 * own.get(i) / direct.get(i))
-                    .summaryStatistics();
-            figures.record(route.title + ", % of in process", 100 * average(own) / average(direct));
-            figures.record(route.title + ", % in the worst round", ratios.getMin());
-            figures.record(route.title + ", % in the best round", ratios.getMax());
-          }
-        });
+    rates.forEach((route, own) -> {
+      figures.record(route.title + ", " + RATE, average(own));
+      if (route != Route.DIRECT) {
+        var ratios =
+            IntStream.range(0, rounds)
+                .mapToDouble(i -> 100 * own.get(i) / direct.get(i))
+                .summaryStatistics();
+        figures.record(route.title + ", % of in process", 100 * average(own) / average(direct));
+        figures.record(route.title + ", % in the worst round", ratios.getMin());
+        figures.record(route.title + ", % in the best round", ratios.getMax());
+      }
+    });
   }
 
   private static double average(List<Double> rates) {

@@ -76,13 +76,12 @@ final class Trips {
    * not measured as a burst.
    */
   static void emptyBucket(Trip trip, Sequencers network) throws IOException, InterruptedException {
-    emptyBucket(
-        () -> {
-          long before = network.blocks();
-          long start = System.nanoTime();
-          warmUp(trip, 2, HttpParts.STEADY_RATE);
-          return network.blocks() - before - (System.nanoTime() - start) / SPACING_NANOS;
-        });
+    emptyBucket(() -> {
+      long before = network.blocks();
+      long start = System.nanoTime();
+      warmUp(trip, 2, HttpParts.STEADY_RATE);
+      return network.blocks() - before - (System.nanoTime() - start) / SPACING_NANOS;
+    });
   }
 
   /**
@@ -110,11 +109,10 @@ final class Trips {
           LockSupport.parkNanos(due - System.nanoTime());
         }
         trips.add(
-            threads.submit(
-                () -> {
-                  trip.make(number);
-                  return System.nanoTime() - due;
-                }));
+            threads.submit(() -> {
+              trip.make(number);
+              return System.nanoTime() - due;
+            }));
       }
       Histogram latencies = new Histogram(3);
       for (Future<Long> each : trips) {

@@ -106,10 +106,8 @@ class ArchitectureTest {
   void everyClassBelongsToOneModule() {
     List<String> homeless =
         LIBRARY.stream()
-            .filter(
-                type ->
-                    Stream.of(Part.values()).filter(part -> part.classes(ROOT).test(type)).count()
-                        != 1)
+            .filter(type ->
+                Stream.of(Part.values()).filter(part -> part.classes(ROOT).test(type)).count() != 1)
             .map(JavaClass::getName)
             .toList();
     assertEquals(List.of(), homeless, "add the module to Part, or move the class");

@@ -117,12 +117,11 @@ final class Conformance {
 
   private static Set<String> numbered() {
     Set<String> ids = new TreeSet<>();
-    FAMILIES.forEach(
-        (family, size) -> {
-          for (int number = 1; number <= size; number++) {
-            ids.add(id(family, number));
-          }
-        });
+    FAMILIES.forEach((family, size) -> {
+      for (int number = 1; number <= size; number++) {
+        ids.add(id(family, number));
+      }
+    });
     return ids;
   }
 
@@ -166,9 +165,8 @@ final class Conformance {
   static Set<String> covered(String page) {
     Set<String> ids = new TreeSet<>();
     rows(page)
-        .forEach(
-            (id, columns) ->
-                columns.stream().filter(Conformance::isCovered).forEach(c -> ids.add(id)));
+        .forEach((id, columns) ->
+            columns.stream().filter(Conformance::isCovered).forEach(c -> ids.add(id)));
     return ids;
   }
 
@@ -181,13 +179,12 @@ final class Conformance {
         complaints.add(id + " has " + rows.getOrDefault(id, List.of()).size() + " rows, not one");
       }
     }
-    rows.forEach(
-        (id, columns) -> {
-          if (!all().contains(id)) {
-            complaints.add(id + " is no case");
-          }
-          columns.forEach(column -> complaints.addAll(complaintsAbout(root, id, column)));
-        });
+    rows.forEach((id, columns) -> {
+      if (!all().contains(id)) {
+        complaints.add(id + " is no case");
+      }
+      columns.forEach(column -> complaints.addAll(complaintsAbout(root, id, column)));
+    });
     complaints.addAll(wrongFigures(page, rows));
     return complaints;
   }

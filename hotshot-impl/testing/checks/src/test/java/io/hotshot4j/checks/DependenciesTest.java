@@ -75,12 +75,11 @@ class DependenciesTest {
   void noProgramGivesTheTestScopeToAJarThatItNeedsAtRunTime() {
     Map<String, String> poms = allPoms();
     Set<String> hidden = new TreeSet<>();
-    poms.forEach(
-        (artifact, pom) -> {
-          if (pom.contains("<goal>copy-dependencies<")) {
-            hiddenByTestScope(artifact, poms).forEach(jar -> hidden.add(artifact + ": " + jar));
-          }
-        });
+    poms.forEach((artifact, pom) -> {
+      if (pom.contains("<goal>copy-dependencies<")) {
+        hiddenByTestScope(artifact, poms).forEach(jar -> hidden.add(artifact + ": " + jar));
+      }
+    });
     assertEquals(Set.of(), hidden, "remove these dependencies; the tests get them anyway");
   }
 

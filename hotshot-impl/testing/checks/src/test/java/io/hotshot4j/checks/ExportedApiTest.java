@@ -84,10 +84,9 @@ class ExportedApiTest {
     for (String line : withTypes(ExportedApi.lines(classes(part)))) {
       if (line.contains("<Void> ")) {
         Stream.of(Class.forName(line.split(" ", -1)[0]).getDeclaredMethods())
-            .filter(
-                method ->
-                    Modifier.isPublic(method.getModifiers())
-                        && !method.isAnnotationPresent(NullUnmarked.class))
+            .filter(method ->
+                Modifier.isPublic(method.getModifiers())
+                    && !method.isAnnotationPresent(NullUnmarked.class))
             .filter(
                 method -> method.getAnnotatedReturnType().toString().contains("<java.lang.Void>"))
             .forEach(promising::add);

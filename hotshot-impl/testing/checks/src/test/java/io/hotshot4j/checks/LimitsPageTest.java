@@ -58,14 +58,13 @@ class LimitsPageTest {
   private static List<String> wrongRows(String text) {
     return text.lines()
         .filter(line -> line.startsWith("| ") && !line.endsWith("| Constants |"))
-        .flatMap(
-            row -> {
-              String[] cells = row.replace("`", "").split(" ?\\| ?", -1);
-              List<Long> actual = values("", cells[3]);
-              return actual.equals(quantities(cells[2]))
-                  ? Stream.empty()
-                  : Stream.of(row + " but the code has " + actual);
-            })
+        .flatMap(row -> {
+          String[] cells = row.replace("`", "").split(" ?\\| ?", -1);
+          List<Long> actual = values("", cells[3]);
+          return actual.equals(quantities(cells[2]))
+              ? Stream.empty()
+              : Stream.of(row + " but the code has " + actual);
+        })
         .toList();
   }
 

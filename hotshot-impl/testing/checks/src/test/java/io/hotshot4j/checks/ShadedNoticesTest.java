@@ -25,12 +25,11 @@ class ShadedNoticesTest {
   void onlyReviewedLibrariesAreShaded() {
     List<String> shaded =
         SourceTree.files(ROOT, "pom.xml").stream()
-            .flatMap(
-                pom ->
-                    SHADED
-                        .matcher(SourceTree.text(pom))
-                        .results()
-                        .map(it -> pom.resolveSibling("").getFileName() + " " + it.group(1)))
+            .flatMap(pom ->
+                SHADED
+                    .matcher(SourceTree.text(pom))
+                    .results()
+                    .map(it -> pom.resolveSibling("").getFileName() + " " + it.group(1)))
             .toList();
     assertEquals(
         List.of(

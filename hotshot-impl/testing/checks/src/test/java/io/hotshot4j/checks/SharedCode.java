@@ -82,12 +82,11 @@ enum SharedCode {
   /** Returns the sources outside {@code support} that do this job themselves. */
   List<Path> users(Map<Path, String> sources) {
     List<Path> users = new ArrayList<>();
-    sources.forEach(
-        (file, text) -> {
-          if (!file.startsWith(Part.SUPPORT.directory()) && use.matcher(text).find()) {
-            users.add(file);
-          }
-        });
+    sources.forEach((file, text) -> {
+      if (!file.startsWith(Part.SUPPORT.directory()) && use.matcher(text).find()) {
+        users.add(file);
+      }
+    });
     return users;
   }
 }

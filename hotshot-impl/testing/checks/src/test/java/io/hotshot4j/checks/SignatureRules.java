@@ -39,9 +39,8 @@ final class SignatureRules {
                 type.getInterfaces().forEach(parent -> check(type, type, parent, events));
                 type.getMembers().stream()
                     .filter(SignatureRules::isVisible)
-                    .forEach(
-                        member ->
-                            typesOf(member).forEach(shown -> check(type, member, shown, events)));
+                    .forEach(member ->
+                        typesOf(member).forEach(shown -> check(type, member, shown, events)));
               }
 
               private void check(

@@ -25,12 +25,11 @@ class VersionNumberTest {
     List<String> mentions =
         Stream.of(".md", "pom.xml")
             .flatMap(suffix -> SourceTree.files(ROOT, suffix).stream())
-            .flatMap(
-                file ->
-                    MENTION
-                        .matcher(SourceTree.text(file))
-                        .results()
-                        .map(it -> ROOT.relativize(file) + " " + it.group(1)))
+            .flatMap(file ->
+                MENTION
+                    .matcher(SourceTree.text(file))
+                    .results()
+                    .map(it -> ROOT.relativize(file) + " " + it.group(1)))
             .toList();
     assertTrue(mentions.contains("README.md " + VERSION), mentions::toString);
     assertEquals(List.of(), mentions.stream().filter(it -> !it.endsWith(" " + VERSION)).toList());

@@ -30,11 +30,10 @@ final class BoundaryProperties {
     int[] certified = ledger.certified(state);
     return fork(state, certified)
         .or(() -> aim == Bounds.Aim.FORK ? Optional.empty() : conflict(state, certified))
-        .or(
-            () ->
-                aim == Bounds.Aim.ANYTHING
-                    ? gapInRecord(state).or(() -> hiddenLock(state))
-                    : Optional.empty());
+        .or(() ->
+            aim == Bounds.Aim.ANYTHING
+                ? gapInRecord(state).or(() -> hiddenLock(state))
+                : Optional.empty());
   }
 
   /** T1 and E1. A root counts as decided once a member has signed in the epoch that it begins. */

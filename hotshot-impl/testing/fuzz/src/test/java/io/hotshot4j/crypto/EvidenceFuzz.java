@@ -33,15 +33,14 @@ public final class EvidenceFuzz {
   /** One execution. */
   public static void fuzzerTestOneInput(byte[] data) {
     Laws.canonical(data, 10, EquivocationProof::decode, EquivocationProof::encoded)
-        .ifPresent(
-            proof -> {
-              Laws.require(
-                  proof.objectionTo(EPOCH, VERIFIER).isEmpty() == proof.equals(GENUINE),
-                  "only the genuine proof is accepted");
-              Laws.require(
-                  VERIFIER.isValidKey(proof.culprit()) || !proof.equals(GENUINE),
-                  "the member's key is valid");
-            });
+        .ifPresent(proof -> {
+          Laws.require(
+              proof.objectionTo(EPOCH, VERIFIER).isEmpty() == proof.equals(GENUINE),
+              "only the genuine proof is accepted");
+          Laws.require(
+              VERIFIER.isValidKey(proof.culprit()) || !proof.equals(GENUINE),
+              "the member's key is valid");
+        });
     try {
       Laws.require(
           VERIFIER.isValidKey(Secp256k1Key.decode(data).publicKey()), "a decoded key is valid");

@@ -20,15 +20,14 @@ class KeyTableFuzzTest {
     Map<String, byte[]> seeds = new TreeMap<>(KeyTableFuzz.seeds());
     seeds
         .values()
-        .removeIf(
-            seed -> {
-              try {
-                KeyTableFuzz.judge(seed, verifier);
-                return true;
-              } catch (AssertionError e) {
-                return false;
-              }
-            });
+        .removeIf(seed -> {
+          try {
+            KeyTableFuzz.judge(seed, verifier);
+            return true;
+          } catch (AssertionError e) {
+            return false;
+          }
+        });
     return List.copyOf(seeds.keySet());
   }
 
@@ -49,12 +48,11 @@ class KeyTableFuzzTest {
   void scalarsThatAreNotReducedAreFound() {
     assertEquals(
         List.of("scalar-above"),
-        findings(
-            (message, signature) -> {
-              byte[] reduced = signature.toByteArray();
-              BigInteger scalar = KeyTableFuzz.number(signature.slice(32, 32).toByteArray()).mod(L);
-              System.arraycopy(KeyTableFuzz.littleEndian(scalar), 0, reduced, 32, 32);
-              return KeyTableFuzz.isValid(message, Bytes.wrap(reduced));
-            }));
+        findings((message, signature) -> {
+          byte[] reduced = signature.toByteArray();
+          BigInteger scalar = KeyTableFuzz.number(signature.slice(32, 32).toByteArray()).mod(L);
+          System.arraycopy(KeyTableFuzz.littleEndian(scalar), 0, reduced, 32, 32);
+          return KeyTableFuzz.isValid(message, Bytes.wrap(reduced));
+        }));
   }
 }

@@ -42,13 +42,12 @@ public final class AllFuzz {
   static void writeCorpus(Path directory) {
     for (Target target : TARGETS) {
       Corpus.of(target)
-          .forEach(
-              (name, input) -> {
-                byte[] selected = new byte[input.length + 1];
-                selected[0] = (byte) target.ordinal();
-                System.arraycopy(input, 0, selected, 1, input.length);
-                Corpus.write(directory, target.title() + "-" + name, selected);
-              });
+          .forEach((name, input) -> {
+            byte[] selected = new byte[input.length + 1];
+            selected[0] = (byte) target.ordinal();
+            System.arraycopy(input, 0, selected, 1, input.length);
+            Corpus.write(directory, target.title() + "-" + name, selected);
+          });
     }
   }
 }

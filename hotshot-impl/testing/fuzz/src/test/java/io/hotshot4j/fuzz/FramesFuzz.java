@@ -23,12 +23,11 @@ public final class FramesFuzz {
   public static void fuzzerTestOneInput(byte[] data) {
     Laws.canonical(data, 64, EpochChangeMessageCodec::decode, EpochChangeMessageCodec::encode);
     Laws.stable(data, 64, CODEC::decode, CODEC::encode)
-        .ifPresent(
-            message ->
-                Laws.require(
-                    CODEC.encode(message).length() <= data.length + WireLimits.PREFIX_BYTES
-                        || data.length > CODEC.limits().frameBytes() / 2,
-                    "our encoding is longer than the one that was read"));
+        .ifPresent(message ->
+            Laws.require(
+                CODEC.encode(message).length() <= data.length + WireLimits.PREFIX_BYTES
+                    || data.length > CODEC.limits().frameBytes() / 2,
+                "our encoding is longer than the one that was read"));
   }
 
   /** Inputs to begin with. */
@@ -39,9 +38,8 @@ public final class FramesFuzz {
     // groups inside groups, which protobuf would follow as deep as it is allowed to.
     seeds.put("nested-groups", nested());
     epochMessages()
-        .forEach(
-            (name, message) ->
-                seeds.put(name, EpochChangeMessageCodec.encode(message).toByteArray()));
+        .forEach((name, message) ->
+            seeds.put(name, EpochChangeMessageCodec.encode(message).toByteArray()));
     return seeds;
   }
 

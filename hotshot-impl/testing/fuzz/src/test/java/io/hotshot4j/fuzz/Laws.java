@@ -48,11 +48,10 @@ public final class Laws {
   public static <T> Optional<T> canonical(
       byte[] data, int factor, Decoder<T> decoder, Function<T, Bytes> encoder) {
     Optional<T> value = decoded(data, factor, decoder);
-    value.ifPresent(
-        read ->
-            require(
-                encoder.apply(read).equals(Bytes.wrap(data)),
-                "what was read is written back differently: " + read));
+    value.ifPresent(read ->
+        require(
+            encoder.apply(read).equals(Bytes.wrap(data)),
+            "what was read is written back differently: " + read));
     return value;
   }
 

@@ -26,17 +26,16 @@ class RegressionTest {
     Random random = new Random(1);
     target
         .seeds()
-        .forEach(
-            (name, input) -> {
-              for (int i = 0; i < MAX_CUTS && i < input.length; i++) {
-                int length = input.length <= MAX_CUTS ? i : random.nextInt(input.length);
-                run(target, name + " cut to " + length, Arrays.copyOf(input, length));
-                byte[] flipped = input.clone();
-                int bit = random.nextInt(8 * input.length);
-                flipped[bit / 8] ^= (byte) (1 << bit % 8);
-                run(target, name + " with bit " + bit + " flipped", flipped);
-              }
-            });
+        .forEach((name, input) -> {
+          for (int i = 0; i < MAX_CUTS && i < input.length; i++) {
+            int length = input.length <= MAX_CUTS ? i : random.nextInt(input.length);
+            run(target, name + " cut to " + length, Arrays.copyOf(input, length));
+            byte[] flipped = input.clone();
+            int bit = random.nextInt(8 * input.length);
+            flipped[bit / 8] ^= (byte) (1 << bit % 8);
+            run(target, name + " with bit " + bit + " flipped", flipped);
+          }
+        });
   }
 
   /** With {@code -Dfuzz.record=true} the files are written instead. */
@@ -50,12 +49,11 @@ class RegressionTest {
     assertFalse(target.seeds().isEmpty());
     target
         .seeds()
-        .forEach(
-            (name, input) -> {
-              assertTrue(kept.containsKey("seed-" + name), target + ": no file of seed " + name);
-              assertArrayEquals(
-                  input, kept.get("seed-" + name), target + ": seed " + name + " has changed");
-            });
+        .forEach((name, input) -> {
+          assertTrue(kept.containsKey("seed-" + name), target + ": no file of seed " + name);
+          assertArrayEquals(
+              input, kept.get("seed-" + name), target + ": seed " + name + " has changed");
+        });
   }
 
   private static void run(Target target, String name, byte[] input) {

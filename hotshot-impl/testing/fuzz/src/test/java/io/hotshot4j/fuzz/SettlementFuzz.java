@@ -95,12 +95,11 @@ public final class SettlementFuzz {
     switch (data[0] & 0xff) {
       case 0 ->
           Laws.canonical(body, 64, TreeCertificate::decode, TreeCertificate::encoded)
-              .ifPresent(
-                  it ->
-                      require(
-                          it.objectionOfClient(EPOCHS.latest()).isEmpty()
-                              == it.equals(SIGNED.certificate()),
-                          "exactly the signed certificate is valid"));
+              .ifPresent(it ->
+                  require(
+                      it.objectionOfClient(EPOCHS.latest()).isEmpty()
+                          == it.equals(SIGNED.certificate()),
+                      "exactly the signed certificate is valid"));
       case 1 ->
           Laws.canonical(
               body, 64, CertifiedSettlementTree::decode, CertifiedSettlementTree::encoded);
@@ -111,18 +110,16 @@ public final class SettlementFuzz {
                   64,
                   Laws.whole(reader -> SettlementProof.read(reader, 10_000)),
                   SettlementFuzz::encoded)
-              .ifPresent(
-                  proof ->
-                      proof
-                          .paths()
-                          .forEach(
-                              path ->
-                                  require(
-                                      ABOVE
-                                          .rootBelow(BLOCK, path)
-                                          .orElse(BELOW.root())
-                                          .equals(BELOW.root()),
-                                      "a path proves a false root")));
+              .ifPresent(proof ->
+                  proof
+                      .paths()
+                      .forEach(path ->
+                          require(
+                              ABOVE
+                                  .rootBelow(BLOCK, path)
+                                  .orElse(BELOW.root())
+                                  .equals(BELOW.root()),
+                              "a path proves a false root")));
       default -> {}
     }
   }

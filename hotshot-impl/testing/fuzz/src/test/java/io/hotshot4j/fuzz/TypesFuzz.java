@@ -69,14 +69,13 @@ public final class TypesFuzz {
 
   private static void genesis(byte[] body) {
     canonical(body, 64, Genesis::decode, Genesis::encoded)
-        .ifPresent(
-            genesis -> {
-              long twice = 2 * genesis.committee().totalStake();
-              int version = genesis.domain().protocolVersion();
-              require(version == 1 || version == 2, "protocol version " + version);
-              require(twice > 0, "the stakes overflow");
-              require(genesis.committee().quorum() * 3 > twice, "the quorum is too small");
-            });
+        .ifPresent(genesis -> {
+          long twice = 2 * genesis.committee().totalStake();
+          int version = genesis.domain().protocolVersion();
+          require(version == 1 || version == 2, "protocol version " + version);
+          require(twice > 0, "the stakes overflow");
+          require(genesis.committee().quorum() * 3 > twice, "the quorum is too small");
+        });
   }
 
   private static void timeoutCertificate(byte[] body) {
@@ -87,18 +86,16 @@ public final class TypesFuzz {
   /** Against a naive reading: hashes by the JDK, counts by the bytes. */
   private static void payload(byte[] body) {
     canonical(body, 512, input -> Payload.decode(input, 10_000), Payload::encoded)
-        .ifPresent(
-            payload -> {
-              int bytes = payload.transactions().isEmpty() ? 0 : 4;
-              for (Transaction transaction : payload.transactions()) {
-                bytes += Payload.encodedLength(transaction);
-                require(
-                    Bytes.wrap(transaction.hash().toByteArray())
-                        .equals(leafHash(transaction.bytes())),
-                    "another hash than RFC 6962's");
-              }
-              require(bytes == body.length, "the transactions are not all there is");
-            });
+        .ifPresent(payload -> {
+          int bytes = payload.transactions().isEmpty() ? 0 : 4;
+          for (Transaction transaction : payload.transactions()) {
+            bytes += Payload.encodedLength(transaction);
+            require(
+                Bytes.wrap(transaction.hash().toByteArray()).equals(leafHash(transaction.bytes())),
+                "another hash than RFC 6962's");
+          }
+          require(bytes == body.length, "the transactions are not all there is");
+        });
   }
 
   private static Bytes leafHash(Bytes transaction) {
@@ -114,32 +111,30 @@ public final class TypesFuzz {
   /** Against counting bits. */
   private static void signers(byte[] body) {
     canonical(body, 32, SignerSet::decode, SignerSet::encoded)
-        .ifPresent(
-            signers -> {
-              int size = 0;
-              for (int index = 0; index < 8 * body.length; index++) {
-                boolean set = (body[index / 8] >> index % 8 & 1) == 1;
-                require(set == signers.contains(index), "index " + index);
-                size += set ? 1 : 0;
-              }
-              require(size == signers.size(), "size " + signers.size());
-              require(signers.indices().length == size, "indices " + signers);
-              require(signers.length() > 8 * body.length - 8 || size == 0, "length " + signers);
-            });
+        .ifPresent(signers -> {
+          int size = 0;
+          for (int index = 0; index < 8 * body.length; index++) {
+            boolean set = (body[index / 8] >> index % 8 & 1) == 1;
+            require(set == signers.contains(index), "index " + index);
+            size += set ? 1 : 0;
+          }
+          require(size == signers.size(), "size " + signers.size());
+          require(signers.indices().length == size, "indices " + signers);
+          require(signers.length() > 8 * body.length - 8 || size == 0, "length " + signers);
+        });
   }
 
   /** An end that decodes can be judged, and its proof is about its block unless it is too long. */
   private static void end(byte[] body) {
     canonical(body, 64, EpochEnd::decode, EpochEnd::encoded)
-        .ifPresent(
-            end -> {
-              Epochs epochs = new Epochs(Samples.GENESIS, Ed25519.quorumScheme());
-              require(epochs.add(end).isPresent(), "an end without signatures is accepted");
-              require(
-                  end.closing().size() > CommitProof.MAX_PATH
-                      || EpochEnd.of(end.block(), end.proof()).equals(Optional.of(end)),
-                  "the proof gives another end");
-            });
+        .ifPresent(end -> {
+          Epochs epochs = new Epochs(Samples.GENESIS, Ed25519.quorumScheme());
+          require(epochs.add(end).isPresent(), "an end without signatures is accepted");
+          require(
+              end.closing().size() > CommitProof.MAX_PATH
+                  || EpochEnd.of(end.block(), end.proof()).equals(Optional.of(end)),
+              "the proof gives another end");
+        });
   }
 
   /** An ending header with members of a certificate scheme that this release does not know. */

@@ -67,12 +67,11 @@ public final class Prometheus implements AutoCloseable {
       for (String group : rules.split("- name: ", -1)) {
         NAME.matcher(group)
             .results()
-            .forEach(
-                found ->
-                    groups
-                        .computeIfAbsent(
-                            group.lines().findFirst().orElseThrow(), any -> new TreeSet<>())
-                        .add(found.group(1)));
+            .forEach(found ->
+                groups
+                    .computeIfAbsent(
+                        group.lines().findFirst().orElseThrow(), any -> new TreeSet<>())
+                    .add(found.group(1)));
       }
       Path config = directory.resolve("prometheus.yml");
       Files.writeString(directory.resolve("alerts.yml"), faster(rules, pace));
@@ -103,11 +102,10 @@ public final class Prometheus implements AutoCloseable {
   /** The rules with all times divided. */
   private static String faster(String rules, int pace) {
     return TIME.matcher(rules)
-        .replaceAll(
-            time -> {
-              long seconds = Long.parseLong(time.group(2)) * (time.group(3).equals("m") ? 60 : 1);
-              return time.group(1) + seconds * 1000 / pace + "ms";
-            });
+        .replaceAll(time -> {
+          long seconds = Long.parseLong(time.group(2)) * (time.group(3).equals("m") ? 60 : 1);
+          return time.group(1) + seconds * 1000 / pace + "ms";
+        });
   }
 
   private String config(String often, Map<String, List<Integer>> jobs) {
@@ -120,12 +118,11 @@ public final class Prometheus implements AutoCloseable {
               - {job_name: prometheus, static_configs: [{targets: ['127.0.0.1:%2$d']}]}
             """
                 .formatted(often, port));
-    jobs.forEach(
-        (job, ports) ->
-            config.append(
-                "  - {job_name: %s, static_configs: [{targets: %s}]}%n"
-                    .formatted(
-                        job, ports.stream().map(target -> "'127.0.0.1:" + target + "'").toList())));
+    jobs.forEach((job, ports) ->
+        config.append(
+            "  - {job_name: %s, static_configs: [{targets: %s}]}%n"
+                .formatted(
+                    job, ports.stream().map(target -> "'127.0.0.1:" + target + "'").toList())));
     return config.toString();
   }
 

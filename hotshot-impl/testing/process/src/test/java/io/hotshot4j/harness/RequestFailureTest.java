@@ -22,17 +22,16 @@ class RequestFailureTest {
   }
 
   private String runs(Client client) {
-    RequestFailure.eachInTurn(
-        failure -> {
-          for (String method : List.of("a", "b")) {
-            try {
-              client.call(failure, method);
-            } catch (IOException e) {
-              seen.append('!');
-            }
-          }
-          seen.append(' ');
-        });
+    RequestFailure.eachInTurn(failure -> {
+      for (String method : List.of("a", "b")) {
+        try {
+          client.call(failure, method);
+        } catch (IOException e) {
+          seen.append('!');
+        }
+      }
+      seen.append(' ');
+    });
     return seen.toString();
   }
 
@@ -64,10 +63,8 @@ class RequestFailureTest {
         };
     assertEquals(
         RUNS,
-        runs(
-            (failure, method) ->
-                failure.answer(
-                    ProxyProvider.JSON.createObjectNode().put("method", method), server)));
+        runs((failure, method) ->
+            failure.answer(ProxyProvider.JSON.createObjectNode().put("method", method), server)));
   }
 
   @Test

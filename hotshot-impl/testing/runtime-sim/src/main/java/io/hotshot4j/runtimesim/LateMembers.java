@@ -105,9 +105,8 @@ final class LateMembers {
 
   private long stake(Membership latest, List<Host> members) {
     return members.stream()
-        .mapToLong(
-            host ->
-                latest.committee().member(host.seatIn(latest.committee()).orElseThrow()).stake())
+        .mapToLong(host ->
+            latest.committee().member(host.seatIn(latest.committee()).orElseThrow()).stake())
         .sum();
   }
 }

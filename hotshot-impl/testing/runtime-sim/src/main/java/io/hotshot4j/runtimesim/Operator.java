@@ -197,10 +197,9 @@ final class Operator {
         && !host.seatIn(succession.step(succession.wanted()).committee()).isPresent()
         && mayLeave(host)) {
       universe.note("former members stopped");
-      universe.guard(
-          () ->
-              host.requirePayloadsOn(
-                  hosts.stream().filter(other -> other.index() != host.index()).toList()));
+      universe.guard(() ->
+          host.requirePayloadsOn(
+              hosts.stream().filter(other -> other.index() != host.index()).toList()));
       host.retire();
     }
   }
@@ -255,11 +254,10 @@ final class Operator {
     Membership latest = world.latest();
     return hosts.stream()
         .filter(host -> !host.isDead())
-        .allMatch(
-            host ->
-                host.hasAllPayloads()
-                    && (host.seatIn(latest.committee()).isPresent()
-                        ? world.watch().boundary().signsIn(host.index(), latest.epoch())
-                        : mayLeave(host)));
+        .allMatch(host ->
+            host.hasAllPayloads()
+                && (host.seatIn(latest.committee()).isPresent()
+                    ? world.watch().boundary().signsIn(host.index(), latest.epoch())
+                    : mayLeave(host)));
   }
 }

@@ -203,10 +203,9 @@ class BackupRecoveryTest {
           "a vote",
           () ->
               run.running()
-                  .anyMatch(
-                      node ->
-                          hasReset(run, node)
-                              && run.hasVoted(node, run.network.node(node).status().view())));
+                  .anyMatch(node ->
+                      hasReset(run, node)
+                          && run.hasVoted(node, run.network.node(node).status().view())));
       if (losesDisks) {
         run.lose(1, 2, 3);
       }

@@ -102,10 +102,9 @@ class BurstTest {
       network.net.tap =
           (from, to, frame) ->
               Optional.of(frame)
-                  .filter(
-                      any ->
-                          !(assertDoesNotThrow(() -> codec.decode(Bytes.wrap(frame)))
-                              instanceof TransactionForward));
+                  .filter(any ->
+                      !(assertDoesNotThrow(() -> codec.decode(Bytes.wrap(frame)))
+                          instanceof TransactionForward));
       for (int i = 0; i < 12; i++) {
         assertEquals(
             SubmitResult.ACCEPTED,

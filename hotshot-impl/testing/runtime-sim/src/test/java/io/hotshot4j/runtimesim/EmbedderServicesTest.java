@@ -131,12 +131,11 @@ class EmbedderServicesTest {
     @Override
     public CompletionStage<Void> onDecide(DecidedBlock block) {
       return after(applyingMillis, block)
-          .thenRun(
-              () -> {
-                leaves.add(block.block().leaf());
-                decided.addAll(block.transactions());
-                block.transactions().forEach(pool::remove);
-              });
+          .thenRun(() -> {
+            leaves.add(block.block().leaf());
+            decided.addAll(block.transactions());
+            block.transactions().forEach(pool::remove);
+          });
     }
   }
 
@@ -341,10 +340,9 @@ class EmbedderServicesTest {
     Set<PublicKey> voters = new HashSet<>();
     nodes
         .get(0)
-        .addStepListener(
-            (step, nanos) -> {
-              throw new IllegalStateException("a broken listener");
-            });
+        .addStepListener((step, nanos) -> {
+          throw new IllegalStateException("a broken listener");
+        });
     nodes
         .get(0)
         .addStepListener(

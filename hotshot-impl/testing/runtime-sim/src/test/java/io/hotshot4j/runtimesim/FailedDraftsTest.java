@@ -94,14 +94,13 @@ class FailedDraftsTest {
             Application application = application(builders.apply(i));
             hosts
                 .get(i)
-                .start(
-                    boot ->
-                        boot.node()
-                            .key(key)
-                            .genesis(GENESIS)
-                            .application(run -> application)
-                            .options(it -> it.withStartMode(StartMode.FOUNDING))
-                            .start())
+                .start(boot ->
+                    boot.node()
+                        .key(key)
+                        .genesis(GENESIS)
+                        .application(run -> application)
+                        .options(it -> it.withStartMode(StartMode.FOUNDING))
+                        .start())
                 .ifPresent(node -> nodes.add(node.engine()));
           }
           time.sleep(ofSeconds(3));

@@ -95,11 +95,10 @@ class FormerMembersTest {
       running.stream()
           .filter(this::mayLeave)
           .toList()
-          .forEach(
-              node -> {
-                network.kill(node);
-                running.remove(node);
-              });
+          .forEach(node -> {
+            network.kill(node);
+            running.remove(node);
+          });
     }
   }
 
@@ -384,13 +383,12 @@ class FormerMembersTest {
     network.net.tap =
         (from, to, frame) ->
             Optional.of(frame)
-                .filter(
-                    any ->
-                        !List.of(nodes).contains(from)
-                            || EpochChangeMessageCodec.holdsOne(Bytes.wrap(frame))
-                            || !(assertDoesNotThrow(() -> codec.decode(Bytes.wrap(frame)))
-                                    instanceof RangeRequest request
-                                && request.from().value() < snapshot));
+                .filter(any ->
+                    !List.of(nodes).contains(from)
+                        || EpochChangeMessageCodec.holdsOne(Bytes.wrap(frame))
+                        || !(assertDoesNotThrow(() -> codec.decode(Bytes.wrap(frame)))
+                                instanceof RangeRequest request
+                            && request.from().value() < snapshot));
   }
 
   private void stopWithholding() {
@@ -541,14 +539,13 @@ class FormerMembersTest {
     network.net.tap =
         (from, to, frame) ->
             Optional.of(frame)
-                .filter(
-                    any ->
-                        to < 5
-                            || !EpochChangeMessageCodec.holdsOne(Bytes.wrap(frame))
-                            || !(assertDoesNotThrow(
-                                        () -> EpochChangeMessageCodec.decode(Bytes.wrap(frame)))
-                                    instanceof Ready ready
-                                && PayloadStorageReceipt.isIn(ready)));
+                .filter(any ->
+                    to < 5
+                        || !EpochChangeMessageCodec.holdsOne(Bytes.wrap(frame))
+                        || !(assertDoesNotThrow(
+                                    () -> EpochChangeMessageCodec.decode(Bytes.wrap(frame)))
+                                instanceof Ready ready
+                            && PayloadStorageReceipt.isIn(ready)));
     changeTo(SUCCESSORS);
     assertMustStay(network.key(5) + " has not answered, so it is down or needs an upgrade");
     stopWithholding();

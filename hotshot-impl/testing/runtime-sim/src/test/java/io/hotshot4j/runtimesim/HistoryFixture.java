@@ -105,17 +105,16 @@ abstract class HistoryFixture {
   /** Holds back all ranges below the log once the member has written one. */
   void stallFill() {
     AtomicBoolean isDue = new AtomicBoolean();
-    alter(
-        (from, range) -> {
-          if (range.blocks().isEmpty()
-              || !isStarted(NEW)
-              || !network.node(NEW).isFetchingHistory()
-              || first(range) > height - 100) {
-            return Optional.of(range);
-          }
-          isDue.set(true);
-          return Optional.empty();
-        });
+    alter((from, range) -> {
+      if (range.blocks().isEmpty()
+          || !isStarted(NEW)
+          || !network.node(NEW).isFetchingHistory()
+          || first(range) > height - 100) {
+        return Optional.of(range);
+      }
+      isDue.set(true);
+      return Optional.empty();
+    });
     underLoad(isDue::get);
   }
 

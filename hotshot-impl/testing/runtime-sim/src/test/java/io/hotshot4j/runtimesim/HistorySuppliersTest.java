@@ -115,12 +115,11 @@ class HistorySuppliersTest extends HistoryFixture {
     network.genesis = network.genesis.withAvailability(new Availability(4));
     begin(LONG, 100, 100);
     var floor = new AtomicLong(100);
-    alter(
-        (from, range) ->
-            Optional.of(
-                range.blocks().isEmpty() || first(range) >= floor.get()
-                    ? range
-                    : new RangeResponse(range.decided(), List.of(), Optional.empty())));
+    alter((from, range) ->
+        Optional.of(
+            range.blocks().isEmpty() || first(range) >= floor.get()
+                ? range
+                : new RangeResponse(range.decided(), List.of(), Optional.empty())));
     startEmpty(NEW, LONG);
     awaitFill(NEW);
     int unready = unreadyPeriods(floor, 20);
@@ -156,14 +155,13 @@ class HistorySuppliersTest extends HistoryFixture {
     startEmpty(NEW, LONG);
     awaitFill(NEW);
     var next = new AtomicLong();
-    alter(
-        (from, range) -> {
-          if (from == 0 || network.millis() < next.get()) {
-            return Optional.empty();
-          }
-          next.set(network.millis() + 6_000);
-          return Optional.of(range);
-        });
+    alter((from, range) -> {
+      if (from == 0 || network.millis() < next.get()) {
+        return Optional.empty();
+      }
+      next.set(network.millis() + 6_000);
+      return Optional.of(range);
+    });
     network.run(Duration.ofMinutes(2));
     network.kill(0);
     network.run(Duration.ofMinutes(5));
@@ -204,15 +202,14 @@ class HistorySuppliersTest extends HistoryFixture {
     begin(LONG, 850, 850);
     AtomicInteger slow = new AtomicInteger();
     Set<Long> asked = new HashSet<>();
-    alter(
-        (from, range) -> {
-          if (from != 0 || range.blocks().isEmpty() || first(range) >= height - 8) {
-            return Optional.of(range);
-          }
-          boolean isRepeated = !asked.add(first(range));
-          slow.addAndGet(isRepeated && first(range) > 600 && first(range) < 900 ? 1 : 0);
-          return Optional.of(range).filter(any -> isRepeated);
-        });
+    alter((from, range) -> {
+      if (from != 0 || range.blocks().isEmpty() || first(range) >= height - 8) {
+        return Optional.of(range);
+      }
+      boolean isRepeated = !asked.add(first(range));
+      slow.addAndGet(isRepeated && first(range) > 600 && first(range) < 900 ? 1 : 0);
+      return Optional.of(range).filter(any -> isRepeated);
+    });
     startEmpty(NEW, LONG);
     assertHoldsFrom(1);
     assertTrue(slow.get() <= 1, slow + " late ranges");
@@ -232,15 +229,14 @@ class HistorySuppliersTest extends HistoryFixture {
   void twoHonestMembersSupplyAnEndedEpochWhileTheThird(String fault) {
     begin(LONG, LONG, LONG);
     endEpoch();
-    alter(
-        (from, range) ->
-            from != 0 || range.blocks().isEmpty()
-                ? Optional.of(range)
-                : switch (fault) {
-                  case "forges" -> Optional.of(forge(range));
-                  case "shortens" -> Optional.of(cut(range, 1, first(range)));
-                  default -> Optional.empty();
-                });
+    alter((from, range) ->
+        from != 0 || range.blocks().isEmpty()
+            ? Optional.of(range)
+            : switch (fault) {
+              case "forges" -> Optional.of(forge(range));
+              case "shortens" -> Optional.of(cut(range, 1, first(range)));
+              default -> Optional.empty();
+            });
     startEmpty(NEW, LONG);
     assertHoldsFrom(1);
   }
@@ -258,12 +254,9 @@ class HistorySuppliersTest extends HistoryFixture {
   @Test
   void shortRangesOfVaryingLengthAreFetchedAboutOnce() {
     begin(LONG, LONG, LONG);
-    alter(
-        (from, range) ->
-            Optional.of(
-                range.blocks().isEmpty()
-                    ? range
-                    : cut(range, 1, first(range) + 4 + first(range) % 3)));
+    alter((from, range) ->
+        Optional.of(
+            range.blocks().isEmpty() ? range : cut(range, 1, first(range) + 4 + first(range) % 3)));
     startEmpty(NEW, LONG);
     assertHoldsFrom(1);
     assertTrue(ranges < 2 * height / 6, ranges + " ranges");
@@ -274,14 +267,13 @@ class HistorySuppliersTest extends HistoryFixture {
     blocks = 700;
     begin(LONG, LONG, 20);
     List<Long> padded = new ArrayList<>();
-    alter(
-        (from, range) -> {
-          if (from != 0 || range.blocks().isEmpty() || first(range) > 370) {
-            return Optional.of(range);
-          }
-          padded.add(network.millis());
-          return Optional.of(pad(range));
-        });
+    alter((from, range) -> {
+      if (from != 0 || range.blocks().isEmpty() || first(range) > 370) {
+        return Optional.of(range);
+      }
+      padded.add(network.millis());
+      return Optional.of(pad(range));
+    });
     startEmpty(NEW, LONG);
     assertHoldsFrom(1);
     var epochs = new Epochs(network.genesis, network.crypto);

@@ -104,12 +104,11 @@ final class LostDisks implements AutoCloseable {
 
   /** Replaces the disks of some nodes by copies, and starts those nodes without their records. */
   void restore(Map<Integer, Platter> copies) {
-    copies.forEach(
-        (node, copy) -> {
-          network.machine(node).replaceDisk(copy);
-          addLedger(node);
-          disks[node]++;
-        });
+    copies.forEach((node, copy) -> {
+      network.machine(node).replaceDisk(copy);
+      addLedger(node);
+      disks[node]++;
+    });
     network.options = network.options.withStartMode(StartMode.REJOINING);
     copies.keySet().forEach(network::start);
     network.options = network.options.withStartMode(StartMode.EXISTING);
@@ -126,15 +125,14 @@ final class LostDisks implements AutoCloseable {
   JointRecoveryConsent plan(int... absent) {
     NodeStatus highest =
         running()
-            .filter(
-                node ->
-                    network
-                        .node(node)
-                        .epochs()
-                        .latest()
-                        .committee()
-                        .indexOf(network.key(node))
-                        .isPresent())
+            .filter(node ->
+                network
+                    .node(node)
+                    .epochs()
+                    .latest()
+                    .committee()
+                    .indexOf(network.key(node))
+                    .isPresent())
             .mapToObj(node -> network.node(node).status())
             .max(Comparator.comparing(NodeStatus::decidedHeight))
             .orElseThrow();
@@ -159,11 +157,10 @@ final class LostDisks implements AutoCloseable {
 
   boolean hasVoted(int node, View view) {
     return signed.stream()
-        .anyMatch(
-            each ->
-                each.node == node
-                    && each.statement.type() == StatementType.VOTE
-                    && each.statement.view().equals(view));
+        .anyMatch(each ->
+            each.node == node
+                && each.statement.type() == StatementType.VOTE
+                && each.statement.view().equals(view));
   }
 
   void restart(int... nodes) {
@@ -196,14 +193,12 @@ final class LostDisks implements AutoCloseable {
     try (network) {
       running().forEach(node -> assertEquals(null, network.machine(node).failure, seed));
       Map<Long, Hash> chain = new HashMap<>();
-      ledgers.forEach(
-          ledger ->
-              ledger.blocks.forEach(
-                  (height, block) ->
-                      assertEquals(
-                          chain.computeIfAbsent(height, any -> block.commitment()),
-                          block.commitment(),
-                          seed + "a fork")));
+      ledgers.forEach(ledger ->
+          ledger.blocks.forEach((height, block) ->
+              assertEquals(
+                  chain.computeIfAbsent(height, any -> block.commitment()),
+                  block.commitment(),
+                  seed + "a fork")));
       signed.stream().map(each -> each.statement.epoch()).distinct().forEach(this::check);
     }
   }

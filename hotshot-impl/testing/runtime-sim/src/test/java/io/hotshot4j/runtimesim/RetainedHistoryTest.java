@@ -383,10 +383,9 @@ class RetainedHistoryTest extends HistoryFixture {
   @Test
   void aFillThatFailsIsReportedAndTheMemberContinues() {
     network.machine(NEW).history =
-        Optional.of(
-            (block, latest) -> {
-              throw new IllegalStateException("no database");
-            });
+        Optional.of((block, latest) -> {
+          throw new IllegalStateException("no database");
+        });
     fallBehind(150, 0);
     awaitChain();
     assertEquals(1, losses().size());
@@ -398,13 +397,12 @@ class RetainedHistoryTest extends HistoryFixture {
     begin(LONG, LONG, LONG);
     var isBroken = new AtomicBoolean(true);
     network.machine(NEW).history =
-        Optional.of(
-            (block, latest) -> {
-              if (isBroken.get() && block.height().value() == 100) {
-                throw new IllegalStateException("no such row");
-              }
-              return true;
-            });
+        Optional.of((block, latest) -> {
+          if (isBroken.get() && block.height().value() == 100) {
+            throw new IllegalStateException("no such row");
+          }
+          return true;
+        });
     startEmpty(NEW, LONG);
     assertTrue(network.runUntil(() -> isFilled(NEW), Duration.ofMinutes(1)));
     ranges = 0;

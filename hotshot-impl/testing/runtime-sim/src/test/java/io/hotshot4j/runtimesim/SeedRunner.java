@@ -34,21 +34,19 @@ public final class SeedRunner {
     System.out.printf("%d seeds from %d%n", count, first);
     ExecutorService threads = Executors.newFixedThreadPool(Integer.parseInt(args[1]));
     LongStream.range(first, first + count)
-        .forEach(
-            seed ->
-                threads.execute(
-                    () -> {
-                      try {
-                        Map<String, Long> counts =
-                            play.apply(seed, count == 1 ? System.out::println : line -> {});
-                        counts.keySet().forEach(it -> tally.merge(it, 1, Integer::sum));
-                        System.out.printf("Seed %d passes%n", seed);
-                      } catch (RuntimeException | Error e) {
-                        // Failure policy: reported, and the other seeds still run.
-                        failed.add(seed);
-                        e.printStackTrace(System.out);
-                      }
-                    }));
+        .forEach(seed ->
+            threads.execute(() -> {
+              try {
+                Map<String, Long> counts =
+                    play.apply(seed, count == 1 ? System.out::println : line -> {});
+                counts.keySet().forEach(it -> tally.merge(it, 1, Integer::sum));
+                System.out.printf("Seed %d passes%n", seed);
+              } catch (RuntimeException | Error e) {
+                // Failure policy: reported, and the other seeds still run.
+                failed.add(seed);
+                e.printStackTrace(System.out);
+              }
+            }));
     threads.shutdown();
     threads.awaitTermination(Long.MAX_VALUE, TimeUnit.DAYS);
     System.out.println("Passing seeds in which each took effect: " + tally);

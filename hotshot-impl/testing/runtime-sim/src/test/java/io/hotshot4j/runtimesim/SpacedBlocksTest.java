@@ -58,14 +58,13 @@ class SpacedBlocksTest {
       int blocks = ledger.blocks.size() - before;
       network.require("the rest", () -> ledger.transactions.containsAll(sent.keySet()));
       List<Long> waits = new ArrayList<>();
-      ledger.payloads.forEach(
-          (height, payload) -> {
-            long decided = Objects.requireNonNull(ledger.decidedMillis.get(height));
-            payload.transactions().stream()
-                .map(each -> sent.get(each.utf8()))
-                .filter(Objects::nonNull)
-                .forEach(since -> waits.add(decided - since));
-          });
+      ledger.payloads.forEach((height, payload) -> {
+        long decided = Objects.requireNonNull(ledger.decidedMillis.get(height));
+        payload.transactions().stream()
+            .map(each -> sent.get(each.utf8()))
+            .filter(Objects::nonNull)
+            .forEach(since -> waits.add(decided - since));
+      });
       waits.sort(null);
       long median = waits.get(waits.size() / 2);
       System.out.println(blocks + " blocks, median " + median + " ms");

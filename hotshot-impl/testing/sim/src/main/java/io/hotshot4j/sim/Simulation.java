@@ -79,18 +79,16 @@ public final class Simulation {
     nemesis = new Nemesis(world, cluster, network, root.split());
     adversary = new Adversary(world, network, cluster, root.split());
     Dice treason = root.split();
-    cluster.connect(
-        node ->
-            world.role(node) == Role.TRAITOR
-                ? adversary.mouthOf(node, treason.split())
-                : Mouth.open(network, node));
+    cluster.connect(node ->
+        world.role(node) == Role.TRAITOR
+            ? adversary.mouthOf(node, treason.split())
+            : Mouth.open(network, node));
     clients = new Clients(world, root.split());
-    world.onEpoch(
-        membership -> {
-          cluster.prepareChange(membership);
-          adversary.onEpoch(membership);
-          nemesis.onEpoch();
-        });
+    world.onEpoch(membership -> {
+      cluster.prepareChange(membership);
+      adversary.onEpoch(membership);
+      nemesis.onEpoch();
+    });
   }
 
   /** Runs a simulation to its end or to the first violation. */

@@ -21,11 +21,10 @@ class CanaryTest {
   void allMutantsDie() {
     assertAll(
         EnumSet.complementOf(EnumSet.of(Mutant.NONE)).stream()
-            .map(
-                mutant ->
-                    () ->
-                        KillingSeeds.assertKilled(
-                            "canary." + mutant, BUDGET, seed -> kills(mutant, seed))));
+            .map(mutant ->
+                () ->
+                    KillingSeeds.assertKilled(
+                        "canary." + mutant, BUDGET, seed -> kills(mutant, seed))));
   }
 
   private static boolean kills(Mutant mutant, int seed) {

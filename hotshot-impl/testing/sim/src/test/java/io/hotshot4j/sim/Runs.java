@@ -21,12 +21,11 @@ final class Runs {
     try {
       List<Callable<SimReport>> tasks = new ArrayList<>();
       for (SimConfig config : configs) {
-        tasks.add(
-            () -> {
-              SimReport report = Simulation.run(config);
-              watcher.accept(report);
-              return report;
-            });
+        tasks.add(() -> {
+          SimReport report = Simulation.run(config);
+          watcher.accept(report);
+          return report;
+        });
       }
       List<SimReport> reports = new ArrayList<>();
       for (Future<SimReport> done : executor.invokeAll(tasks)) {

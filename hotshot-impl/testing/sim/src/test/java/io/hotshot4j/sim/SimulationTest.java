@@ -218,11 +218,10 @@ class SimulationTest {
           .lines()
           .filter(line -> !line.isBlank() && !line.startsWith("#"))
           .map(line -> line.strip().split("\\s+", 4))
-          .map(
-              words ->
-                  SimConfig.of(Long.parseLong(words[0]), Integer.parseInt(words[1]))
-                      .withDispersal(words[2].startsWith("dispersed"))
-                      .with(Restriction.parse(words[2].replaceFirst("^(all|dispersed),?", ""))))
+          .map(words ->
+              SimConfig.of(Long.parseLong(words[0]), Integer.parseInt(words[1]))
+                  .withDispersal(words[2].startsWith("dispersed"))
+                  .with(Restriction.parse(words[2].replaceFirst("^(all|dispersed),?", ""))))
           .toList();
     }
   }

@@ -79,10 +79,8 @@ public abstract class SnapshotApplicationTck extends ApplicationFixture {
       SnapshotApplication fresh = fresh();
       fresh
           .snapshotCommitment(each.block(), each.snapshot())
-          .ifPresent(
-              it ->
-                  assertEquals(
-                      each.commitment(), it, "the result of snapshotCommitment at " + each));
+          .ifPresent(it ->
+              assertEquals(each.commitment(), it, "the result of snapshotCommitment at " + each));
       assertEquals(each.commitment(), restore(fresh, each), "the result of restore at " + each);
       fresh.onStart(each.block().height());
       assertEquals(each.state(), state(fresh), "the state restored at " + each);

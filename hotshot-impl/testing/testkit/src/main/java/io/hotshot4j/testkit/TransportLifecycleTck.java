@@ -75,11 +75,10 @@ public abstract class TransportLifecycleTck extends TransportFixture {
     AtomicBoolean early = new AtomicBoolean();
     CountDownLatch gate = b.inbox().block();
     b.inbox()
-        .answering(
-            (from, text) -> {
-              inside.set(false);
-              return Admission.ACCEPTED;
-            });
+        .answering((from, text) -> {
+          inside.set(false);
+          return Admission.ACCEPTED;
+        });
     inside.set(true);
     deliver(a, b, "one".getBytes(ASCII));
     Waiting.Worker closer =
@@ -107,12 +106,11 @@ public abstract class TransportLifecycleTck extends TransportFixture {
     meet(a, b);
     CountDownLatch closed = new CountDownLatch(1);
     b.inbox()
-        .answering(
-            (from, text) -> {
-              b.transport().close();
-              closed.countDown();
-              return Admission.ACCEPTED;
-            });
+        .answering((from, text) -> {
+          b.transport().close();
+          closed.countDown();
+          return Admission.ACCEPTED;
+        });
     deliver(a, b, "close".getBytes(ASCII));
     waiting().until("close from a callback", () -> closed.getCount() == 0);
     waiting().until("an absence notification", () -> !a.inbox().isPresent(b.peer()));

@@ -167,11 +167,10 @@ public abstract class TransportTck extends TransportFixture {
     meet(a, b, c);
     // Each call takes a moment, in which another one would be seen.
     b.inbox()
-        .answering(
-            (from, text) -> {
-              LockSupport.parkNanos(10_000);
-              return Admission.ACCEPTED;
-            });
+        .answering((from, text) -> {
+          LockSupport.parkNanos(10_000);
+          return Admission.ACCEPTED;
+        });
     waiting()
         .inParallel(
             "sending",

@@ -82,9 +82,8 @@ class BrokenStateBackendTest {
           return Map.of();
         }
         return ids.stream()
-            .filter(
-                id ->
-                    records.containsKey(id) && (flaw != Flaw.NEEDS_SORTED_IDS || id >= ids.get(0)))
+            .filter(id ->
+                records.containsKey(id) && (flaw != Flaw.NEEDS_SORTED_IDS || id >= ids.get(0)))
             .collect(Collectors.toMap(id -> id, records::get));
       }
 

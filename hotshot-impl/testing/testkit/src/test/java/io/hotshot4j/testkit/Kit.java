@@ -97,15 +97,14 @@ final class Kit {
 
   private static String reasons(Events tests) {
     return tests.failed().stream()
-        .map(
-            event ->
-                "\n  "
-                    + nameOf(event)
-                    + ": "
-                    + event
-                        .getPayload(TestExecutionResult.class)
-                        .flatMap(TestExecutionResult::getThrowable)
-                        .orElse(null))
+        .map(event ->
+            "\n  "
+                + nameOf(event)
+                + ": "
+                + event
+                    .getPayload(TestExecutionResult.class)
+                    .flatMap(TestExecutionResult::getThrowable)
+                    .orElse(null))
         .collect(Collectors.joining());
   }
 }

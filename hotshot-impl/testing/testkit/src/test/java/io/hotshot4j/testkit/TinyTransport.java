@@ -205,11 +205,10 @@ final class TinyTransport implements Transport {
     }
     int length = frame.remaining();
     queued.addAndGet(length);
-    lane.add(
-        () -> {
-          queued.addAndGet(-length);
-          deliver(from, frame);
-        });
+    lane.add(() -> {
+      queued.addAndGet(-length);
+      deliver(from, frame);
+    });
     return SendResult.SENT;
   }
 

@@ -246,13 +246,12 @@ public final class BridgeDemo {
         .await(
             what,
             () ->
-                Demo.attempt(
-                    () -> {
-                      try {
-                        return step.run();
-                      } catch (IOException e) {
-                        return Optional.empty();
-                      }
-                    }));
+                Demo.attempt(() -> {
+                  try {
+                    return step.run();
+                  } catch (IOException e) {
+                    return Optional.empty();
+                  }
+                }));
   }
 }

@@ -167,11 +167,10 @@ public final class Chain {
         runsClients ? Optional.of(EthereumJs.service(space, clients, number)) : Optional.empty();
     client.ifPresent(Service::start);
     KeyPair pair = Ed25519.generate();
-    Demo.attempt(
-        () -> {
-          KeyFiles.write(key(number), pair, Optional.empty());
-          return Files.writeString(entry(number), ChangeFile.format(Seat.of(pair)));
-        });
+    Demo.attempt(() -> {
+      KeyFiles.write(key(number), pair, Optional.empty());
+      return Files.writeString(entry(number), ChangeFile.format(Seat.of(pair)));
+    });
     int port = space.port(number, Workspace.Port.API);
     Service node =
         new Service(

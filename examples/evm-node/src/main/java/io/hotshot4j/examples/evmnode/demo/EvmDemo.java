@@ -35,9 +35,8 @@ public final class EvmDemo {
     chain
         .member(3)
         .client()
-        .ifPresent(
-            client ->
-                without(client, () -> traffic.increment(Wallet.Library.VIEM, chain.member(4))));
+        .ifPresent(client ->
+            without(client, () -> traffic.increment(Wallet.Library.VIEM, chain.member(4))));
     // Now every quorum needs the member whose client has returned.
     without(chain.member(4).node(), () -> traffic.transfer(Wallet.Library.ETHERS, chain.member(3)));
     traffic.verify();

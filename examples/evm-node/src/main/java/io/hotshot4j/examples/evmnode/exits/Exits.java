@@ -162,12 +162,11 @@ public final class Exits implements Pruner.Guard {
       write(file, exit.get());
     }
     return exit.or(named)
-        .orElseThrow(
-            () ->
-                new IOException(
-                    ("the exit address is unknown; start the node with --l1-inbox and a working"
-                            + " --l1-provider, or copy %s from a node that has it")
-                        .formatted(file)));
+        .orElseThrow(() ->
+            new IOException(
+                ("the exit address is unknown; start the node with --l1-inbox and a working"
+                        + " --l1-provider, or copy %s from a node that has it")
+                    .formatted(file)));
   }
 
   private static Optional<ExecutionBlock> execution(ArchivedBlock block) throws DecodeException {
@@ -330,12 +329,11 @@ public final class Exits implements Pruner.Guard {
    */
   BlockProof prove(Transfer transfer, long until) throws IOException, DecodeException {
     return path(transfer.block(), until)
-        .orElseThrow(
-            () ->
-                ApiError.of(
-                    410,
-                    "proof_lost",
-                    "this node has skipped blocks since the transfer, and no member has supplied its proof yet; ask another node"));
+        .orElseThrow(() ->
+            ApiError.of(
+                410,
+                "proof_lost",
+                "this node has skipped blocks since the transfer, and no member has supplied its proof yet; ask another node"));
   }
 
   /** Returns a block's path below a stored one, unless that was lost with skipped blocks. */

@@ -127,11 +127,10 @@ public final class BlockRoute {
     }
     return lookups
         .inBlocks(() -> index.find(number))
-        .orElseThrow(
-            () ->
-                isPruned()
-                    ? pruned("execution block " + number + " has been pruned")
-                    : notCarried(number));
+        .orElseThrow(() ->
+            isPruned()
+                ? pruned("execution block " + number + " has been pruned")
+                : notCarried(number));
   }
 
   private boolean isPruned() {

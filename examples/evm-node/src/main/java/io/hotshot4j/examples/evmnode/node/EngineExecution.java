@@ -188,13 +188,12 @@ public final class EngineExecution implements Execution {
         .l1Entry()
         .map(L1Entry::batch)
         .filter(batch -> !batch.messages().isEmpty())
-        .ifPresent(
-            batch ->
-                LOG.info(
-                    "execution block {} delivers the messages {} to {} from L1",
-                    block.number(),
-                    batch.first(),
-                    batch.position().next() - 1));
+        .ifPresent(batch ->
+            LOG.info(
+                "execution block {} delivers the messages {} to {} from L1",
+                block.number(),
+                batch.first(),
+                batch.position().next() - 1));
     int count = block.transactions().size();
     LOG.atLevel(count > 0 ? Level.INFO : Level.DEBUG)
         .log(

@@ -57,11 +57,10 @@ class UnderfundedBridgeTest {
 
   private ProxyProvider withBalance(URI url) throws IOException {
     JsonRpc l1 = new JsonRpc(url, Duration.ofSeconds(20));
-    return new ProxyProvider(
-        request ->
-            ProxyProvider.method(request).equals("eth_getBalance")
-                ? ProxyProvider.result(World.ether(balance))
-                : JSON.readTree(l1.post(JSON.writeValueAsBytes(request)).body()));
+    return new ProxyProvider(request ->
+        ProxyProvider.method(request).equals("eth_getBalance")
+            ? ProxyProvider.result(World.ether(balance))
+            : JSON.readTree(l1.post(JSON.writeValueAsBytes(request)).body()));
   }
 
   private static void allocate(Path file, LocalChain.Node member) throws IOException {

@@ -28,13 +28,12 @@ class GuideChainTest {
         GuideCommands.of("evm-node", "rollups/evm.md", "rollups/evm-operations.md")) {
       UnaryOperator<CommandLine> onlyParse =
           program ->
-              program.setExecutionStrategy(
-                  parsed -> {
-                    if (program.getCommand() instanceof EvmNodeProgram) {
-                      NodeOptions.PROGRAM.requireNoRefusedOption(program);
-                    }
-                    return 0;
-                  });
+              program.setExecutionStrategy(parsed -> {
+                if (program.getCommand() instanceof EvmNodeProgram) {
+                  NodeOptions.PROGRAM.requireNoRefusedOption(program);
+                }
+                return 0;
+              });
       assertEquals(0, EvmNodeProgram.run(call, Map.of(), onlyParse), call::toString);
     }
   }

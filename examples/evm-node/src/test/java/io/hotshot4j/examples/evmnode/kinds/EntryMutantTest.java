@@ -33,10 +33,9 @@ class EntryMutantTest {
             kind,
             (stage, forgery, voter) -> {
               EntryRulesTest.check(stage, forgery, voter);
-              alive.removeIf(
-                  it ->
-                      it.rule.equals(forgery.rule())
-                          && fails(it, () -> EntryRulesTest.check(stage, forgery, voter)));
+              alive.removeIf(it ->
+                  it.rule.equals(forgery.rule())
+                      && fails(it, () -> EntryRulesTest.check(stage, forgery, voter)));
             });
         assertEquals(
             kind == Kind.SEQUENCER ? Set.of() : Set.of(EntryMutant.TWO_IN_A_SEQUENCER),

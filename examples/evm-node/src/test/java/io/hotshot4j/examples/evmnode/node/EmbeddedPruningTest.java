@@ -82,12 +82,10 @@ class EmbeddedPruningTest {
           Node.builder(home)
               .genesis(genesis)
               .transport(run -> network.endpoint(run.id()))
-              .application(
-                  run ->
-                      EngineApplication.builder(
-                              client, genesis, ForkSchedule.cancun().withPrague(0))
-                          .followL1(L1Source.NONE, Ed25519.verifier())
-                          .build())
+              .application(run ->
+                  EngineApplication.builder(client, genesis, ForkSchedule.cancun().withPrague(0))
+                      .followL1(L1Source.NONE, Ed25519.verifier())
+                      .build())
               .with(Members.create());
       Exception refusal = assertThrows(RuntimeException.class, () -> node.start().close());
       assertTrue(refusal.toString().contains("ChainFormat.EXECUTED"), refusal::toString);
@@ -105,13 +103,12 @@ class EmbeddedPruningTest {
         .genesis(genesis)
         .transport(run -> network.endpoint(run.id()))
         .options(it -> it.withSnapshotEvery(10).withRetainedBlocks(0).withStartMode(mode))
-        .application(
-            run ->
-                EngineApplication.builder(client, genesis, ForkSchedule.cancun().withPrague(0))
-                    .snapshots(true)
-                    .blockPeriod(Duration.ofMillis(20))
-                    .idlePeriod(Duration.ofHours(1))
-                    .build())
+        .application(run ->
+            EngineApplication.builder(client, genesis, ForkSchedule.cancun().withPrague(0))
+                .snapshots(true)
+                .blockPeriod(Duration.ofMillis(20))
+                .idlePeriod(Duration.ofHours(1))
+                .build())
         .with(Members.create())
         .start();
   }

@@ -57,40 +57,37 @@ public final class Server implements AutoCloseable {
   }
 
   public static Server provider(Rpc rpc) throws IOException {
-    return new Server(
-        exchange -> {
-          JsonNode request = JSON.readTree(exchange.getRequestBody());
-          ObjectNode response = JSON.valueToTree(rpc.answer(request));
-          response.set("id", request.get("id"));
-          return new Http.Response(200, JSON.writeValueAsBytes(response));
-        });
+    return new Server(exchange -> {
+      JsonNode request = JSON.readTree(exchange.getRequestBody());
+      ObjectNode response = JSON.valueToTree(rpc.answer(request));
+      response.set("id", request.get("id"));
+      return new Http.Response(200, JSON.writeValueAsBytes(response));
+    });
   }
 
   /** Returns a node that answers with the bytes for a route, and for whether JSON is wanted. */
   public static Server node(BiFunction<String, Boolean, byte[]> routes) throws IOException {
-    return new Server(
-        exchange -> {
-          byte[] body =
-              routes.apply(
-                  exchange.getRequestURI().getPath().substring(1 + API_KEY.length()),
-                  !String.valueOf(exchange.getRequestHeaders().getFirst("Accept"))
-                      .contains("octet-stream"));
-          return new Http.Response(GONE.equals(Bytes.wrap(body)) ? 410 : 200, body);
-        });
+    return new Server(exchange -> {
+      byte[] body =
+          routes.apply(
+              exchange.getRequestURI().getPath().substring(1 + API_KEY.length()),
+              !String.valueOf(exchange.getRequestHeaders().getFirst("Accept"))
+                  .contains("octet-stream"));
+      return new Http.Response(GONE.equals(Bytes.wrap(body)) ? 410 : 200, body);
+    });
   }
 
   /** Returns a node that gives an honest node's answers to other routes than those requested. */
   static Server lyingNode(URI honest, Map<String, String> replacedRoutes) throws IOException {
     Http client = new Http("test", 1 << 20);
-    return new Server(
-        exchange -> {
-          String route = exchange.getRequestURI().getPath().substring(1 + API_KEY.length());
-          String accept = exchange.getRequestHeaders().getFirst("Accept");
-          return client.send(
-              HttpRequest.newBuilder(honest.resolve(replacedRoutes.getOrDefault(route, route)))
-                  .header("Accept", Objects.requireNonNullElse(accept, "application/json")),
-              Duration.ofSeconds(30));
-        });
+    return new Server(exchange -> {
+      String route = exchange.getRequestURI().getPath().substring(1 + API_KEY.length());
+      String accept = exchange.getRequestHeaders().getFirst("Accept");
+      return client.send(
+          HttpRequest.newBuilder(honest.resolve(replacedRoutes.getOrDefault(route, route)))
+              .header("Accept", Objects.requireNonNullElse(accept, "application/json")),
+          Duration.ofSeconds(30));
+    });
   }
 
   public URI url() {

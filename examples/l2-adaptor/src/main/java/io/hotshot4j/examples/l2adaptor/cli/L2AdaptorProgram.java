@@ -85,10 +85,8 @@ public final class L2AdaptorProgram extends Program {
   /** Returns the subcommand with this name. */
   public static Optional<CommandLine> subcommand(String name, Map<String, String> environment) {
     return Optional.ofNullable(SUBCOMMANDS.get(name))
-        .map(
-            it ->
-                Programs.commandLine(
-                    it.apply(environment), AdaptorArguments.VARIABLES, environment));
+        .map(it ->
+            Programs.commandLine(it.apply(environment), AdaptorArguments.VARIABLES, environment));
   }
 
   static CommandLine commandLine(Map<String, String> environment) {

@@ -51,13 +51,12 @@ final class OperatorProgram extends Subcommand {
     OperatorRole role = OperatorRole.of(client, contract.address);
     if (proposed != null || accept) {
       Sender.wallet(client, Payer.of(l1.requiredMnemonic()), this::tell, payments.options(this))
-          .pay(
-              payment -> {
-                Json receipt =
-                    proposed == null ? role.accept(payment) : role.propose(payment, proposed);
-                show(role); // Within the job, so that a failure names the hash.
-                return receipt;
-              });
+          .pay(payment -> {
+            Json receipt =
+                proposed == null ? role.accept(payment) : role.propose(payment, proposed);
+            show(role); // Within the job, so that a failure names the hash.
+            return receipt;
+          });
     } else {
       show(role);
     }

@@ -111,10 +111,9 @@ final class UpgradeProgram extends Subcommand {
     return LongStream.range(0, count.min(MAX_NONCES).longValue())
         .filter(nonce -> account.created(nonce).equals(contract.address))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new ProgramException(
-                    "account %s did not deploy %s: set --sequencer-mnemonic to the deployer's"
-                        .formatted(account, contract.address)));
+        .orElseThrow(() ->
+            new ProgramException(
+                "account %s did not deploy %s: set --sequencer-mnemonic to the deployer's"
+                    .formatted(account, contract.address)));
   }
 }

@@ -99,23 +99,15 @@ public final class FullDemo {
   public static void up(Demo demo, Path bin, Path state, Path cache, Optional<Integer> port) {
     demo.say("installing an EVM node (first run only) ...");
     Path anvil = Demo.attempt(() -> Tools.anvil(cache));
-    demo.whole(
-        () ->
-            Demo.attempt(
-                () -> {
-                  try (CloseableStack parts =
-                      new CloseableStack(e -> demo.say("closing failed: " + e))) {
-                    new FullDemo(
-                            demo,
-                            bin,
-                            state.resolve("demo-full"),
-                            anvil,
-                            demo.begin(port, PORTS),
-                            parts)
-                        .run();
-                    return true;
-                  }
-                }));
+    demo.whole(() ->
+        Demo.attempt(() -> {
+          try (CloseableStack parts = new CloseableStack(e -> demo.say("closing failed: " + e))) {
+            new FullDemo(
+                    demo, bin, state.resolve("demo-full"), anvil, demo.begin(port, PORTS), parts)
+                .run();
+            return true;
+          }
+        }));
   }
 
   private void run() throws IOException, InterruptedException {

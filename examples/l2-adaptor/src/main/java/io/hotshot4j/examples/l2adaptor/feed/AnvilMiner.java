@@ -209,9 +209,8 @@ final class AnvilMiner {
     String account = Cursor.ACCOUNT.toString();
     request
         .words()
-        .forEach(
-            (slot, word) ->
-                calls.add(new Call("anvil_setStorageAt", account, Json.quantity(slot), word)));
+        .forEach((slot, word) ->
+            calls.add(new Call("anvil_setStorageAt", account, Json.quantity(slot), word)));
     Header pending = Header.of(atHead(calls).get(0));
     if (!pending.baseFee().equals(head().nextBaseFee())
         || pending.gasLimit() != head().gasLimit()) {

@@ -78,26 +78,24 @@ public final class ChainBuilder {
    *     #rewound}
    */
   public void execute(Inputs inputs) throws IOException {
-    attempt(
-        () -> {
-          if (inputs.terms().isPresent() && blocks.isPresent()) {
-            inBlocks(blocks.get(), inputs, inputs.terms().get());
-          } else {
-            oneByOne(inputs);
-          }
-        });
+    attempt(() -> {
+      if (inputs.terms().isPresent() && blocks.isPresent()) {
+        inBlocks(blocks.get(), inputs, inputs.terms().get());
+      } else {
+        oneByOne(inputs);
+      }
+    });
   }
 
   /** Checks that the node is there and has lost nothing, and returns its cursor. */
   Position check() throws IOException {
-    attempt(
-        () -> {
-          if (blocks.isPresent()) {
-            blocks.get().check();
-          } else {
-            resume(node.position(), 0);
-          }
-        });
+    attempt(() -> {
+      if (blocks.isPresent()) {
+        blocks.get().check();
+      } else {
+        resume(node.position(), 0);
+      }
+    });
     return stored;
   }
 

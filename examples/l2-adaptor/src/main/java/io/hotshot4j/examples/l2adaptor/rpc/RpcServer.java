@@ -55,11 +55,10 @@ public final class RpcServer implements AutoCloseable {
     meters.watch(sockets, subscriptions);
     backend
         .outbox()
-        .onAccepted(
-            transaction -> {
-              reading.filters().accepted(transaction.hash().toString());
-              subscriptions.accepted(transaction);
-            });
+        .onAccepted(transaction -> {
+          reading.filters().accepted(transaction.hash().toString());
+          subscriptions.accepted(transaction);
+        });
     this.server =
         create(
             host,
@@ -81,21 +80,20 @@ public final class RpcServer implements AutoCloseable {
       TrustedProxies proxies,
       Requests.Handler methods,
       Consumer<JavalinConfig> further) {
-    return Javalin.create(
-        config -> {
-          HttpBounds.configure(config, proxies, POSTS, List.of(Sockets.QUOTA));
-          host.ifPresent(name -> config.jetty.host = name);
-          config.jetty.port = port;
-          // Pages may read what everybody may read, and send what somebody has signed.
-          config.routes.before(c -> c.header("Access-Control-Allow-Origin", "*"));
-          config.routes.options("/", RpcServer::allow);
-          config.routes.post("/", c -> answer(c, methods));
-          config.routes.get("/", RpcServer::explain);
-          config.routes.get("/healthz", c -> c.result("{\"status\":\"ok\"}"));
-          new VersionRoute("hotshot4j-l2-adaptor", Version.current()).register(config.routes);
-          further.accept(config);
-          Errors.register(config.routes);
-        });
+    return Javalin.create(config -> {
+      HttpBounds.configure(config, proxies, POSTS, List.of(Sockets.QUOTA));
+      host.ifPresent(name -> config.jetty.host = name);
+      config.jetty.port = port;
+      // Pages may read what everybody may read, and send what somebody has signed.
+      config.routes.before(c -> c.header("Access-Control-Allow-Origin", "*"));
+      config.routes.options("/", RpcServer::allow);
+      config.routes.post("/", c -> answer(c, methods));
+      config.routes.get("/", RpcServer::explain);
+      config.routes.get("/healthz", c -> c.result("{\"status\":\"ok\"}"));
+      new VersionRoute("hotshot4j-l2-adaptor", Version.current()).register(config.routes);
+      further.accept(config);
+      Errors.register(config.routes);
+    });
   }
 
   static void start(Javalin server, int port, Runnable onFailure) {

@@ -29,12 +29,11 @@ final class SyncState {
     this.progress = progress;
     this.grace = grace;
     this.startingBlock = progress.head();
-    progress.onHead(
-        () -> {
-          if (!isBehind()) {
-            caughtUp();
-          }
-        });
+    progress.onHead(() -> {
+      if (!isBehind()) {
+        caughtUp();
+      }
+    });
   }
 
   /** Returns the highest block that the node has ever had. Decided blocks are never reverted. */

@@ -38,21 +38,20 @@ public final class PostedBlocks implements AutoCloseable {
   public void forEach(Rules rules, Consumer consumer) throws IOException {
 
     BlockData.Reader reader = new BlockData.Reader(rules);
-    parts.forEach(
-        (height, part) -> {
-          Optional<Inputs> block;
-          try {
-            block = reader.add(height, part);
-          } catch (DecodeException e) {
-            throw new IOException(
-                "cannot use the data of HotShot block %d on a node of chain %d: %s"
-                    .formatted(height, rules.chainId(), e.getMessage()),
-                e);
-          }
-          if (block.isPresent()) {
-            consumer.accept(block.get());
-          }
-        });
+    parts.forEach((height, part) -> {
+      Optional<Inputs> block;
+      try {
+        block = reader.add(height, part);
+      } catch (DecodeException e) {
+        throw new IOException(
+            "cannot use the data of HotShot block %d on a node of chain %d: %s"
+                .formatted(height, rules.chainId(), e.getMessage()),
+            e);
+      }
+      if (block.isPresent()) {
+        consumer.accept(block.get());
+      }
+    });
   }
 
   @Override

@@ -101,10 +101,9 @@ public final class TransactionBatches implements Batches {
     Optional<Stage> now = active.or(stage).filter(it -> !it.equals(Stage.NEW));
     active = now.filter(it -> it.activation().isPresent());
     return now.map(it -> new Derivation(rollup, new Rules(rollup.chainId()), it))
-        .map(
-            derivation ->
-                new DataBatches.Format(
-                    entries -> derivation.read(entries).stream().map(this::cut).toList(),
-                    active.isPresent() ? networkHeight.getAsLong() + 1 : executed));
+        .map(derivation ->
+            new DataBatches.Format(
+                entries -> derivation.read(entries).stream().map(this::cut).toList(),
+                active.isPresent() ? networkHeight.getAsLong() + 1 : executed));
   }
 }

@@ -80,9 +80,8 @@ class AdaptorOptionsTest {
   @Test
   void helpNamesEveryVariable() {
     String help = L2AdaptorProgram.commandLine(Map.of()).getUsageMessage().replaceAll("\\s+", " ");
-    AdaptorArguments.VARIABLES.forEach(
-        (option, variable) ->
-            assertTrue(help.contains(option) && help.contains("[env: " + variable), option));
+    AdaptorArguments.VARIABLES.forEach((option, variable) ->
+        assertTrue(help.contains(option) && help.contains("[env: " + variable), option));
   }
 
   @Test

@@ -245,14 +245,13 @@ class RpcServerTest {
     SignedTransaction transaction = WALLET.transfer(5);
     call("eth_sendRawTransaction", raw(transaction));
     CompletableFuture<JsonNode> asked =
-        CompletableFuture.supplyAsync(
-            () -> {
-              try {
-                return call("eth_getTransactionReceipt", "[\"" + transaction.hash() + "\"]");
-              } catch (IOException | InterruptedException e) {
-                throw new AssertionError(e);
-              }
-            });
+        CompletableFuture.supplyAsync(() -> {
+          try {
+            return call("eth_getTransactionReceipt", "[\"" + transaction.hash() + "\"]");
+          } catch (IOException | InterruptedException e) {
+            throw new AssertionError(e);
+          }
+        });
     while (rollup.asked("eth_getTransactionReceipt") == 0) {
       Thread.onSpinWait();
     }

@@ -64,14 +64,13 @@ public record DerivedProgram(
    */
   public void requireNoRefusedOption(CommandLine program) {
     new TreeMap<>(refused)
-        .forEach(
-            (option, reason) -> {
-              Optional<String> set = Sources.whereSet(program.getCommandSpec(), option);
-              if (set.isPresent()) {
-                throw new ParameterException(
-                    program, "%s is not supported, because %s".formatted(set.get(), reason));
-              }
-            });
+        .forEach((option, reason) -> {
+          Optional<String> set = Sources.whereSet(program.getCommandSpec(), option);
+          if (set.isPresent()) {
+            throw new ParameterException(
+                program, "%s is not supported, because %s".formatted(set.get(), reason));
+          }
+        });
   }
 
   /**

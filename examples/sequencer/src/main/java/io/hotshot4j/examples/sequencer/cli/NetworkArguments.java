@@ -127,11 +127,10 @@ final class NetworkArguments extends Arguments {
       }
     }
     firstSet(CDN)
-        .ifPresent(
-            cdn -> {
-              refuse(NATS, cdn, "use either the CDN server or NATS");
-              refuse(TimingArguments.NAMES, cdn, "set the timing on the CDN server");
-            });
+        .ifPresent(cdn -> {
+          refuse(NATS, cdn, "use either the CDN server or NATS");
+          refuse(TimingArguments.NAMES, cdn, "set the timing on the CDN server");
+        });
   }
 
   private void refuse(List<String> options, String other, String remedy) {

@@ -112,10 +112,9 @@ public final class SequencerProgram extends NodeProgram {
     if (lightClient != null) {
       settings
           .l1()
-          .orElseThrow(
-              () ->
-                  new ParameterException(
-                      program(), "--light-client requires --l1-provider, the JSON-RPC URL of L1"))
+          .orElseThrow(() ->
+              new ParameterException(
+                  program(), "--light-client requires --l1-provider, the JSON-RPC URL of L1"))
           .lightClient(lightClient.toString());
     } else if (provider != null && l1Inbox().isEmpty()) {
       throw new ParameterException(
@@ -172,20 +171,18 @@ public final class SequencerProgram extends NodeProgram {
   private int runOnFreePort(SequencerSettings given) {
     prepare(given);
     Optional<Path> storage = given.storage();
-    return runUntilEnd(
-        () -> {
-          Sequencer node =
-              Sequencer.start(
-                  given.withPlace(storage.map(ApiPort::previous).orElse(0), storage),
-                  Optional.empty(),
-                  warmsUp());
-          storage.ifPresent(directory -> ApiPort.store(directory, node.port()));
-          say(
-              "HTTP API at %s with state in %s"
-                  .formatted(
-                      ApiPort.url(given, node.port()),
-                      storage.map(Path::toString).orElse("memory")));
-          return node;
-        });
+    return runUntilEnd(() -> {
+      Sequencer node =
+          Sequencer.start(
+              given.withPlace(storage.map(ApiPort::previous).orElse(0), storage),
+              Optional.empty(),
+              warmsUp());
+      storage.ifPresent(directory -> ApiPort.store(directory, node.port()));
+      say(
+          "HTTP API at %s with state in %s"
+              .formatted(
+                  ApiPort.url(given, node.port()), storage.map(Path::toString).orElse("memory")));
+      return node;
+    });
   }
 }

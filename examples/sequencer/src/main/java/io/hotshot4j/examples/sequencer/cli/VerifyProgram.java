@@ -196,10 +196,8 @@ public final class VerifyProgram extends Program {
     Verdict verdict =
         objection(document)
             .map(reason -> new Verdict(false, reason))
-            .orElseGet(
-                () ->
-                    new ProofChecker(network, finality)
-                        .check(document, ofBlock, encoded, settlement));
+            .orElseGet(() ->
+                new ProofChecker(network, finality).check(document, ofBlock, encoded, settlement));
     say((verdict.proven() ? "PROVEN: " : "NOT PROVEN: ") + verdict.text());
     return verdict.proven() ? 0 : 1;
   }

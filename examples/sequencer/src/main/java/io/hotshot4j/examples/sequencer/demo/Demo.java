@@ -83,11 +83,10 @@ public final class Demo {
    * @param port the CDN server's port, followed by the sequencers' ports; empty to find free ones
    */
   public void up(Optional<Integer> port) {
-    whole(
-        () -> {
-          network("demo", port, 0);
-          showTransactions(sequencers());
-        });
+    whole(() -> {
+      network("demo", port, 0);
+      showTransactions(sequencers());
+    });
   }
 
   /** A step that uses files or processes. */

@@ -30,10 +30,9 @@ final class Ports {
           "--port " + base + " is too high: the demo needs " + count + " consecutive ports");
     }
     PortFault.inRange(base, count)
-        .ifPresent(
-            fault -> {
-              throw new DemoException(fault + ": choose another with --port, or omit the option");
-            });
+        .ifPresent(fault -> {
+          throw new DemoException(fault + ": choose another with --port, or omit the option");
+        });
     return base;
   }
 }

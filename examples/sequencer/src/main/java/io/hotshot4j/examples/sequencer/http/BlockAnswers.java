@@ -88,11 +88,10 @@ record BlockAnswers(Chain chain) {
     CanonicalWriter writer = Binary.leaf(new CanonicalWriter(4096), found.block());
     found
         .proof()
-        .ifPresent(
-            proof -> {
-              proof.write(writer).i32(found.transactions().size());
-              found.transactions().forEach(transaction -> writer.bytes(transaction.bytes()));
-            });
+        .ifPresent(proof -> {
+          proof.write(writer).i32(found.transactions().size());
+          found.transactions().forEach(transaction -> writer.bytes(transaction.bytes()));
+        });
     return writer.toBytes();
   }
 }

@@ -53,11 +53,10 @@ final class Chain {
 
   private <T> T at(long height, LongFunction<Optional<T>> read) {
     return read.apply(height)
-        .or(
-            () -> {
-              lookups.awaitBlock(height);
-              return read.apply(height);
-            })
+        .or(() -> {
+          lookups.awaitBlock(height);
+          return read.apply(height);
+        })
         .orElseThrow(() -> unknown(height));
   }
 
@@ -147,22 +146,20 @@ final class Chain {
             block.block().commitment(),
             block.block().header().payloadCommitment(),
             () -> payload(block))
-        .orElseThrow(
-            () ->
-                ApiError.notFound(
-                    "no_payload",
-                    "block %s commits to an invalid payload, so it counts as empty and has no proofs"
-                        .formatted(block.height())));
+        .orElseThrow(() ->
+            ApiError.notFound(
+                "no_payload",
+                "block %s commits to an invalid payload, so it counts as empty and has no proofs"
+                    .formatted(block.height())));
   }
 
   /** Throws an API error if a payload in the range is missing. Call it before responding. */
   void requirePayloads(long from, long until) {
     reader
         .firstMissing(from, until)
-        .ifPresent(
-            height -> {
-              throw missing(height);
-            });
+        .ifPresent(height -> {
+          throw missing(height);
+        });
   }
 
   /** Throws an API error if a block in the range is pruned. {@code until} is exclusive. */

@@ -52,19 +52,18 @@ record Deferred(Context context, Executor threads) {
       long pause) {
     return attempt
         .get()
-        .thenCompose(
-            result -> {
-              if (result.isPresent()) {
-                return CompletableFuture.completedFuture(result.get());
-              }
-              if (System.nanoTime() - deadline >= 0) {
-                throw late.get();
-              }
-              return CompletableFuture.supplyAsync(
-                      () -> Math.min(LONGEST_PAUSE_MILLIS, pause + pause / 4 + 1),
-                      CompletableFuture.delayedExecutor(pause, TimeUnit.MILLISECONDS, threads))
-                  .thenCompose(next -> poll(attempt, deadline, late, next));
-            });
+        .thenCompose(result -> {
+          if (result.isPresent()) {
+            return CompletableFuture.completedFuture(result.get());
+          }
+          if (System.nanoTime() - deadline >= 0) {
+            throw late.get();
+          }
+          return CompletableFuture.supplyAsync(
+                  () -> Math.min(LONGEST_PAUSE_MILLIS, pause + pause / 4 + 1),
+                  CompletableFuture.delayedExecutor(pause, TimeUnit.MILLISECONDS, threads))
+              .thenCompose(next -> poll(attempt, deadline, late, next));
+        });
   }
 
   /** Runs a handler inside a future's stage, wrapping its checked exceptions. */

@@ -157,12 +157,11 @@ final class Dispersals {
     return node.key()
         .map(membership.committee()::indexOf)
         .orElse(OptionalInt.empty())
-        .orElseThrow(
-            () ->
-                ApiError.notFound(
-                    "no_share",
-                    "this node is not a member in epoch %s, so it has no shares of its blocks"
-                        .formatted(membership.epoch())));
+        .orElseThrow(() ->
+            ApiError.notFound(
+                "no_share",
+                "this node is not a member in epoch %s, so it has no shares of its blocks"
+                    .formatted(membership.epoch())));
   }
 
   private Membership membership(ArchivedBlock block) {

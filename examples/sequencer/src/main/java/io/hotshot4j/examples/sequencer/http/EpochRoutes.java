@@ -61,12 +61,11 @@ record EpochRoutes(Chain chain, NodeGateway node, Throttle large) {
     EpochHistory known = chain.epochs().through(epoch);
     return known
         .membership(epoch)
-        .orElseThrow(
-            () ->
-                ApiError.notFound(
-                    "unknown_epoch",
-                    "epoch %s does not exist; the first is 1 and the latest so far is %s"
-                        .formatted(epoch, known.latest().epoch())));
+        .orElseThrow(() ->
+            ApiError.notFound(
+                "unknown_epoch",
+                "epoch %s does not exist; the first is 1 and the latest so far is %s"
+                    .formatted(epoch, known.latest().epoch())));
   }
 
   /**

@@ -109,12 +109,8 @@ record EspressoAnswers(Chain chain, BlockAnswers own, NodeGateway node) {
   Stream<EspressoShapes.TransactionAnswer> each(ArchivedBlock block, long namespace) {
     NamespaceReader.Indexed indexed = own.indexed(block);
     return indexed.table().flatMap(table -> table.run(namespace)).stream()
-        .flatMap(
-            run ->
-                each(
-                    block,
-                    chain.reader().namespaces().transactions(indexed, namespace),
-                    run.first()));
+        .flatMap(run ->
+            each(block, chain.reader().namespaces().transactions(indexed, namespace), run.first()));
   }
 
   private static Stream<EspressoShapes.TransactionAnswer> each(

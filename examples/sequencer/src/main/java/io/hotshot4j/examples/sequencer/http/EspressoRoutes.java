@@ -108,22 +108,20 @@ final class EspressoRoutes {
   private void namespaces(RoutesConfig routes) {
     routes.get(
         AVAILABILITY + "/block/{height}/namespace/{namespace}",
-        unchanging(
-            c -> {
-              long namespace = Parameters.namespace(c);
-              ArchivedBlock block = chain.block(Parameters.height(c));
-              Json.write(c, NamespaceAnswer.of(own.namespace(block, namespace)));
-            }));
+        unchanging(c -> {
+          long namespace = Parameters.namespace(c);
+          ArchivedBlock block = chain.block(Parameters.height(c));
+          Json.write(c, NamespaceAnswer.of(own.namespace(block, namespace)));
+        }));
     routes.get(
         AVAILABILITY + "/block/{from}/{until}/namespace/{namespace}",
-        unchanging(
-            c -> {
-              long namespace = Parameters.namespace(c);
-              range(
-                  c,
-                  AvailabilityRoutes.LARGE_RANGE,
-                  block -> NamespaceAnswer.withoutProof(own.namespace(block, namespace)));
-            }));
+        unchanging(c -> {
+          long namespace = Parameters.namespace(c);
+          range(
+              c,
+              AvailabilityRoutes.LARGE_RANGE,
+              block -> NamespaceAnswer.withoutProof(own.namespace(block, namespace)));
+        }));
     routes.get(
         AVAILABILITY + "/vid/common/{height}",
         lasting.around(c -> Json.write(c, CommonAnswer.of(chain.header(Parameters.height(c))))));
@@ -134,11 +132,10 @@ final class EspressoRoutes {
       routes.get(AVAILABILITY + "/transaction/hash/{hash}" + proof, byHash(answers::transaction));
       routes.get(
           AVAILABILITY + "/transaction/{height}/{index}" + proof,
-          unchanging(
-              c -> {
-                int index = Parameters.index(c, "index");
-                Json.write(c, answers.transaction(chain.block(Parameters.height(c)), index));
-              }));
+          unchanging(c -> {
+            int index = Parameters.index(c, "index");
+            Json.write(c, answers.transaction(chain.block(Parameters.height(c)), index));
+          }));
     }
     routes.get(
         BASE + "/explorer/transaction/hash/{hash}",

@@ -209,15 +209,13 @@ final class Explorer {
 
   private Handler list(
       Function<Context, TransactionPlace> start, Function<Context, LatestReader.Which> filter) {
-    return large.around(
-        context -> {
-          int limit = limit(context);
-          LatestReader.Which which = filter.apply(context);
-          LatestReader.Page page = latest.transactions(start.apply(context), limit, which);
-          Json.write(
-              context,
-              new Transactions(lines(page), page.next().map(next -> next(next)).orElse(null)));
-        });
+    return large.around(context -> {
+      int limit = limit(context);
+      LatestReader.Which which = filter.apply(context);
+      LatestReader.Page page = latest.transactions(start.apply(context), limit, which);
+      Json.write(
+          context, new Transactions(lines(page), page.next().map(next -> next(next)).orElse(null)));
+    });
   }
 
   private static List<TransactionLine> lines(LatestReader.Page page) {

@@ -40,11 +40,10 @@ public record Lookups(ChainReader chain, NodeGateway node) {
   <T> Optional<T> inPayloads(Supplier<Optional<T>> lookUp) {
     return lookUp
         .get()
-        .or(
-            () -> {
-              long decided = decided();
-              return again(lookUp, lackOfBlocks(decided).or(() -> lackOfPayloads(decided)));
-            });
+        .or(() -> {
+          long decided = decided();
+          return again(lookUp, lackOfBlocks(decided).or(() -> lackOfPayloads(decided)));
+        });
   }
 
   /**

@@ -198,16 +198,15 @@ public interface NodeGateway extends MemberGateway {
   /** Returns the status of the connection to L1, with all fields empty if there is none. */
   default EthereumStatus ethereumStatusOrBlank() {
     return ethereumStatus()
-        .orElseGet(
-            () ->
-                new EthereumStatus(
-                    Map.of(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    OptionalLong.empty(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty()));
+        .orElseGet(() ->
+            new EthereumStatus(
+                Map.of(),
+                Optional.empty(),
+                Optional.empty(),
+                OptionalLong.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty()));
   }
 
   /** Returns the node's L1 status, as {@code status/l1} and the status web page show it. */

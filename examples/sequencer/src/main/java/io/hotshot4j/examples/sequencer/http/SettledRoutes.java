@@ -72,15 +72,14 @@ record SettledRoutes(
       Function<Query, CompletableFuture<Void>> then) {
     Query query = Query.of(context);
     verdicts.requireCommittee();
-    context.future(
-        () ->
-            query
-                .request()
-                .arrival(chain, height, query.timeout())
-                .thenRun(() -> chain.header(height))
-                .thenCompose(
-                    stored -> verdicts.await(query.request(), height, query.deadline(), condition))
-                .thenCompose(holds -> then.apply(query)));
+    context.future(() ->
+        query
+            .request()
+            .arrival(chain, height, query.timeout())
+            .thenRun(() -> chain.header(height))
+            .thenCompose(
+                stored -> verdicts.await(query.request(), height, query.deadline(), condition))
+            .thenCompose(holds -> then.apply(query)));
   }
 
   private CompletableFuture<Void> withCertificate(
@@ -215,29 +214,28 @@ record SettledRoutes(
   }
 
   private Handler range(NamespaceRange.Span span, Optional<TreeCertificate> certificate) {
-    return large.around(
-        context -> {
-          RangeProof range = ranges.throughVoidBlocks(span);
-          SettlementProof proof =
-              certificate
-                  .map(it -> verdicts.prove(range.settledForms(), it))
-                  .orElse(SettlementProof.NONE);
-          if (Binary.isWanted(context)) {
-            Binary.write(context, proof.write(range.write(new CanonicalWriter(4096))).toBytes());
-          } else {
-            List<Long> voids =
-                range.blocks().stream()
-                    .filter(RangeProof.Content::claimsVoid)
-                    .map(it -> it.block().height().value())
-                    .toList();
-            Json.write(
-                context,
-                new RangeAnswer(
-                    ProofShapes.RangeAnswer.of(range, chain.epochs()),
-                    voids,
-                    Shapes.hex(proof.certificate()),
-                    paths(proof)));
-          }
-        });
+    return large.around(context -> {
+      RangeProof range = ranges.throughVoidBlocks(span);
+      SettlementProof proof =
+          certificate
+              .map(it -> verdicts.prove(range.settledForms(), it))
+              .orElse(SettlementProof.NONE);
+      if (Binary.isWanted(context)) {
+        Binary.write(context, proof.write(range.write(new CanonicalWriter(4096))).toBytes());
+      } else {
+        List<Long> voids =
+            range.blocks().stream()
+                .filter(RangeProof.Content::claimsVoid)
+                .map(it -> it.block().height().value())
+                .toList();
+        Json.write(
+            context,
+            new RangeAnswer(
+                ProofShapes.RangeAnswer.of(range, chain.epochs()),
+                voids,
+                Shapes.hex(proof.certificate()),
+                paths(proof)));
+      }
+    });
   }
 }

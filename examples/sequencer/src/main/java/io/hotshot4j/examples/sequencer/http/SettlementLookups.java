@@ -74,10 +74,9 @@ record SettlementLookups(Chain chain, NodeGateway node) {
 
   SettlementTree tree() {
     return node.settlementTree()
-        .orElseThrow(
-            () ->
-                ApiError.unavailable(
-                    "not_running", "this node has no settlement tree now; see its /readyz"));
+        .orElseThrow(() ->
+            ApiError.unavailable(
+                "not_running", "this node has no settlement tree now; see its /readyz"));
   }
 
   /**

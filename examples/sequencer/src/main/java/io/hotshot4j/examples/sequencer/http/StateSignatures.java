@@ -82,11 +82,10 @@ record StateSignatures(Chain chain, SettlementLookups verdicts, NodeGateway node
     if (genesis.availability().isDispersed()) {
       Deferred request = Deferred.of(context);
       Handler answer = c -> sign(c, genesis, verdicts.settled(block), verdicts.rootBelow(height));
-      context.future(
-          () ->
-              verdicts
-                  .await(request, height, SettlementLookups.deadline(Duration.ZERO), verdicts::has)
-                  .thenRun(() -> request.run(answer)));
+      context.future(() ->
+          verdicts
+              .await(request, height, SettlementLookups.deadline(Duration.ZERO), verdicts::has)
+              .thenRun(() -> request.run(answer)));
       return;
     }
     if (height > 0) {
@@ -161,11 +160,10 @@ record StateSignatures(Chain chain, SettlementLookups verdicts, NodeGateway node
   private Roster roster(Genesis genesis, Epoch epoch) {
     return node.roster(epoch)
         .or(() -> Optional.of(genesis).filter(any -> epoch.equals(Epoch.FIRST)).map(Roster::of))
-        .orElseThrow(
-            () ->
-                ApiError.notFound(
-                    "unknown_epoch",
-                    "this node does not know the members of epoch %s yet; try again later"
-                        .formatted(epoch)));
+        .orElseThrow(() ->
+            ApiError.notFound(
+                "unknown_epoch",
+                "this node does not know the members of epoch %s yet; try again later"
+                    .formatted(epoch)));
   }
 }

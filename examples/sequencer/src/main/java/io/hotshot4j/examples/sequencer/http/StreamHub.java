@@ -98,16 +98,15 @@ final class StreamHub {
 
   /** Starts streaming to a new client, until it disconnects. */
   void open(StreamReader reader) {
-    turns.run(
-        () -> {
-          if (!reader.isGone) {
-            readers.add(reader);
-            mayHaveReaders = true;
-            reader.sinceNanos = turns.nanoTime();
-            latest = Math.max(latest, currentHeight());
-            serve(reader);
-          }
-        });
+    turns.run(() -> {
+      if (!reader.isGone) {
+        readers.add(reader);
+        mayHaveReaders = true;
+        reader.sinceNanos = turns.nanoTime();
+        latest = Math.max(latest, currentHeight());
+        serve(reader);
+      }
+    });
   }
 
   /** Removes a reader that has disconnected. */
@@ -121,15 +120,14 @@ final class StreamHub {
    */
   void announce() {
     if (mayHaveReaders && isRoundDue.compareAndSet(false, true)) {
-      turns.run(
-          () -> {
-            long pause = nextRound - turns.nanoTime();
-            if (pause > 0) {
-              turns.runLater(this::round, pause);
-            } else {
-              round();
-            }
-          });
+      turns.run(() -> {
+        long pause = nextRound - turns.nanoTime();
+        if (pause > 0) {
+          turns.runLater(this::round, pause);
+        } else {
+          round();
+        }
+      });
     }
   }
 

@@ -136,17 +136,16 @@ final class SubmitRoutes {
 
   /** Puts the routes in front of the server's handlers, which must have been configured. */
   void register(JavalinConfig config) {
-    config.jetty.modifyServer(
-        server -> {
-          server.insertHandler(direct);
-          server.addEventListener(
-              new LifeCycle.Listener() {
-                @Override
-                public void lifeCycleStopping(LifeCycle stopping) {
-                  waiters.close();
-                }
-              });
-        });
+    config.jetty.modifyServer(server -> {
+      server.insertHandler(direct);
+      server.addEventListener(
+          new LifeCycle.Listener() {
+            @Override
+            public void lifeCycleStopping(LifeCycle stopping) {
+              waiters.close();
+            }
+          });
+    });
     // The router lists these paths and refuses other methods on them. It never gets their POST.
     for (String path : paths) {
       config.routes.post(
@@ -239,14 +238,13 @@ final class SubmitRoutes {
   private CompletableFuture<SubmitResult> submit(Admitted request, Transaction transaction) {
     int length = transaction.bytes().length();
     return submit(request, List.of(transaction))
-        .thenApply(
-            results -> {
-              if (results.get(0) == SubmitResult.TOO_LARGE) {
-                throw ApiError.tooLarge(
-                    "the transaction of " + length + " bytes does not fit in a block");
-              }
-              return results.get(0);
-            });
+        .thenApply(results -> {
+          if (results.get(0) == SubmitResult.TOO_LARGE) {
+            throw ApiError.tooLarge(
+                "the transaction of " + length + " bytes does not fit in a block");
+          }
+          return results.get(0);
+        });
   }
 
   private CompletableFuture<List<SubmitResult>> submit(
@@ -256,17 +254,16 @@ final class SubmitRoutes {
       return CompletableFuture.failedFuture(new Refusal(RESERVED));
     }
     return node.submit(transactions)
-        .handle(
-            (results, failure) -> {
-              if (failure instanceof NotAdmittedException) {
-                String code = failure instanceof NodeRemovedException ? "removed" : "not_admitted";
-                throw new Refusal(ApiError.unavailable(code, String.valueOf(failure.getMessage())));
-              }
-              if (failure != null) {
-                throw new Refusal(failure instanceof IllegalStateException ? NOT_RUNNING : failure);
-              }
-              return counted(request, results);
-            });
+        .handle((results, failure) -> {
+          if (failure instanceof NotAdmittedException) {
+            String code = failure instanceof NodeRemovedException ? "removed" : "not_admitted";
+            throw new Refusal(ApiError.unavailable(code, String.valueOf(failure.getMessage())));
+          }
+          if (failure != null) {
+            throw new Refusal(failure instanceof IllegalStateException ? NOT_RUNNING : failure);
+          }
+          return counted(request, results);
+        });
   }
 
   private List<SubmitResult> counted(Admitted request, List<SubmitResult> results) {

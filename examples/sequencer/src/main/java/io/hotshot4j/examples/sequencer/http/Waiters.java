@@ -143,14 +143,13 @@ final class Waiters implements AutoCloseable {
             timeout.toNanos(),
             TimeUnit.NANOSECONDS);
     var unused =
-        result.whenComplete(
-            (decided, failure) -> {
-              if (lookup.cancel(false)) {
-                lookups.remove(lookup);
-              }
-              timer.cancel(false);
-              forget(client, hash, result);
-            });
+        result.whenComplete((decided, failure) -> {
+          if (lookup.cancel(false)) {
+            lookups.remove(lookup);
+          }
+          timer.cancel(false);
+          forget(client, hash, result);
+        });
     return result;
   }
 
@@ -173,14 +172,13 @@ final class Waiters implements AutoCloseable {
         var unused =
             submit
                 .apply(transaction)
-                .whenComplete(
-                    (taken, failure) -> {
-                      if (failure != null) {
-                        result.completeExceptionally(failure);
-                      } else if (taken == SubmitResult.DUPLICATE) {
-                        duplicates.resolve(hash, result);
-                      }
-                    });
+                .whenComplete((taken, failure) -> {
+                  if (failure != null) {
+                    result.completeExceptionally(failure);
+                  } else if (taken == SubmitResult.DUPLICATE) {
+                    duplicates.resolve(hash, result);
+                  }
+                });
       }
     } catch (QueryException e) {
       LOG.debug("cannot look up transaction {}", transaction.hash(), e);

@@ -52,16 +52,15 @@ public final class CdnMeters implements AutoCloseable {
         "Connections closed because the node did not keep up.",
         CdnServerStatus::slowClients);
     server =
-        Javalin.create(
-            config -> {
-              HttpBounds.configure(config, TrustedProxies.NONE);
-              config.jetty.host = address.getAddress().getHostAddress();
-              config.jetty.port = address.getPort();
-              config.routes.get("/metrics", this::answer);
-              config.routes.head("/metrics", this::answer);
-              new VersionRoute("hotshot4j-cdn-server", Version.current()).register(config.routes);
-              Errors.register(config.routes);
-            });
+        Javalin.create(config -> {
+          HttpBounds.configure(config, TrustedProxies.NONE);
+          config.jetty.host = address.getAddress().getHostAddress();
+          config.jetty.port = address.getPort();
+          config.routes.get("/metrics", this::answer);
+          config.routes.head("/metrics", this::answer);
+          new VersionRoute("hotshot4j-cdn-server", Version.current()).register(config.routes);
+          Errors.register(config.routes);
+        });
     try {
       server.start();
     } catch (JavalinBindException e) {

@@ -253,13 +253,12 @@ public final class AcceptedLog implements AutoCloseable {
   private void move(Entry entry) {
     records
         .tryRead(entry)
-        .ifPresent(
-            transaction -> {
-              Entry copy = records.append(transaction);
-              pooled.replace(entry.hash, copy);
-              unfinished.replace(entry.hash, copy);
-              records.drop(entry);
-            });
+        .ifPresent(transaction -> {
+          Entry copy = records.append(transaction);
+          pooled.replace(entry.hash, copy);
+          unfinished.replace(entry.hash, copy);
+          records.drop(entry);
+        });
   }
 
   /** Marks the transactions that have left the mempool as decided, which frees their space. */

@@ -18,13 +18,12 @@ final class L1Meters {
    */
   static Map<String, Double> of(Optional<L1Position> position, EthereumStatus status, Instant now) {
     Map<String, Double> values = new HashMap<>(status.metrics(now));
-    position.ifPresent(
-        at -> {
-          values.put("hotshot.l1.active", 1.0);
-          values.put("hotshot.l1.block", (double) at.block().number());
-          values.put("hotshot.l1.age.seconds", (double) L1Report.ageSeconds(at, now));
-          values.put("hotshot.l1.delivered", (double) at.next());
-        });
+    position.ifPresent(at -> {
+      values.put("hotshot.l1.active", 1.0);
+      values.put("hotshot.l1.block", (double) at.block().number());
+      values.put("hotshot.l1.age.seconds", (double) L1Report.ageSeconds(at, now));
+      values.put("hotshot.l1.delivered", (double) at.next());
+    });
     return values;
   }
 }

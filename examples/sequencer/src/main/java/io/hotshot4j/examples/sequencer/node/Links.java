@@ -122,10 +122,9 @@ final class Links implements CdnStartup {
   /** Waits for NATS to connect, so that a new node stores nothing before it reaches its network. */
   private void await(ReportingTransport relay) {
     CountDownLatch connected = new CountDownLatch(1);
-    relay.reportTo(
-        problem ->
-            problem.ifPresentOrElse(
-                why -> state.stillDisconnected("waiting for NATS: " + why), connected::countDown));
+    relay.reportTo(problem ->
+        problem.ifPresentOrElse(
+            why -> state.stillDisconnected("waiting for NATS: " + why), connected::countDown));
     try {
       connected.await();
     } catch (InterruptedException e) {
@@ -200,12 +199,9 @@ final class Links implements CdnStartup {
     return settings
         .cdn()
         .map(CdnAddress::host)
-        .or(
-            () ->
-                nats.map(
-                    it ->
-                        PeerAddress.parse(it.serverUrls().get(0).replaceFirst("^\\w+://", ""))
-                            .host()));
+        .or(() ->
+            nats.map(it ->
+                PeerAddress.parse(it.serverUrls().get(0).replaceFirst("^\\w+://", "")).host()));
   }
 
   /**

@@ -143,9 +143,8 @@ final class RunState {
     return trouble
         .get()
         .filter(why -> engine.ready() || !engine.detail().contains(why))
-        .map(
-            why ->
-                new Readiness(false, isOnlyTheApplication() ? why : why + rest + engine.detail()))
+        .map(why ->
+            new Readiness(false, isOnlyTheApplication() ? why : why + rest + engine.detail()))
         .orElse(engine);
   }
 

@@ -116,9 +116,8 @@ public final class Sequencer implements AutoCloseable {
           .ended()
           .whenComplete((nothing, failure) -> onEnd(failure, settings.network()))
           // If onEnd itself fails, as when classes no longer load, still end with a failure.
-          .whenComplete(
-              (nothing, failure) ->
-                  Optional.ofNullable(failure).ifPresent(ended::completeExceptionally));
+          .whenComplete((nothing, failure) ->
+              Optional.ofNullable(failure).ifPresent(ended::completeExceptionally));
     } catch (RuntimeException e) {
       // Failure policy: the caller gets the failure, and nothing stays open.
       parts.close();
@@ -189,9 +188,8 @@ public final class Sequencer implements AutoCloseable {
 
   private QueryStore embedded(Optional<LogPayloads> payloads) {
     return state
-        .map(
-            home ->
-                QueryStore.inDirectory(home.path().resolve(Identity.QUERY), payloads.orElseThrow()))
+        .map(home ->
+            QueryStore.inDirectory(home.path().resolve(Identity.QUERY), payloads.orElseThrow()))
         .orElseGet(QueryStore::inMemory);
   }
 

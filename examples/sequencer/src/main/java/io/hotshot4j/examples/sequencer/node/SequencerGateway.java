@@ -245,13 +245,12 @@ public final class SequencerGateway implements NodeGateway {
     Optional<HotShotNode> engine = state.running();
     return engine
         .flatMap(any -> members.flatMap(Members::status))
-        .map(
-            now ->
-                MembersStatus.of(
-                    key().orElseThrow(),
-                    now,
-                    engine.get().epochStatus(),
-                    settlement.flatMap(Settlement::keyProblem)));
+        .map(now ->
+            MembersStatus.of(
+                key().orElseThrow(),
+                now,
+                engine.get().epochStatus(),
+                settlement.flatMap(Settlement::keyProblem)));
   }
 
   /**
@@ -261,11 +260,10 @@ public final class SequencerGateway implements NodeGateway {
   Optional<String> undecidedTransactions() {
     return Optional.of(submissions.pending())
         .filter(pending -> pending > 0)
-        .map(
-            pending ->
-                "transactions in its pool are not decided yet ("
-                    + pending
-                    + "); if the members do not take them, clients must resubmit them to a member");
+        .map(pending ->
+            "transactions in its pool are not decided yet ("
+                + pending
+                + "); if the members do not take them, clients must resubmit them to a member");
   }
 
   /** Sets the transports whose paths and counters are reported. Call it before {@link #started}. */

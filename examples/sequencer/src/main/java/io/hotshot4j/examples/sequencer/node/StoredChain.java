@@ -72,15 +72,14 @@ record StoredChain(
     if (!home.hasRun()) {
       return () -> 0;
     }
-    return Suppliers.memoize(
-            () -> {
-              try (StorageView view = StorageView.openInUse(home.consensus())) {
-                return view.state().lastDecided().map(BlockHeight::value).orElse(0L);
-              } catch (IOException e) {
-                LOG.debug("the engine reports what is wrong with the log: {}", e.toString());
-                return 0L;
-              }
-            })
+    return Suppliers.memoize(() -> {
+      try (StorageView view = StorageView.openInUse(home.consensus())) {
+        return view.state().lastDecided().map(BlockHeight::value).orElse(0L);
+      } catch (IOException e) {
+        LOG.debug("the engine reports what is wrong with the log: {}", e.toString());
+        return 0L;
+      }
+    })
         ::get;
   }
 

@@ -205,15 +205,14 @@ public final class Inspector {
   private static Inspection.Signed signed(StoredRecords.Signed signed) {
     return signed
         .votes()
-        .map(
-            votes ->
-                new Inspection.Signed(
-                    false,
-                    votes.vote().value(),
-                    votes.timeout().value(),
-                    votes.proposal().value(),
-                    votes.lock().value(),
-                    votes.floor().value()))
+        .map(votes ->
+            new Inspection.Signed(
+                false,
+                votes.vote().value(),
+                votes.timeout().value(),
+                votes.proposal().value(),
+                votes.lock().value(),
+                votes.floor().value()))
         .orElseGet(() -> new Inspection.Signed(signed.lost(), 0, 0, 0, 0, 0));
   }
 

@@ -303,14 +303,13 @@ public final class ProofChecker {
     }
     return finality
         .upgradeFor(leaf.height())
-        .or(
-            () ->
-                finality.knows(leaf.epoch())
-                    ? Optional.empty()
-                    : Optional.of(
-                        "block %s is from epoch %s, but the end of epoch %s is not known"
-                                .formatted(leaf.height(), leaf.epoch(), latest)
-                            + advice.formatted(latest)));
+        .or(() ->
+            finality.knows(leaf.epoch())
+                ? Optional.empty()
+                : Optional.of(
+                    "block %s is from epoch %s, but the end of epoch %s is not known"
+                            .formatted(leaf.height(), leaf.epoch(), latest)
+                        + advice.formatted(latest)));
   }
 
   private boolean hasChanged() {

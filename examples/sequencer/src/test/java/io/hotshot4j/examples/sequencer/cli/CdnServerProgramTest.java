@@ -184,11 +184,10 @@ class CdnServerProgramTest {
   void helpListsEveryOptionWithDefaultAndVariable() {
     Run help = run("--help");
     assertEquals(0, help.exitCode());
-    CdnServerArguments.VARIABLES.forEach(
-        (option, variable) -> {
-          assertTrue(help.out().contains(option), option);
-          assertTrue(help.out().replaceAll("\\s+", " ").contains(variable), variable);
-        });
+    CdnServerArguments.VARIABLES.forEach((option, variable) -> {
+      assertTrue(help.out().contains(option), option);
+      assertTrue(help.out().replaceAll("\\s+", " ").contains(variable), variable);
+    });
     for (String value :
         new String[] {"10s", "55ms", "30s", "60s", "11:10", "0s", "10000", "info"}) {
       // Lines are broken inside of values too.

@@ -80,9 +80,8 @@ class GuideCommandsTest {
     GuideCommands.of("keygen")
         .forEach(call -> parse(KeyProgram.commandLine(SEQUENCER, Map.of()), call));
     GuideCommands.of("verify")
-        .forEach(
-            call ->
-                parse(VerifyProgram.commandLine(Map.of(), InputStream.nullInputStream()), call));
+        .forEach(call ->
+            parse(VerifyProgram.commandLine(Map.of(), InputStream.nullInputStream()), call));
     // With --rollup the demo is a program of the adaptor, and is tested there.
     GuideCommands.of("demo").stream()
         .filter(call -> !call.contains("--rollup") && !call.contains("--evm"))

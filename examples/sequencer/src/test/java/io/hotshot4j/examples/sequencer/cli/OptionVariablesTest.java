@@ -127,12 +127,11 @@ class OptionVariablesTest {
       Map<String, String> all = new HashMap<>(environment);
       spec()
           .options()
-          .forEach(
-              other -> {
-                if (other.required() && !other.longestName().equals(option)) {
-                  all.put(variableOf(other), values(other.longestName()).get(0));
-                }
-              });
+          .forEach(other -> {
+            if (other.required() && !other.longestName().equals(option)) {
+              all.put(variableOf(other), values(other.longestName()).get(0));
+            }
+          });
       CommandLine line = program.apply(all);
       boolean needsFile = spec().positionalParameters().stream().anyMatch(ArgSpec::required);
       String[] more = needsFile ? new String[] {"file"} : new String[0];

@@ -186,9 +186,8 @@ class SequencerProgramTest {
   @Test
   void helpListsEveryOptionWithItsVariable() {
     String help = run("--help").out().replaceAll("\\s+", " ");
-    SequencerArguments.VARIABLES.forEach(
-        (option, variable) ->
-            assertTrue(help.contains(option) && help.contains(variable), option + " " + help));
+    SequencerArguments.VARIABLES.forEach((option, variable) ->
+        assertTrue(help.contains(option) && help.contains(variable), option + " " + help));
     assertTrue(help.contains(SequencerArguments.PASSWORD_VARIABLE));
   }
 

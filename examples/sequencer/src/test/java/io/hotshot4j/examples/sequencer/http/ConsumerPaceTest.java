@@ -122,17 +122,15 @@ class ConsumerPaceTest {
 
   private static Transaction[] transactions(int height) {
     return IntStream.range(0, FOREIGN)
-        .mapToObj(
-            i ->
-                i == 0 && height % OURS_EVERY == 0
-                    ? transaction(OURS, "ours " + height)
-                    : new NamespacedTransaction(
-                            i < FOREIGN / 2 ? OURS + i + 1 : 1000 + i,
-                            Bytes.wrap(
-                                Arrays.copyOf(
-                                    new byte[] {(byte) height, (byte) (height >> 8), (byte) i},
-                                    200)))
-                        .toTransaction())
+        .mapToObj(i ->
+            i == 0 && height % OURS_EVERY == 0
+                ? transaction(OURS, "ours " + height)
+                : new NamespacedTransaction(
+                        i < FOREIGN / 2 ? OURS + i + 1 : 1000 + i,
+                        Bytes.wrap(
+                            Arrays.copyOf(
+                                new byte[] {(byte) height, (byte) (height >> 8), (byte) i}, 200)))
+                    .toTransaction())
         .toArray(Transaction[]::new);
   }
 }

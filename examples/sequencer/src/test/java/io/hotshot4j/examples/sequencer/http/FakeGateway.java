@@ -128,16 +128,15 @@ final class FakeGateway implements NodeGateway {
 
   @Override
   public Optional<EthereumStatus> ethereumStatus() {
-    return stakeStatus.map(
-        it ->
-            new EthereumStatus(
-                Map.of(),
-                Optional.empty(),
-                Optional.of(it),
-                OptionalLong.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty()));
+    return stakeStatus.map(it ->
+        new EthereumStatus(
+            Map.of(),
+            Optional.empty(),
+            Optional.of(it),
+            OptionalLong.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty()));
   }
 
   @Override
@@ -249,31 +248,29 @@ final class FakeGateway implements NodeGateway {
   public Optional<MembersStatus> membersStatus() {
     return roster(Epoch.FIRST)
         .map(MembersStatus.Entry::of)
-        .map(
-            members ->
-                new MembersStatus(
-                    genesis().orElseThrow().hash().toString(),
-                    1,
-                    1,
-                    1,
+        .map(members ->
+            new MembersStatus(
+                genesis().orElseThrow().hash().toString(),
+                1,
+                1,
+                1,
+                true,
+                null,
+                0,
+                members,
+                0,
+                null,
+                new MembersStatus.Held(2, Hash.ZERO.toString(), true, List.of()),
+                new MembersStatus.Due(1L, members, 1, 0L, 0L, List.of(members.get(0).key()), "why"),
+                new MembersStatus.Node(
+                    members.get(0).key(),
+                    true,
+                    false,
+                    List.of("it is a member"),
                     true,
                     null,
-                    0,
-                    members,
-                    0,
-                    null,
-                    new MembersStatus.Held(2, Hash.ZERO.toString(), true, List.of()),
-                    new MembersStatus.Due(
-                        1L, members, 1, 0L, 0L, List.of(members.get(0).key()), "why"),
-                    new MembersStatus.Node(
-                        members.get(0).key(),
-                        true,
-                        false,
-                        List.of("it is a member"),
-                        true,
-                        null,
-                        List.of(),
-                        null)));
+                    List.of(),
+                    null)));
   }
 
   @Override

@@ -50,13 +50,11 @@ class OpenApiTest {
     api.get("/openapi.json")
         .path("paths")
         .properties()
-        .forEach(
-            path ->
-                path.getValue()
-                    .fieldNames()
-                    .forEachRemaining(
-                        method ->
-                            described.add(method.toUpperCase(Locale.ROOT) + " " + path.getKey())));
+        .forEach(path ->
+            path.getValue()
+                .fieldNames()
+                .forEachRemaining(method ->
+                    described.add(method.toUpperCase(Locale.ROOT) + " " + path.getKey())));
     assertEquals(new TreeSet<>(api.routes()), described);
   }
 
@@ -135,15 +133,14 @@ class OpenApiTest {
               name -> assertTrue(schema.path("properties").has(name), at + " has " + name));
       schema
           .path("required")
-          .forEach(
-              name -> {
-                assertTrue(value.has(name.textValue()), at + " lacks " + name);
-                requireFits(
-                    document,
-                    schema.path("properties").path(name.textValue()),
-                    value.path(name.textValue()),
-                    at + "/" + name.textValue());
-              });
+          .forEach(name -> {
+            assertTrue(value.has(name.textValue()), at + " lacks " + name);
+            requireFits(
+                document,
+                schema.path("properties").path(name.textValue()),
+                value.path(name.textValue()),
+                at + "/" + name.textValue());
+          });
     } else if (schema.path("type").asText().equals("array")) {
       assertTrue(value.isArray(), at);
       value.forEach(each -> requireFits(document, schema.path("items"), each, at + "[]"));

@@ -50,18 +50,16 @@ class ThrottleTest {
     CountDownLatch goOn = new CountDownLatch(1);
     Throttle throttle = new Throttle(2, Duration.ofMillis(1));
     Javalin server =
-        serve(
-            routes -> {
-              routes.get(
-                  "/block",
-                  throttle.around(
-                      context -> {
-                        reading.countDown();
-                        goOn.await(20, TimeUnit.SECONDS);
-                        Json.write(context, "read");
-                      }));
-              routes.get("/small", context -> Json.write(context, "small"));
-            });
+        serve(routes -> {
+          routes.get(
+              "/block",
+              throttle.around(context -> {
+                reading.countDown();
+                goOn.await(20, TimeUnit.SECONDS);
+                Json.write(context, "read");
+              }));
+          routes.get("/small", context -> Json.write(context, "small"));
+        });
     try {
       HttpRequest block = request(server.port(), "/block");
       CompletableFuture<HttpResponse<String>> first =
@@ -93,19 +91,17 @@ class ThrottleTest {
     Throttle throttle = new Throttle(1, Duration.ofSeconds(15));
     CountDownLatch writing = new CountDownLatch(1);
     Javalin server =
-        serve(
-            routes -> {
-              routes.get(
-                  "/endless",
-                  throttle.around(
-                      context -> {
-                        writing.countDown();
-                        while (true) {
-                          context.outputStream().write(new byte[64 * 1024]);
-                        }
-                      }));
-              routes.get("/block", throttle.around(context -> Json.write(context, "read")));
-            });
+        serve(routes -> {
+          routes.get(
+              "/endless",
+              throttle.around(context -> {
+                writing.countDown();
+                while (true) {
+                  context.outputStream().write(new byte[64 * 1024]);
+                }
+              }));
+          routes.get("/block", throttle.around(context -> Json.write(context, "read")));
+        });
     try (RawClient idle = new RawClient(server.port())) {
       idle.send("GET /endless HTTP/1.1\r\nHost: localhost\r\n\r\n");
       assertTrue(writing.await(20, TimeUnit.SECONDS));

@@ -167,13 +167,9 @@ class AcceptedDamageTest {
     return records.stream()
         .filter(each -> each.until() <= damaged.length)
         .filter(each -> isSame(whole, damaged, each.from(), each.from() + 8))
-        .filter(
-            each ->
-                isSame(
-                    whole,
-                    damaged,
-                    each.until() - each.transaction().bytes().length(),
-                    each.until()))
+        .filter(each ->
+            isSame(
+                whole, damaged, each.until() - each.transaction().bytes().length(), each.until()))
         .map(Stored::transaction)
         .toList();
   }

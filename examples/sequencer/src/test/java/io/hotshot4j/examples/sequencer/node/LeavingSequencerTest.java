@@ -97,14 +97,13 @@ class LeavingSequencerTest {
       Files.createDirectory(directory.consensus());
     }
     FullOnce disk =
-        new FullOnce(
-            () ->
-                Eventually.value(
-                    "the engine asks for a snapshot",
-                    () ->
-                        Thread.getAllStackTraces().keySet().stream()
-                            .filter(thread -> thread.getName().startsWith("hotshot-snapshot"))
-                            .findAny()));
+        new FullOnce(() ->
+            Eventually.value(
+                "the engine asks for a snapshot",
+                () ->
+                    Thread.getAllStackTraces().keySet().stream()
+                        .filter(thread -> thread.getName().startsWith("hotshot-snapshot"))
+                        .findAny()));
     try (CdnServer server = CdnServer.start(CdnServerOptions.of(0, 4), Ed25519.verifier());
         Sequencer sequencer =
             Sequencer.start(

@@ -50,11 +50,10 @@ class ReclaimTest {
     try (QueryStore database = QueryStore.open(query, GENESIS)) {
       database
           .pruner()
-          .copyWith(
-              (until, latest) -> {
-                asked.add(until);
-                return false;
-              });
+          .copyWith((until, latest) -> {
+            asked.add(until);
+            return false;
+          });
       database.pruner().retain(RETENTION);
       SequencerSettings settings = LeavingSequencerTest.settings(directory, 1, false, RETENTION);
 

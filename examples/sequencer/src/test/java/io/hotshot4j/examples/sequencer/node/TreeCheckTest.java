@@ -80,10 +80,9 @@ class TreeCheckTest {
     check.beforeRestore(block(5));
     check.onStart(new BlockHeight(5));
     check.attempt(block -> false);
-    check.attempt(
-        block -> {
-          throw new IOException("they sign another root");
-        });
+    check.attempt(block -> {
+      throw new IOException("they sign another root");
+    });
     assertFalse(check.isConfirmed());
     assertFalse(reopened().isConfirmed());
 
@@ -106,10 +105,9 @@ class TreeCheckTest {
     assertFalse(check.maySnapshot());
     check.attempt(block -> false);
     assertTrue(check.maySnapshot(), "the members have no addresses");
-    check.attempt(
-        block -> {
-          throw new IOException("they sign another root");
-        });
+    check.attempt(block -> {
+      throw new IOException("they sign another root");
+    });
     assertFalse(check.maySnapshot());
     check.attempt(block -> true);
     assertTrue(check.maySnapshot());
@@ -119,11 +117,10 @@ class TreeCheckTest {
   @Test
   void aConfirmationDoesNotCoverALaterSnapshot() throws IOException {
     check.beforeRestore(block(5));
-    check.attempt(
-        block -> {
-          check.beforeRestore(block(9));
-          return true;
-        });
+    check.attempt(block -> {
+      check.beforeRestore(block(9));
+      return true;
+    });
     assertFalse(check.isConfirmed());
   }
 }

@@ -369,12 +369,11 @@ final class ChainImport {
     SnapshotStore store = storage.snapshotStore().orElseThrow();
     Optional<String> name =
         snapshot.flatMap(StoredSnapshot::file).map(StoredRecords.Streamed::name);
-    file.finish(
-        (offset, chunk) -> {
-          if (name.isPresent()) {
-            store.write(name.get(), offset, new CanonicalWriter(4).bytes(chunk).toBytes());
-          }
-        });
+    file.finish((offset, chunk) -> {
+      if (name.isPresent()) {
+        store.write(name.get(), offset, new CanonicalWriter(4).bytes(chunk).toBytes());
+      }
+    });
     if (name.isPresent()) {
       store.sync(name.get());
     }

@@ -107,11 +107,10 @@ final class ReplayRun {
     Optional<StoredSnapshot> snapshot =
         chain
             .snapshot()
-            .filter(
-                it ->
-                    it.file().isPresent()
-                        ? application instanceof StreamingSnapshotApplication
-                        : application instanceof SnapshotApplication);
+            .filter(it ->
+                it.file().isPresent()
+                    ? application instanceof StreamingSnapshotApplication
+                    : application instanceof SnapshotApplication);
     if (chain.first() == 1 || snapshot.isPresent()) {
       if (kept > 0) {
         throw new NodeException(

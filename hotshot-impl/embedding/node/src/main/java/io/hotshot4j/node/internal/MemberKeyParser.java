@@ -36,10 +36,9 @@ public final class MemberKeyParser {
         .map(Member::key)
         .filter(key -> !scheme.isValidKey(key))
         .findFirst()
-        .map(
-            key ->
-                "The genesis lists %s, which is not a valid public key; %s"
-                    .formatted(key, remedy(key, scheme)));
+        .map(key ->
+            "The genesis lists %s, which is not a valid public key; %s"
+                .formatted(key, remedy(key, scheme)));
   }
 
   private static String remedy(PublicKey key, Verifier scheme) {

@@ -37,9 +37,8 @@ public record StorageOwnershipCheck(Path consensus, Path keyFile, Path genesisFi
     return signed
         .key()
         .filter(owner -> !owner.equals(key))
-        .map(
-            owner ->
-                "%s belongs to the key %s, but this node has the key %s. If %s is damaged or wrong, %s"
-                    .formatted(consensus, owner, key, file, KEY_REMEDY));
+        .map(owner ->
+            "%s belongs to the key %s, but this node has the key %s. If %s is damaged or wrong, %s"
+                .formatted(consensus, owner, key, file, KEY_REMEDY));
   }
 }

@@ -161,12 +161,11 @@ public final class Change {
   int indexOf(PublicKey approver) {
     return current
         .indexOf(approver)
-        .orElseThrow(
-            () ->
-                new ChangeException(
-                    "invalid_approval",
-                    "%s is not a member in epoch %s; only the current members approve a change"
-                        .formatted(approver, epoch)));
+        .orElseThrow(() ->
+            new ChangeException(
+                "invalid_approval",
+                "%s is not a member in epoch %s; only the current members approve a change"
+                    .formatted(approver, epoch)));
   }
 
   /** Returns whether both are the same change, whatever their approvals. */

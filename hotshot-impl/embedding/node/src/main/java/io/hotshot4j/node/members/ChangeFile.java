@@ -76,18 +76,18 @@ public final class ChangeFile {
   public static String format(Change change) {
     SigningDomain domain = change.domain();
     return """
-        {
-          "genesis" : "%s",
-          "chainId" : %s,
-          "protocolVersion" : %s,
-          "epoch" : %s,
-          "number" : %s,
-          "expires" : "%s",
-          "current" : %s,
-          "members" : %s,
-          "approvals" : %s
-        }
-        """
+    {
+      "genesis" : "%s",
+      "chainId" : %s,
+      "protocolVersion" : %s,
+      "epoch" : %s,
+      "number" : %s,
+      "expires" : "%s",
+      "current" : %s,
+      "members" : %s,
+      "approvals" : %s
+    }
+    """
         .formatted(
             domain.genesis(),
             domain.chainId(),

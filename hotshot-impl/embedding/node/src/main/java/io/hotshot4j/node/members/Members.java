@@ -216,11 +216,10 @@ public final class Members implements NodeExtension {
           return Duration.ofSeconds(1);
         };
     Scheduler.Task timer = scheduler.daemons().repeat("hotshot-members", round);
-    run.own(
-        () -> {
-          use(null);
-          timer.stop();
-        });
+    run.own(() -> {
+      use(null);
+      timer.stop();
+    });
   }
 
   void use(@Nullable HotShotNode running) {

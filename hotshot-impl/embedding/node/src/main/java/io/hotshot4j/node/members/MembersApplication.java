@@ -307,16 +307,14 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
     }
     return application
         .apply(innerOf(parentState))
-        .thenApply(
-            verdict -> {
-              if (!(verdict instanceof Verdict.Accepted accepted)) {
-                return verdict;
-              }
-              return !isDecided
-                      && host.format().hasUncheckedPosition(block.header(), accepted.state())
-                  ? Verdict.reject("the application has not validated the header's L1 position")
-                  : Verdict.accept(combined(accepted.state(), after));
-            });
+        .thenApply(verdict -> {
+          if (!(verdict instanceof Verdict.Accepted accepted)) {
+            return verdict;
+          }
+          return !isDecided && host.format().hasUncheckedPosition(block.header(), accepted.state())
+              ? Verdict.reject("the application has not validated the header's L1 position")
+              : Verdict.accept(combined(accepted.state(), after));
+        });
   }
 
   private MembersState validated(

@@ -84,9 +84,8 @@ record PartlyReceivedMemberChanges(
 
   CanonicalWriter write(CanonicalWriter writer) {
     writer.i32(tallies.size());
-    tallies.forEach(
-        (proposer, tally) ->
-            tally.descriptor().write(writer.i32(proposer)).bytes(tally.signers().encoded()));
+    tallies.forEach((proposer, tally) ->
+        tally.descriptor().write(writer.i32(proposer)).bytes(tally.signers().encoded()));
     writer.u8(arriving.isPresent() ? 1 : 0);
     arriving.ifPresent(
         found -> Seat.writeAll(found.descriptor().write(writer), found.seats()).hash(found.rest()));

@@ -98,10 +98,9 @@ public record Seat(Member member, Optional<Bytes> ethereum) {
   static CanonicalWriter writeAll(CanonicalWriter writer, List<Seat> seats) {
     KeyOrSignatureListCodec format = format(seats);
     format.write(writer);
-    seats.forEach(
-        seat ->
-            seat.writeAddress(
-                format.writeValue(writer, seat.key().encoded()).i64(seat.member.stake())));
+    seats.forEach(seat ->
+        seat.writeAddress(
+            format.writeValue(writer, seat.key().encoded()).i64(seat.member.stake())));
     return writer;
   }
 

@@ -72,13 +72,12 @@ final class SnapshotMembersApplication extends MembersApplication implements Sna
           MembersSnapshotCodec.split(format, at, snapshot, epochs());
       return inner
           .restore(at, parts.own())
-          .thenApply(
-              commitment -> {
-                if (commitment.equals(at.header().stateCommitment())) {
-                  restored(at, parts.state());
-                }
-                return commitment;
-              });
+          .thenApply(commitment -> {
+            if (commitment.equals(at.header().stateCommitment())) {
+              restored(at, parts.state());
+            }
+            return commitment;
+          });
     } catch (DecodeException e) {
       return CompletableFuture.failedStage(e);
     }

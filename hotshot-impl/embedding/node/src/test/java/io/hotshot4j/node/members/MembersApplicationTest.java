@@ -50,9 +50,8 @@ class MembersApplicationTest {
         List.of(),
         Stream.of(MembersApplication.class.getMethods())
             .filter(method -> method.getDeclaringClass() == Application.class)
-            .filter(
-                method ->
-                    !method.equals(unstamped) && !method.isAnnotationPresent(Deprecated.class))
+            .filter(method ->
+                !method.equals(unstamped) && !method.isAnnotationPresent(Deprecated.class))
             .toList());
   }
 

@@ -89,50 +89,48 @@ class MembersStateLoaderTest {
   @Test
   @Tag("slow")
   void aSnapshotGivesTheSameStateAndCannotBeAltered() throws Throwable {
-    history(
-        () -> {
-          Bytes snapshot = node.snapshot();
-          Bytes tree = MembersSnapshotCodec.tree(snapshot);
-          assertEquals(
-              snapshot,
-              TreeSnapshots.create(
-                  node.tip(),
-                  tree,
-                  node.epochs,
-                  node.storage,
-                  height -> Optional.of(node.chain.get((int) height))));
-          SampleNode other = node.newcomer();
-          assertEquals(tree.equals(snapshot), node.newcomer().restores(tree), "a hidden change");
-          assertFalse(other.restores(new CanonicalWriter(1).raw(snapshot).u8(0).toBytes()));
-          for (int i = tree.length(); i < snapshot.length(); i += 1 + snapshot.length() / 60) {
-            byte[] altered = snapshot.toByteArray();
-            altered[i] ^= 2;
-            assertFalse(other.restores(Bytes.wrap(altered)), "byte " + i);
-          }
-          assertEquals(Optional.empty(), other.due());
-          assertTrue(other.restores(snapshot));
-          assertEquals(observed(node), observed(other));
-          assertEquals(snapshot, other.snapshot());
-        });
+    history(() -> {
+      Bytes snapshot = node.snapshot();
+      Bytes tree = MembersSnapshotCodec.tree(snapshot);
+      assertEquals(
+          snapshot,
+          TreeSnapshots.create(
+              node.tip(),
+              tree,
+              node.epochs,
+              node.storage,
+              height -> Optional.of(node.chain.get((int) height))));
+      SampleNode other = node.newcomer();
+      assertEquals(tree.equals(snapshot), node.newcomer().restores(tree), "a hidden change");
+      assertFalse(other.restores(new CanonicalWriter(1).raw(snapshot).u8(0).toBytes()));
+      for (int i = tree.length(); i < snapshot.length(); i += 1 + snapshot.length() / 60) {
+        byte[] altered = snapshot.toByteArray();
+        altered[i] ^= 2;
+        assertFalse(other.restores(Bytes.wrap(altered)), "byte " + i);
+      }
+      assertEquals(Optional.empty(), other.due());
+      assertTrue(other.restores(snapshot));
+      assertEquals(observed(node), observed(other));
+      assertEquals(snapshot, other.snapshot());
+    });
   }
 
   @Test
   @Tag("slow")
   void aPrunedNodeRestartsFromItsSnapshot() throws Throwable {
-    history(
-        () -> {
-          node.keepSnapshot();
-          node.prunedBelow = node.tip().height().value();
-          List<Object> expected = observed(node);
-          // The query database may be behind the snapshot.
-          node.restart(node.prunedBelow - 1);
-          node.apply(node.tip());
-          assertEquals(expected, observed(node));
-          node.next();
-          expected = observed(node);
-          node.restart(node.tip().height().value());
-          assertEquals(expected, observed(node));
-        });
+    history(() -> {
+      node.keepSnapshot();
+      node.prunedBelow = node.tip().height().value();
+      List<Object> expected = observed(node);
+      // The query database may be behind the snapshot.
+      node.restart(node.prunedBelow - 1);
+      node.apply(node.tip());
+      assertEquals(expected, observed(node));
+      node.next();
+      expected = observed(node);
+      node.restart(node.tip().height().value());
+      assertEquals(expected, observed(node));
+    });
   }
 
   @Test

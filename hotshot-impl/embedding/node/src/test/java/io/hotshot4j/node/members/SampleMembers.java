@@ -84,16 +84,15 @@ final class SampleMembers {
     Statement statement = Statement.approval(change.domain(), change.epoch(), change.hash());
     return change.with(
         IntStream.range(0, approvals)
-            .mapToObj(
-                index ->
-                    new ChangeApproval(
-                        index,
-                        Ed25519.signer(
-                                Objects.requireNonNull(
-                                    BY_KEY.get(change.current().member(index).key())))
-                            .sign(statement)
-                            .toCompletableFuture()
-                            .join()))
+            .mapToObj(index ->
+                new ChangeApproval(
+                    index,
+                    Ed25519.signer(
+                            Objects.requireNonNull(
+                                BY_KEY.get(change.current().member(index).key())))
+                        .sign(statement)
+                        .toCompletableFuture()
+                        .join()))
             .toList());
   }
 }

@@ -23,12 +23,11 @@ record NodeHealth(ReplicatedState<?> node) implements HealthIndicator {
         };
     L1Status l1 = node.l1Status();
     l1.position()
-        .ifPresent(
-            at ->
-                health
-                    .withDetail("l1Block", at.block().number())
-                    .withDetail("l1Next", at.next())
-                    .withDetail("l1Undelivered", l1.undelivered()));
+        .ifPresent(at ->
+            health
+                .withDetail("l1Block", at.block().number())
+                .withDetail("l1Next", at.next())
+                .withDetail("l1Undelivered", l1.undelivered()));
     l1.problem().ifPresent(problem -> health.withDetail("l1Problem", problem));
     return health
         .withDetail("reason", readiness.reason().name())

@@ -18,11 +18,10 @@ record NodeLiveness(ReplicatedState<?> node, ApplicationEventPublisher events)
     // overrides an earlier report.
     if (event instanceof ContextRefreshedEvent || event instanceof ApplicationReadyEvent) {
       node.ended()
-          .exceptionally(
-              failure -> {
-                AvailabilityChangeEvent.publish(events, failure, LivenessState.BROKEN);
-                return null;
-              });
+          .exceptionally(failure -> {
+            AvailabilityChangeEvent.publish(events, failure, LivenessState.BROKEN);
+            return null;
+          });
     }
   }
 }

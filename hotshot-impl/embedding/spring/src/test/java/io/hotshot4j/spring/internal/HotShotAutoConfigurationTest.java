@@ -101,20 +101,18 @@ class HotShotAutoConfigurationTest {
     NodeCustomizer member =
         builder -> {
           onlyMember(Home.of(directory).publicKey()).customize(builder);
-          builder.transport(
-              node -> {
-                run.complete(node);
-                return MemoryNetwork.create().endpoint(node.id());
-              });
+          builder.transport(node -> {
+            run.complete(node);
+            return MemoryNetwork.create().endpoint(node.id());
+          });
         };
     try (var context =
         start(Map.of("hotshot.home", directory.toString()), COUNTER, Backend.memory(), member)) {
-      context.addApplicationListener(
-          event -> {
-            if (event instanceof AvailabilityChangeEvent<?> change) {
-              states.add(change.getState());
-            }
-          });
+      context.addApplicationListener(event -> {
+        if (event instanceof AvailabilityChangeEvent<?> change) {
+          states.add(change.getState());
+        }
+      });
       run.join().fail(new IllegalStateException("as asked"));
       assertEquals(LivenessState.BROKEN, states.take());
       context.publishEvent(
@@ -198,12 +196,11 @@ class HotShotAutoConfigurationTest {
     Map<String, String> values =
         Map.of("inbox", "0x" + "1b".repeat(20), "provider", provider, "poll-interval", "1ms");
     Map<String, Object> properties = new HashMap<>(Map.of("hotshot.home", directory.toString()));
-    values.forEach(
-        (name, value) -> {
-          if (names.contains(name)) {
-            properties.put("hotshot.l1." + name, value);
-          }
-        });
+    values.forEach((name, value) -> {
+      if (names.contains(name)) {
+        properties.put("hotshot.l1." + name, value);
+      }
+    });
     var failure =
         assertThrows(BeansException.class, () -> start(properties, COUNTER, Backend.memory()));
     String text = failure + " " + failure.getMostSpecificCause();

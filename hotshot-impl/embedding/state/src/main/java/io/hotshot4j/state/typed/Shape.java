@@ -123,12 +123,8 @@ interface Shape {
     @Override
     public String schema() {
       return components.stream()
-          .map(
-              it ->
-                  "{\"name\":\""
-                      + it.accessor().getName()
-                      + "\","
-                      + it.shape().schema().substring(1))
+          .map(it ->
+              "{\"name\":\"" + it.accessor().getName() + "\"," + it.shape().schema().substring(1))
           .collect(joining(",", "{\"type\":\"record\",\"fields\":[", "]}"));
     }
   }
@@ -162,10 +158,8 @@ interface Shape {
 
     String schema(String type, Function<T, String> rest) {
       var json = new StringJoiner(",", "{\"type\":\"" + type + "\",\"cases\":[", "]}");
-      all.forEach(
-          (name, it) ->
-              json.add(
-                  "{\"name\":\"" + name + "\",\"since\":" + it.since() + rest.apply(it.value())));
+      all.forEach((name, it) ->
+          json.add("{\"name\":\"" + name + "\",\"since\":" + it.since() + rest.apply(it.value())));
       return json.toString();
     }
   }

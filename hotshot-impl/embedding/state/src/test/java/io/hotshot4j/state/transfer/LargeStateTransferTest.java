@@ -211,13 +211,12 @@ class LargeStateTransferTest {
   /** Executes about two calls a second meanwhile. */
   private void loadUntil(Callable<Boolean> condition) throws Exception {
     AtomicInteger polls = new AtomicInteger();
-    await(
-        () -> {
-          if (polls.incrementAndGet() % 10 == 0) {
-            send(running.firstKey(), "grow 0");
-          }
-          return condition.call();
-        });
+    await(() -> {
+      if (polls.incrementAndGet() % 10 == 0) {
+        send(running.firstKey(), "grow 0");
+      }
+      return condition.call();
+    });
   }
 
   private void await(Callable<Boolean> condition) throws Exception {

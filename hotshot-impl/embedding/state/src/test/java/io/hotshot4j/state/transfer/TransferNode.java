@@ -63,17 +63,15 @@ final class TransferNode {
         .genesis(Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(keys))))
         .crypto(Ed25519.suite(Ed25519.insecureKeyPair(index)))
         .storage(FileStorage.open(directory.resolve("storage")))
-        .transport(
-            local ->
-                MeshTransport.open(
-                    MeshOptions.of(local)
-                        .withHost("127.0.0.1")
-                        .withPort(ports.get(index))
-                        .withPeers(peers)
-                        .withObservers(1)))
-        .options(
-            options ->
-                options.withSnapshotEvery(Long.getLong("snapshot.every")).withRetainedBlocks(10))
+        .transport(local ->
+            MeshTransport.open(
+                MeshOptions.of(local)
+                    .withHost("127.0.0.1")
+                    .withPort(ports.get(index))
+                    .withPeers(peers)
+                    .withObservers(1)))
+        .options(options ->
+            options.withSnapshotEvery(Long.getLong("snapshot.every")).withRetainedBlocks(10))
         .requestLifetime(Duration.ofMinutes(5))
         .start();
   }

@@ -273,10 +273,8 @@ class CodecTest {
                     time.replace("1970", "-1970"),
                     time.replace("01-01", "02-30"))
                 .map(it -> form.formatted(1, it)))
-        .forEach(
-            text ->
-                assertThrows(
-                    IllegalArgumentException.class, () -> codec.decode(Bytes.ofUtf8(text))));
+        .forEach(text ->
+            assertThrows(IllegalArgumentException.class, () -> codec.decode(Bytes.ofUtf8(text))));
     assertThrows(
         IllegalArgumentException.class,
         () -> Codec.of(Instant.class).encode(Instant.EPOCH.plusNanos(1)));

@@ -19,10 +19,9 @@ public interface AvailabilityRule {
             && (custody.storesPayloads()
                 || custody
                     .certificate()
-                    .filter(
-                        certificate ->
-                            certificate.view().equals(custody.view())
-                                && certificate.certifies(custody.header()))
+                    .filter(certificate ->
+                        certificate.view().equals(custody.view())
+                            && certificate.certifies(custody.header()))
                     .isPresent());
   }
 

@@ -211,11 +211,10 @@ public final class LeafTree {
   /** Records that a block's payload is no longer held. */
   public void payloadLost(Hash leaf) {
     find(leaf)
-        .ifPresent(
-            entry -> {
-              entry.losePayload();
-              payloads.remove(kept.of(entry.block().header()));
-            });
+        .ifPresent(entry -> {
+          entry.losePayload();
+          payloads.remove(kept.of(entry.block().header()));
+        });
   }
 
   /** Returns the path from the decided block to this one. */

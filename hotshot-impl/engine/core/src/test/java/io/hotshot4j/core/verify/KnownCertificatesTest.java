@@ -91,12 +91,11 @@ class KnownCertificatesTest {
     assertEquals(1, looksAt(() -> verifier.verified(available)));
     assertEquals(
         0,
-        looksAt(
-            () -> {
-              assertAccepted(nine, nine);
-              assertEquals(five, verifier.verified(five).orElseThrow());
-              assertEquals(available, verifier.verified(available).orElseThrow());
-            }));
+        looksAt(() -> {
+          assertAccepted(nine, nine);
+          assertEquals(five, verifier.verified(five).orElseThrow());
+          assertEquals(available, verifier.verified(available).orElseThrow());
+        }));
     TimeoutCertificate ofOthers = Fixture.tc(9, five, fixture.group(9, 5, 0, 2, 3));
     assertEquals(1, looksAt(() -> assertAccepted(ofOthers, ofOthers)), "its group");
     DaCertificate byOthers = fixture.daCertificate(9, LEAF, Fixture.hash("vid"), 1, 2, 3);
@@ -186,12 +185,11 @@ class KnownCertificatesTest {
   void whatCannotBeValidIsNotLookedAt() {
     assertEquals(
         0,
-        looksAt(
-            () -> {
-              assertTrue(verifier.verified(fixture.qc(LEAF, 5, 0, 1)).isEmpty());
-              assertRefused(Fixture.tc(9, five, fixture.group(9, 5, 0, 1)), "below a quorum");
-              assertRefused(Fixture.tc(5, five, fixture.group(5, 5, 0, 1, 2)), "certified");
-            }));
+        looksAt(() -> {
+          assertTrue(verifier.verified(fixture.qc(LEAF, 5, 0, 1)).isEmpty());
+          assertRefused(Fixture.tc(9, five, fixture.group(9, 5, 0, 1)), "below a quorum");
+          assertRefused(Fixture.tc(5, five, fixture.group(5, 5, 0, 1, 2)), "certified");
+        }));
   }
 
   @Test
@@ -204,13 +202,12 @@ class KnownCertificatesTest {
     }
     assertEquals(
         0,
-        looksAt(
-            () -> {
-              assertAccepted(last, last);
-              for (int view = newest - KnownCertificates.QUORUM_VIEWS + 1; view < newest; view++) {
-                assertTrue(verifier.verified(qc(view)).isPresent());
-              }
-            }));
+        looksAt(() -> {
+          assertAccepted(last, last);
+          for (int view = newest - KnownCertificates.QUORUM_VIEWS + 1; view < newest; view++) {
+            assertTrue(verifier.verified(qc(view)).isPresent());
+          }
+        }));
     assertTrue(looksAt(() -> verifier.verified(qc(1))) > 0, "this one is forgotten");
   }
 

@@ -222,9 +222,8 @@ final class CompositionRoot {
                       states,
                       lane,
                       app.screening()
-                          .map(
-                              it ->
-                                  new PreValidationTaskRunner(it, lane, blockWorkers.executor()))));
+                          .map(it ->
+                              new PreValidationTaskRunner(it, lane, blockWorkers.executor()))));
       var setting =
           new StartupAppStateChainCheck(node, log)
               .run(height, base.startup.knownCommitment(), lane);
@@ -378,19 +377,18 @@ final class CompositionRoot {
       recovery =
           node.components()
               .recovery()
-              .map(
-                  plan ->
-                      new JointRecovery(
-                          node,
-                          plan,
-                          loop,
-                          base.guard,
-                          base.attestations,
-                          applying.change,
-                          applying.readiness,
-                          new RestoredBlockCertifier(
-                              node, loop, base.log, base.attestations, mode.scanner()),
-                          epochSwitch));
+              .map(plan ->
+                  new JointRecovery(
+                      node,
+                      plan,
+                      loop,
+                      base.guard,
+                      base.attestations,
+                      applying.change,
+                      applying.readiness,
+                      new RestoredBlockCertifier(
+                          node, loop, base.log, base.attestations, mode.scanner()),
+                      epochSwitch));
       EpochChangeMessageSink epochs = recovery.isPresent() ? recovery.get() : epochSwitch;
       verifyingInbox =
           newArrivals(node, base, mode.retrieval(), newRequests(node, base, applying), epochs);

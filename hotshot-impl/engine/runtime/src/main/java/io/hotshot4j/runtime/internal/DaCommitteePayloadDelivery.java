@@ -109,18 +109,17 @@ record DaCommitteePayloadDelivery(
 
   private void afterSync(Runnable then) {
     var nothing = new WriteBatch(Optional.empty(), List.of(), List.of());
-    loop.execute(
-        () ->
-            CompletionStages.then(
-                node.components().storage().append(nothing, Durability.SYNCED),
-                loop,
-                (done, failure) -> {
-                  if (failure != null) {
-                    node.fail(failure);
-                  } else {
-                    then.run();
-                  }
-                }));
+    loop.execute(() ->
+        CompletionStages.then(
+            node.components().storage().append(nothing, Durability.SYNCED),
+            loop,
+            (done, failure) -> {
+              if (failure != null) {
+                node.fail(failure);
+              } else {
+                then.run();
+              }
+            }));
   }
 
   /**
@@ -188,19 +187,17 @@ record DaCommitteePayloadDelivery(
   }
 
   private void askForMissing(PayloadRetrieval retrieval) {
-    applicationLane.execute(
-        () -> {
-          List<BlockHeight> heights = application.missingPayloads(PayloadRetrieval.MAX_WAITING);
-          // Requests the missing payloads. Asks the application for further heights afterwards only
-          // if the log still has the highest of these blocks: if all are pruned, it would return
-          // the same heights again.
-          request(
-              retrieval,
-              heights,
-              heights.size() >= PayloadRetrieval.MAX_WAITING
-                  && log.keeps(Collections.max(heights)));
-          pool.unseen().onMissingRequested();
-        });
+    applicationLane.execute(() -> {
+      List<BlockHeight> heights = application.missingPayloads(PayloadRetrieval.MAX_WAITING);
+      // Requests the missing payloads. Asks the application for further heights afterwards only
+      // if the log still has the highest of these blocks: if all are pruned, it would return
+      // the same heights again.
+      request(
+          retrieval,
+          heights,
+          heights.size() >= PayloadRetrieval.MAX_WAITING && log.keeps(Collections.max(heights)));
+      pool.unseen().onMissingRequested();
+    });
   }
 
   private void request(PayloadRetrieval retrieval, List<BlockHeight> heights, boolean more) {

@@ -220,20 +220,17 @@ public final class DefaultHotShotNode implements HotShotNode {
       return CompletableFuture.failedStage(
           new IllegalStateException("The node is " + lifecycle.state() + ", not RUNNING"));
     }
-    return CompletionStages.called(
-        () -> {
-          Optional<String> held = holdPoller.reason();
-          if (held.isPresent() && !isBacklog) {
-            throw new NotAdmittedException(held.get());
-          }
-          base.handover.accept(transaction, isBacklog);
-          if (!isBacklog
-              && offlineGate.isClosed()
-              && !base.pool.isOwnOrDecided(transaction.hash())) {
-            return offlineGate.postpone(transaction, () -> offer(transaction, false, submit));
-          }
-          return submit.apply(transaction);
-        });
+    return CompletionStages.called(() -> {
+      Optional<String> held = holdPoller.reason();
+      if (held.isPresent() && !isBacklog) {
+        throw new NotAdmittedException(held.get());
+      }
+      base.handover.accept(transaction, isBacklog);
+      if (!isBacklog && offlineGate.isClosed() && !base.pool.isOwnOrDecided(transaction.hash())) {
+        return offlineGate.postpone(transaction, () -> offer(transaction, false, submit));
+      }
+      return submit.apply(transaction);
+    });
   }
 
   @Override
@@ -372,12 +369,8 @@ public final class DefaultHotShotNode implements HotShotNode {
         : base.log
             .decided(height)
             .map(BlockLogReader.Decided::record)
-            .flatMap(
-                stored ->
-                    node.epochs()
-                        .parts(stored.block().leaf().epoch())
-                        .assignment()
-                        .ownShare(stored));
+            .flatMap(stored ->
+                node.epochs().parts(stored.block().leaf().epoch()).assignment().ownShare(stored));
   }
 
   @Override
@@ -445,10 +438,8 @@ public final class DefaultHotShotNode implements HotShotNode {
               .halted()
               .thenRun(
                   () -> result.completeExceptionally(new HotShotException("The node has stopped")));
-      base.applicationLane.execute(
-          () ->
-              poll(
-                  new RequestedSnapshot(base.startup.snapshots(), applying.applied.get()), result));
+      base.applicationLane.execute(() ->
+          poll(new RequestedSnapshot(base.startup.snapshots(), applying.applied.get()), result));
     }
     return result.minimalCompletionStage();
   }
@@ -462,11 +453,10 @@ public final class DefaultHotShotNode implements HotShotNode {
     }
     request.report(result);
     if (!result.isDone()) {
-      base.loop.execute(
-          () ->
-              base.loop.after(
-                  SNAPSHOT_POLL_NANOS,
-                  () -> base.applicationLane.execute(() -> poll(request, result))));
+      base.loop.execute(() ->
+          base.loop.after(
+              SNAPSHOT_POLL_NANOS,
+              () -> base.applicationLane.execute(() -> poll(request, result))));
     }
   }
 

@@ -182,10 +182,9 @@ final class EngineCoordinator implements ReplicaLoop.Handler {
     if (message instanceof RangeResponse range) {
       return range
           .proof()
-          .filter(
-              proof ->
-                  !status.decided().height().isAfter(proof.subject().height())
-                      && ViewsAbandonedByRecovery.isGivenUp(proof.childQc().view(), node, status))
+          .filter(proof ->
+              !status.decided().height().isAfter(proof.subject().height())
+                  && ViewsAbandonedByRecovery.isGivenUp(proof.childQc().view(), node, status))
           .isPresent();
     }
     Optional<ViewsAbandonedByRecovery> lost =

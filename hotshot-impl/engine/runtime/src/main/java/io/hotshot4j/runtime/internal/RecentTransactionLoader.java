@@ -84,11 +84,10 @@ final class RecentTransactionLoader {
       var unused =
           repair
               .getIfAvailable(next.height(), next.why())
-              .thenAccept(
-                  block -> {
-                    block.payload().map(effective).ifPresent(pool::remember);
-                    fetchUnreadable(repair);
-                  });
+              .thenAccept(block -> {
+                block.payload().map(effective).ifPresent(pool::remember);
+                fetchUnreadable(repair);
+              });
     }
   }
 }

@@ -46,12 +46,11 @@ class InMemoryByteLogTest {
         Run gone = kept.remove();
         queue.forgetBefore(gone.position() + gone.bytes().length());
       }
-      kept.forEach(
-          each ->
-              assertEquals(
-                  each.bytes(),
-                  queue.read(each.position(), each.bytes().length()),
-                  () -> "seed " + seed));
+      kept.forEach(each ->
+          assertEquals(
+              each.bytes(),
+              queue.read(each.position(), each.bytes().length()),
+              () -> "seed " + seed));
     }
   }
 

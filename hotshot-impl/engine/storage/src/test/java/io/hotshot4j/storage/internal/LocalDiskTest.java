@@ -125,12 +125,11 @@ class LocalDiskTest {
       Durability durability = i % 3 == 0 ? Durability.SYNCED : Durability.BUFFERED;
       storage
           .append(Batches.vote(i), durability)
-          .thenRun(
-              () -> {
-                synchronized (completed) {
-                  completed.add(number);
-                }
-              });
+          .thenRun(() -> {
+            synchronized (completed) {
+              completed.add(number);
+            }
+          });
     }
     storage.close();
     synchronized (completed) {

@@ -147,12 +147,11 @@ final class Script {
   private static int safetyView(RecoveredState state) {
     return state
         .safetyRecord()
-        .map(
-            record -> {
-              int view = Integer.parseInt(record.utf8().split(" ", -1)[1]);
-              assertEquals(safety(view), record);
-              return view;
-            })
+        .map(record -> {
+          int view = Integer.parseInt(record.utf8().split(" ", -1)[1]);
+          assertEquals(safety(view), record);
+          return view;
+        })
         .orElse(0);
   }
 }

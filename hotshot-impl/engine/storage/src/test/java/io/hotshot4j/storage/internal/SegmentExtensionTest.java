@@ -65,10 +65,8 @@ class SegmentExtensionTest {
   void largeRecordsAreWrittenOnce() throws IOException {
     List<Bytes> large = List.of(Bytes.wrap(new byte[5_000]));
     SimulatedDisk killed =
-        killedAfter(
-            i ->
-                WriteBatch.ofBlock(
-                    new WriteBatch.BlockRecord(Batches.leaf(i), new View(i), large)));
+        killedAfter(i ->
+            WriteBatch.ofBlock(new WriteBatch.BlockRecord(Batches.leaf(i), new View(i), large)));
     assertEquals(disk.content(NAME).length, killed.content(NAME).length);
   }
 

@@ -114,13 +114,12 @@ final class SimulatedDisk implements Disk {
     SimulatedDisk found = new SimulatedDisk();
     directories
         .get(kept)
-        .forEach(
-            (name, inode) -> {
-              Inode survivor = new Inode();
-              survivor.content = survivingContent(inode, loss, random);
-              survivor.durable = survivor.content.clone();
-              found.directory.put(name, survivor);
-            });
+        .forEach((name, inode) -> {
+          Inode survivor = new Inode();
+          survivor.content = survivingContent(inode, loss, random);
+          survivor.durable = survivor.content.clone();
+          found.directory.put(name, survivor);
+        });
     found.syncNames();
     return found;
   }
@@ -152,14 +151,13 @@ final class SimulatedDisk implements Disk {
    */
   synchronized SimulatedDisk withSpoiltSectors() {
     SimulatedDisk found = new SimulatedDisk();
-    directory.forEach(
-        (name, inode) -> {
-          byte[] content = inode.durable.clone();
-          for (Change change : inode.unsynced) {
-            content = change.spoilt().applyTo(content, change.bytes().length);
-          }
-          found.overwrite(name, content);
-        });
+    directory.forEach((name, inode) -> {
+      byte[] content = inode.durable.clone();
+      for (Change change : inode.unsynced) {
+        content = change.spoilt().applyTo(content, change.bytes().length);
+      }
+      found.overwrite(name, content);
+    });
     return found;
   }
 

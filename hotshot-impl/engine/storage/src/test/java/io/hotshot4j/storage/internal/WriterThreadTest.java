@@ -18,11 +18,10 @@ class WriterThreadTest {
     CountDownLatch begun = new CountDownLatch(1);
     CountDownLatch released = new CountDownLatch(1);
     WriterThread thread = new WriterThread(Duration.ofMillis(1));
-    thread.start(
-        () -> {
-          begun.countDown();
-          return awaitQuietly(released);
-        });
+    thread.start(() -> {
+      begun.countDown();
+      return awaitQuietly(released);
+    });
     thread.wake();
     begun.await();
     thread.awaitEnd();

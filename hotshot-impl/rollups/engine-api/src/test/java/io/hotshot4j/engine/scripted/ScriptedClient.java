@@ -34,12 +34,11 @@ public final class ScriptedClient implements AutoCloseable {
   private final EngineMethods engine;
   private final EthMethods eth;
   private final ExecutorService threads =
-      Executors.newCachedThreadPool(
-          task -> {
-            Thread thread = new Thread(task, "scripted-client");
-            thread.setDaemon(true);
-            return thread;
-          });
+      Executors.newCachedThreadPool(task -> {
+        Thread thread = new Thread(task, "scripted-client");
+        thread.setDaemon(true);
+        return thread;
+      });
   private final Port enginePort = new Port(threads, this::unauthorized, call -> serve(call, true));
   private final Port ethPort =
       new Port(threads, any -> Optional.empty(), call -> serve(call, false));

@@ -118,10 +118,9 @@ public class SequencerApplication implements DispersedApplication {
   public CompletionStage<BlockDraft> build(BuildContext context) {
     List<Transaction> grouped = new ArrayList<>(context.pending());
     grouped.removeIf(transaction -> !NamespacedTransaction.hasNamespace(transaction));
-    grouped.sort(
-        (one, other) ->
-            Long.compareUnsigned(
-                NamespacedTransaction.namespaceOf(one), NamespacedTransaction.namespaceOf(other)));
+    grouped.sort((one, other) ->
+        Long.compareUnsigned(
+            NamespacedTransaction.namespaceOf(one), NamespacedTransaction.namespaceOf(other)));
     Hash root = treeBelowChild(context.parent().leaf(), context.parentState()).root();
     return CompletableFuture.completedStage(new BlockDraft(Payload.of(grouped), root, Bytes.EMPTY));
   }

@@ -93,13 +93,9 @@ record MemberProcess(
     return ReplicatedState.builder(new Bank(accounts(), counts), backend)
         .home(home)
         .genesis(genesis)
-        .transport(
-            node ->
-                MeshTransport.open(
-                    MeshOptions.of(node)
-                        .withHost(HOST)
-                        .withPort(ports.get(member))
-                        .withPeers(peers)))
+        .transport(node ->
+            MeshTransport.open(
+                MeshOptions.of(node).withHost(HOST).withPort(ports.get(member)).withPeers(peers)))
         .options(defaults -> defaults.withStartMode(mode))
         .history(HISTORY_HEIGHTS, historyBytes)
         .start();

@@ -41,9 +41,8 @@ public class CertificateBenchmark extends Microbenchmark {
     verifier = freshVerifier();
     verifier.trust(certificate);
     unseen =
-        new Unseen<>(
-            view ->
-                members.certificate(members.block(members.genesis.block().leaf(), view, 1_000)));
+        new Unseen<>(view ->
+            members.certificate(members.block(members.genesis.block().leaf(), view, 1_000)));
   }
 
   private CertificateVerifier freshVerifier() {

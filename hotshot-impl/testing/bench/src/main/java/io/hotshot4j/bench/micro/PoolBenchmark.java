@@ -46,11 +46,10 @@ public class PoolBenchmark extends Microbenchmark {
             () -> 0);
     batches =
         IntStream.range(0, BATCHES)
-            .mapToObj(
-                batch ->
-                    IntStream.range(0, BATCH)
-                        .mapToObj(i -> PayloadBenchmark.transaction(batch * BATCH + i))
-                        .toList())
+            .mapToObj(batch ->
+                IntStream.range(0, BATCH)
+                    .mapToObj(i -> PayloadBenchmark.transaction(batch * BATCH + i))
+                    .toList())
             .toList();
     parent = members.genesis.block();
   }

@@ -57,10 +57,9 @@ public class WireBenchmark extends Microbenchmark {
         new Unseen<>(view -> codec.encode(members.vote(1, members.block(parent.leaf(), view, 1))));
     QuorumCertificate justify = proposal.justify();
     proposals =
-        new Unseen<>(
-            count ->
-                codec.encode(
-                    members.proposal(members.block(parent.leaf(), 2, 1_000 + count), justify)));
+        new Unseen<>(count ->
+            codec.encode(
+                members.proposal(members.block(parent.leaf(), 2, 1_000 + count), justify)));
     proposalFrame = codec.encode(proposal);
     voteFrame = codec.encode(vote);
   }

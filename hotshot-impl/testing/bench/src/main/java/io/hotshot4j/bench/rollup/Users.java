@@ -48,11 +48,8 @@ final class Users {
     ByteBuffer all = ByteBuffer.allocate(accounts * Token.ADDRESS_BYTES);
     IntStream.range(0, accounts)
         .parallel()
-        .mapToObj(
-            i ->
-                i < MAX_WALLETS
-                    ? key(i).address().bytes()
-                    : secret(i).slice(0, Token.ADDRESS_BYTES))
+        .mapToObj(i ->
+            i < MAX_WALLETS ? key(i).address().bytes() : secret(i).slice(0, Token.ADDRESS_BYTES))
         .map(Bytes::toByteArray)
         .sorted(Arrays::compareUnsigned)
         .forEachOrdered(all::put);

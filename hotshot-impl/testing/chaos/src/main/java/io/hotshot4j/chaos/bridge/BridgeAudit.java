@@ -97,9 +97,8 @@ final class BridgeAudit {
       check(owed.put(it.index(), debt) == null, "has the index of another withdrawal: %s", it);
     }
     run.answers()
-        .forEach(
-            (id, done) ->
-                check(ids.contains(id) == done, "the journal contradicts the answer to %s", id));
+        .forEach((id, done) ->
+            check(ids.contains(id) == done, "the journal contradicts the answer to %s", id));
   }
 
   private void deriveDebts() {
@@ -189,14 +188,13 @@ final class BridgeAudit {
     Effects effects = block.effects();
     expected.replaceAll((who, wei) -> wei.subtract(effects.spent().getOrDefault(who, wei(0))));
     effects.payments().forEach(it -> expected.merge(it.to(), wei(it.gwei()), BigInteger::add));
-    expected.forEach(
-        (who, wei) ->
-            check(
-                wei.equals(block.balances().get(who)),
-                "L1 block %d: the balance of %s is not %d wei",
-                block.number(),
-                who,
-                wei));
+    expected.forEach((who, wei) ->
+        check(
+            wei.equals(block.balances().get(who)),
+            "L1 block %d: the balance of %s is not %d wei",
+            block.number(),
+            who,
+            wei));
   }
 
   private static BigInteger wei(long gwei) {

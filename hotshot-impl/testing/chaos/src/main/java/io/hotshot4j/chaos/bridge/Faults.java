@@ -216,15 +216,14 @@ record Faults(BridgeDrill drill, L1Chain l1, Network network, Random random) {
 
   /** Runs an action once, when L1 has taken a transaction and the client does not know that yet. */
   private static void onNextTransaction(ProxyProvider provider, Runnable action) {
-    provider.set(
-        (request, next) -> {
-          var response = next.answer(request);
-          if (ProxyProvider.method(request).equals("eth_sendRawTransaction")
-              && response.has("result")) {
-            provider.set(ProxyProvider.Fault.NONE);
-            action.run();
-          }
-          return response;
-        });
+    provider.set((request, next) -> {
+      var response = next.answer(request);
+      if (ProxyProvider.method(request).equals("eth_sendRawTransaction")
+          && response.has("result")) {
+        provider.set(ProxyProvider.Fault.NONE);
+        action.run();
+      }
+      return response;
+    });
   }
 }

@@ -36,16 +36,15 @@ abstract class ChaosProgram implements Callable<Integer> {
     line.getCommandSpec().usageMessage().footer(footer.toArray(String[]::new));
     return line.setParameterExceptionHandler(
             (error, arguments) -> fail(line, error.getMessage() + "; see --help", 2))
-        .setExecutionExceptionHandler(
-            (failure, command, parsed) -> {
-              int status = failure instanceof IllegalArgumentException ? 2 : 1;
-              fail(line, String.valueOf(failure.getMessage()), status);
-              if (status == 1
-                  && !(failure instanceof ScenarioException || failure instanceof IOException)) {
-                failure.printStackTrace(line.getErr());
-              }
-              return status;
-            });
+        .setExecutionExceptionHandler((failure, command, parsed) -> {
+          int status = failure instanceof IllegalArgumentException ? 2 : 1;
+          fail(line, String.valueOf(failure.getMessage()), status);
+          if (status == 1
+              && !(failure instanceof ScenarioException || failure instanceof IOException)) {
+            failure.printStackTrace(line.getErr());
+          }
+          return status;
+        });
   }
 
   CommandLine line() {

@@ -34,11 +34,10 @@ record BlockTimes(
               .orElseThrow();
       Call fetch =
           calls.stream()
-              .filter(
-                  call ->
-                      call.client() == builder
-                          && call.kind() == Call.Kind.FETCH
-                          && call.start() >= build.end())
+              .filter(call ->
+                  call.client() == builder
+                      && call.kind() == Call.Kind.FETCH
+                      && call.start() >= build.end())
               .findFirst()
               .orElseThrow();
       Call execute =

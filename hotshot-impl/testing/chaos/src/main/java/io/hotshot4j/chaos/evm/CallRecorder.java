@@ -60,13 +60,12 @@ public final class CallRecorder implements AutoCloseable {
       listeners.add(listener);
       urls.add(URI.create("http://localhost:" + listener.getLocalPort() + target.getRawPath()));
       int client = urls.size();
-      spawn(
-          () -> {
-            while (!listener.isClosed()) {
-              Socket member = listener.accept();
-              spawn(() -> serve(member, client, target));
-            }
-          });
+      spawn(() -> {
+        while (!listener.isClosed()) {
+          Socket member = listener.accept();
+          spawn(() -> serve(member, client, target));
+        }
+      });
     }
     return new Clients(
         urls, clients.ethUrls(), clients.jwtSecret(), clients.genesis(), clients.fundedKey());
@@ -88,12 +87,11 @@ public final class CallRecorder implements AutoCloseable {
     try (member;
         Socket server = new Socket(target.getHost(), target.getPort())) {
       AtomicReference<Exchange> current = new AtomicReference<>(begin(client));
-      spawn(
-          () ->
-              copy(
-                  server,
-                  member,
-                  (bytes, length) -> Objects.requireNonNull(current.get()).end = Call.now()));
+      spawn(() ->
+          copy(
+              server,
+              member,
+              (bytes, length) -> Objects.requireNonNull(current.get()).end = Call.now()));
       copy(
           member,
           server,

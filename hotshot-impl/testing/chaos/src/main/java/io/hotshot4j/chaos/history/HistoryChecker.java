@@ -90,24 +90,22 @@ public final class HistoryChecker {
   }
 
   private void checkReadings(NodeChain longest) {
-    history.digests.forEach(
-        (height, digest) -> {
-          if (height > longest.height()) {
-            complaints.add("block " + height + " was read earlier and is gone");
-          } else if (!longest.digests().get(Math.toIntExact(height)).equals(digest)) {
-            complaints.add("block " + height + " was read earlier with different content");
-          }
-        });
+    history.digests.forEach((height, digest) -> {
+      if (height > longest.height()) {
+        complaints.add("block " + height + " was read earlier and is gone");
+      } else if (!longest.digests().get(Math.toIntExact(height)).equals(digest)) {
+        complaints.add("block " + height + " was read earlier with different content");
+      }
+    });
     Map<String, String> byHash = new HashMap<>();
     for (int i = 0; i < longest.blocks().size(); i++) {
       byHash.put(longest.blocks().get(i).hash(), longest.digests().get(i));
     }
-    history.digestsByHash.forEach(
-        (hash, digest) -> {
-          if (!Objects.equals(byHash.get(hash), digest)) {
-            complaints.add("block " + hash + " was read earlier and is gone or has changed");
-          }
-        });
+    history.digestsByHash.forEach((hash, digest) -> {
+      if (!Objects.equals(byHash.get(hash), digest)) {
+        complaints.add("block " + hash + " was read earlier and is gone or has changed");
+      }
+    });
   }
 
   private void checkTransactions(NodeChain chain, boolean isComplete) {
@@ -125,13 +123,12 @@ public final class HistoryChecker {
         }
       }
     }
-    history.seen.forEach(
-        (hash, place) -> {
-          if (!place.equals(places.get(hash))) {
-            String now = places.containsKey(hash) ? "is at " + places.get(hash) : "is gone";
-            complaints.add(name(hash) + " was seen decided at " + place + " and " + now);
-          }
-        });
+    history.seen.forEach((hash, place) -> {
+      if (!place.equals(places.get(hash))) {
+        String now = places.containsKey(hash) ? "is at " + places.get(hash) : "is gone";
+        complaints.add(name(hash) + " was seen decided at " + place + " and " + now);
+      }
+    });
     if (isComplete) {
       history.submitted.keySet().stream()
           .filter(hash -> !places.containsKey(hash))

@@ -212,11 +212,10 @@ final class BoundaryKills {
     long view = caught.proposal().view().value();
     return stored.stream()
         .filter(each -> each.node() == caught.leader())
-        .anyMatch(
-            each ->
-                each.proposal() == view
-                    && each.lock() == caught.proposal().justify().view().value()
-                    && (each.vote() == view || !BoundaryGate.delivers(step)));
+        .anyMatch(each ->
+            each.proposal() == view
+                && each.lock() == caught.proposal().justify().view().value()
+                && (each.vote() == view || !BoundaryGate.delivers(step)));
   }
 
   private List<Stored> inspect(List<Integer> nodes) {

@@ -63,11 +63,10 @@ final class CdnFaults {
     List<Integer> all = stages.running();
     stages.kill(all);
     Duration time =
-        Stages.timed(
-            () -> {
-              stages.bringBack(all);
-              all.forEach(stages::awaitDecision);
-            });
+        Stages.timed(() -> {
+          stages.bringBack(all);
+          all.forEach(stages::awaitDecision);
+        });
     stages.report.line(
         "kill -9 of all members: without the CDN server, all decide again after "
             + Row.seconds(time)
@@ -83,11 +82,10 @@ final class CdnFaults {
     int observer = stages.processes.add();
     long height = stages.height();
     Duration time =
-        Stages.timed(
-            () -> {
-              stages.bringBack(List.of(observer));
-              stages.awaitDecision(observer);
-            });
+        Stages.timed(() -> {
+          stages.bringBack(List.of(observer));
+          stages.awaitDecision(observer);
+        });
     stages.end(
         "a new observer at the CDN server",
         () ->

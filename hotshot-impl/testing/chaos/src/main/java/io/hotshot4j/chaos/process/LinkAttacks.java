@@ -147,23 +147,21 @@ final class LinkAttacks {
   }
 
   private void awaitNewConnections(Map<Integer, Integer> before, String what) {
-    before.forEach(
-        (node, count) ->
-            Eventually.until(
-                "node " + node + " replaces its " + what + " connection",
-                () -> trial.proxy(node).accepted() > count));
+    before.forEach((node, count) ->
+        Eventually.until(
+            "node " + node + " replaces its " + what + " connection",
+            () -> trial.proxy(node).accepted() > count));
   }
 
   private void requireFewAttempts(Map<Integer, Integer> before, long nanos) {
     long max = 10 + MAX_ATTEMPTS_PER_SECOND * nanos / 1_000_000_000L;
-    before.forEach(
-        (node, count) -> {
-          int attempts = trial.proxy(node).accepted() - count;
-          if (attempts > max) {
-            throw new ScenarioException(
-                "node " + node + " made too many connection attempts: " + attempts);
-          }
-        });
+    before.forEach((node, count) -> {
+      int attempts = trial.proxy(node).accepted() - count;
+      if (attempts > max) {
+        throw new ScenarioException(
+            "node " + node + " made too many connection attempts: " + attempts);
+      }
+    });
   }
 
   private void heal(String what, List<Integer> hit, String meanwhile) {

@@ -55,10 +55,9 @@ final class LivenessMonitor {
     // One more complete poll puts each member's current state into this period.
     Map<Integer, Long> before = new TreeMap<>();
     network.running().forEach(node -> before.put(node, find(node).polls()));
-    before.forEach(
-        (node, polls) ->
-            Eventually.until(
-                "the probe of node " + node + " polls", () -> find(node).polls() > polls + 1));
+    before.forEach((node, polls) ->
+        Eventually.until(
+            "the probe of node " + node + " polls", () -> find(node).polls() > polls + 1));
     List<ProbeResult> all = probes.values().stream().map(LivenessProbe::take).toList();
     List<ProbeResult> healthy =
         all.stream().filter(result -> !hit.contains(result.node())).toList();

@@ -44,9 +44,8 @@ record LivenessReport(
   /** Returns the attacked members' responses to {@code /readyz}. */
   List<String> answers() {
     return hit.stream()
-        .map(
-            result ->
-                "  node " + result.node() + " /readyz: " + String.join("; ", result.readiness()))
+        .map(result ->
+            "  node " + result.node() + " /readyz: " + String.join("; ", result.readiness()))
         .toList();
   }
 }

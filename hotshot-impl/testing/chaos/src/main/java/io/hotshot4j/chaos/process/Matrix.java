@@ -43,9 +43,8 @@ public final class Matrix {
 
   private void run(List<MemberAttack> oneByOne, IntPredicate isDue, long begin) {
     List<String> skipped = new ArrayList<>();
-    oneByOne.forEach(
-        each ->
-            each.obstacle().ifPresent(why -> skipped.add("skipped " + each.code() + ": " + why)));
+    oneByOne.forEach(each ->
+        each.obstacle().ifPresent(why -> skipped.add("skipped " + each.code() + ": " + why)));
     skipped.forEach(report::line);
     List<MemberAttack> possible =
         oneByOne.stream().filter(each -> each.obstacle().isEmpty()).toList();

@@ -63,12 +63,11 @@ final class MemberPaths {
   String describe(Collection<Integer> members) {
     Map<String, List<String>> pairs = among(members);
     List<String> parts = new ArrayList<>();
-    pairs.forEach(
-        (path, users) ->
-            parts.add(
-                pairs.size() == 1
-                    ? "all " + users.size() + " paths " + path
-                    : path + " " + String.join(" ", users)));
+    pairs.forEach((path, users) ->
+        parts.add(
+            pairs.size() == 1
+                ? "all " + users.size() + " paths " + path
+                : path + " " + String.join(" ", users)));
     return String.join(", ", parts);
   }
 

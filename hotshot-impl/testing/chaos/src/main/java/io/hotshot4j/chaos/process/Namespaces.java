@@ -229,10 +229,8 @@ final class Namespaces implements Hosts, AutoCloseable {
     // Each packet passes one of these. The last two are for the CDN server.
     String chains =
         Stream.of("forward", "input", "output")
-            .map(
-                hook ->
-                    "chain at_%1$s { type filter hook %1$s priority 0; %2$s}; "
-                        .formatted(hook, rules))
+            .map(hook ->
+                "chain at_%1$s { type filter hook %1$s priority 0; %2$s}; ".formatted(hook, rules))
             .collect(Collectors.joining());
     run("nft add table ip %s { %s}", table, chains);
     return () -> {

@@ -37,18 +37,14 @@ final class NonMember implements InboundHandler {
         MeshOptions.of(genesis, Ed25519.suite(Ed25519.generate()))
             .withPeers(List.of(new PeerAddress("127.0.0.1", port)));
     try (MeshTransport mesh = MeshTransport.open(options)) {
-      mesh.reportTo(
-          problem ->
-              problem
-                  .filter(why -> why.contains(REFUSAL))
-                  .ifPresent(why -> peer.wasRefused = true));
+      mesh.reportTo(problem ->
+          problem.filter(why -> why.contains(REFUSAL)).ifPresent(why -> peer.wasRefused = true));
       mesh.start(Set.of(OutboundSender.TOPIC), peer).toCompletableFuture().join();
       Duration refusal =
-          Stages.timed(
-              () ->
-                  Eventually.until(
-                      "the member answers '" + REFUSAL + "'",
-                      () -> peer.wasRefused || peer.wasAdmitted));
+          Stages.timed(() ->
+              Eventually.until(
+                  "the member answers '" + REFUSAL + "'",
+                  () -> peer.wasRefused || peer.wasAdmitted));
       Eventually.pause(time.toMillis());
       if (peer.wasAdmitted) {
         throw new ScenarioException("the member admitted a key that is not a member's");

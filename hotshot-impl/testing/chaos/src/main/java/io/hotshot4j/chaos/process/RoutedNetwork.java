@@ -65,14 +65,13 @@ final class RoutedNetwork {
     return await(
         limit,
         () -> {
-          waiting.removeIf(
-              node -> {
-                if (!accepted.containsKey(node)) {
-                  stages.load.submitOnce(node, 0).ifPresent(each -> accepted.put(node, each));
-                }
-                Submission own = accepted.get(node);
-                return own != null && own.isDecided(stages.processes.api(node));
-              });
+          waiting.removeIf(node -> {
+            if (!accepted.containsKey(node)) {
+              stages.load.submitOnce(node, 0).ifPresent(each -> accepted.put(node, each));
+            }
+            Submission own = accepted.get(node);
+            return own != null && own.isDecided(stages.processes.api(node));
+          });
           return waiting.isEmpty();
         },
         () -> stage + ": nodes " + waiting + " have not decided their transactions");

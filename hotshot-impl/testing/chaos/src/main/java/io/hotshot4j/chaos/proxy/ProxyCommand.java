@@ -69,14 +69,13 @@ public final class ProxyCommand {
   private record Target(List<Direction> directions, Optional<Integer> connection) {
     Consumer<ChaosProxy> change(UnaryOperator<Conditions> how) {
       return proxy ->
-          directions.forEach(
-              direction -> {
-                Conditions next = how.apply(proxy.conditions(direction));
-                if (connection.isEmpty()) {
-                  proxy.conditions(direction, next);
-                }
-                chosen(proxy).forEach(one -> one.conditions(direction, next));
-              });
+          directions.forEach(direction -> {
+            Conditions next = how.apply(proxy.conditions(direction));
+            if (connection.isEmpty()) {
+              proxy.conditions(direction, next);
+            }
+            chosen(proxy).forEach(one -> one.conditions(direction, next));
+          });
     }
 
     Consumer<ChaosProxy> cut(boolean reset) {

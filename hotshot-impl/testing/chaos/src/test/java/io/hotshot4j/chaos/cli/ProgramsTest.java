@@ -51,12 +51,11 @@ class ProgramsTest {
             "kills --steps=due,late", "'late', not one of submitted, due",
             "replace --da-committee=5", "--da-committee is 5",
             "replace --rate=0", "--rate is 0")
-        .forEach(
-            (arguments, message) -> {
-              Run run = Run.of(MemberChangesProgram.commandLine(), arguments.split(" "));
-              assertEquals(2, run.code(), run.text());
-              assertTrue(run.text().contains(message), run.text());
-            });
+        .forEach((arguments, message) -> {
+          Run run = Run.of(MemberChangesProgram.commandLine(), arguments.split(" "));
+          assertEquals(2, run.code(), run.text());
+          assertTrue(run.text().contains(message), run.text());
+        });
   }
 
   @Test
@@ -71,13 +70,11 @@ class ProgramsTest {
             List.of("flood", "--from=" + empty), "no other scenario takes it",
             List.of("upgrade", "--from=" + empty), "is not a built checkout",
             List.of("links", "--longest-pause=0"), "--longest-pause is 0")
-        .forEach(
-            (arguments, message) -> {
-              Run run =
-                  Run.of(TransportFaultsProgram.commandLine(), arguments.toArray(String[]::new));
-              assertEquals(2, run.code(), run.text());
-              assertTrue(run.text().contains(message), run.text());
-            });
+        .forEach((arguments, message) -> {
+          Run run = Run.of(TransportFaultsProgram.commandLine(), arguments.toArray(String[]::new));
+          assertEquals(2, run.code(), run.text());
+          assertTrue(run.text().contains(message), run.text());
+        });
   }
 
   @Test

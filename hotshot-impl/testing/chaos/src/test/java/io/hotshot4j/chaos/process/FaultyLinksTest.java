@@ -40,11 +40,10 @@ class FaultyLinksTest {
   @Test
   @Order(1)
   void n08_delayJitterAndABottleneck() {
-    launch.links(
-        links -> {
-          links.delay(Duration.ofMillis(20), Duration.ofMillis(30));
-          links.throttle(4_000);
-        });
+    launch.links(links -> {
+      links.delay(Duration.ofMillis(20), Duration.ofMillis(30));
+      links.throttle(4_000);
+    });
   }
 
   /** What stalls comes through late, what is cut is lost: both for one, for two, for all. */
@@ -52,13 +51,12 @@ class FaultyLinksTest {
   @Order(2)
   void n05_stallsAndCuts() {
     // HS-23: half of the nodes lose the relay.
-    launch.links(
-        links -> {
-          links.stall(1);
-          links.stall(2);
-          links.cut(2, false);
-          links.cut(2, true);
-        });
+    launch.links(links -> {
+      links.stall(1);
+      links.stall(2);
+      links.cut(2, false);
+      links.cut(2, true);
+    });
   }
 
   /** N-05: as a partition into halves. */
@@ -71,32 +69,29 @@ class FaultyLinksTest {
   @Test
   @Order(4)
   void n06_oneDirectionIsLost() {
-    launch.links(
-        links -> {
-          links.oneWay(Direction.TO_SERVER);
-          links.oneWay(Direction.TO_CLIENT);
-        });
+    launch.links(links -> {
+      links.oneWay(Direction.TO_SERVER);
+      links.oneWay(Direction.TO_CLIENT);
+    });
   }
 
   @Test
   @Order(5)
   void n10_refusedConnectionsAndAReconnectStorm() {
-    launch.links(
-        links -> {
-          links.acceptThenClose();
-          links.storm(Duration.ofMillis(200), Duration.ofSeconds(2));
-        });
+    launch.links(links -> {
+      links.acceptThenClose();
+      links.storm(Duration.ofMillis(200), Duration.ofSeconds(2));
+    });
   }
 
   @Test
   @Order(6)
   void n11_theCdnServerIsKilledAndRestarted() {
     // HS-23.
-    launch.step(
-        attacks -> {
-          attacks.killCdn();
-          attacks.reviveCdn();
-        });
+    launch.step(attacks -> {
+      attacks.killCdn();
+      attacks.reviveCdn();
+    });
   }
 
   @Test

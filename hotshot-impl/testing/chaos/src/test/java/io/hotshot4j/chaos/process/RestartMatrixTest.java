@@ -57,9 +57,8 @@ class RestartMatrixTest {
   void c15_anyNumberIsKilledAndRestarted() {
     // S-1, S-5, S-9, S-11, S-15, S-19; T-14.
     assertEquals(List.of(1, 2, 3, 4), Attacks.counts(MEMBERS));
-    launch.step(
-        attacks ->
-            Matrix.sample("killed", 1, Attacks.counts(MEMBERS)).forEach(attacks::killAndRestart));
+    launch.step(attacks ->
+        Matrix.sample("killed", 1, Attacks.counts(MEMBERS)).forEach(attacks::killAndRestart));
   }
 
   /**
@@ -70,15 +69,14 @@ class RestartMatrixTest {
   @Order(2)
   void c15_anyNumberIsKilledAndRestartedWhileOneAndTheCdnServerAreDead() {
     // HS-23.
-    launch.step(
-        attacks -> {
-          attacks.killCdn();
-          attacks.killForEver(1);
-          Matrix.sample("killed beside a dead member", 1, List.of(1, 2, 3))
-              .forEach(attacks::killAndRestart);
-          attacks.revive();
-          attacks.reviveCdn();
-        });
+    launch.step(attacks -> {
+      attacks.killCdn();
+      attacks.killForEver(1);
+      Matrix.sample("killed beside a dead member", 1, List.of(1, 2, 3))
+          .forEach(attacks::killAndRestart);
+      attacks.revive();
+      attacks.reviveCdn();
+    });
   }
 
   @Test
@@ -134,16 +132,15 @@ class RestartMatrixTest {
   @Test
   @Order(10)
   void c13_aSecondProcessOnAStateDirectoryIsRefused() {
-    launch.step(
-        attacks -> {
-          ProcessNetwork network = launch.trial().processes;
-          try (Program second = network.other("second", network.state(2)).program()) {
-            second.start();
-            assertEquals(1, second.awaitEnd());
-            assertTrue(second.log().contains("is in use by another sequencer"), second.log());
-          }
-          launch.trial().awaitProgress("after a second process was refused");
-        });
+    launch.step(attacks -> {
+      ProcessNetwork network = launch.trial().processes;
+      try (Program second = network.other("second", network.state(2)).program()) {
+        second.start();
+        assertEquals(1, second.awaitEnd());
+        assertTrue(second.log().contains("is in use by another sequencer"), second.log());
+      }
+      launch.trial().awaitProgress("after a second process was refused");
+    });
   }
 
   /**
@@ -158,24 +155,22 @@ class RestartMatrixTest {
     ProcessNetwork network = launch.trial().processes;
     Path state = Files.createDirectory(network.directory().resolve("copy-of-3"));
     Files.copy(network.state(3).resolve("key.pem"), state.resolve("key.pem"));
-    launch.step(
-        attacks -> {
-          Trial trial = launch.trial();
-          try (Program copy = network.other("copy", state).program()) {
-            copy.start();
-            Eventually.until(
-                "the copy is told why it waits", () -> copy.log().contains("this key is in use"));
-            trial.awaitProgress("with a copy of a key");
-            assertTrue(network.api(3).isReady());
-            attacks.kill(List.of(3));
-            Eventually.until(
-                "the copy signs", () -> copy.log().contains("signs again in views above"));
-            trial.awaitProgress("with the copy in its place");
-          }
-          network.configure(3, List.of("--rejoin"));
-          trial.launch(List.of(3));
-          network.awaitReady(3);
-          trial.awaitProgress("with the owner of the key back");
-        });
+    launch.step(attacks -> {
+      Trial trial = launch.trial();
+      try (Program copy = network.other("copy", state).program()) {
+        copy.start();
+        Eventually.until(
+            "the copy is told why it waits", () -> copy.log().contains("this key is in use"));
+        trial.awaitProgress("with a copy of a key");
+        assertTrue(network.api(3).isReady());
+        attacks.kill(List.of(3));
+        Eventually.until("the copy signs", () -> copy.log().contains("signs again in views above"));
+        trial.awaitProgress("with the copy in its place");
+      }
+      network.configure(3, List.of("--rejoin"));
+      trial.launch(List.of(3));
+      network.awaitReady(3);
+      trial.awaitProgress("with the owner of the key back");
+    });
   }
 }

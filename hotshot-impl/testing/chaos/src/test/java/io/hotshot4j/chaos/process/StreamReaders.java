@@ -110,13 +110,12 @@ final class StreamReaders implements AutoCloseable {
       http.newWebSocketBuilder()
           .connectTimeout(CONNECT)
           .buildAsync(uri, begun)
-          .whenComplete(
-              (socket, failure) -> {
-                if (failure != null) {
-                  // The node does not run at the moment; some other does.
-                  ended(begun);
-                }
-              });
+          .whenComplete((socket, failure) -> {
+            if (failure != null) {
+              // The node does not run at the moment; some other does.
+              ended(begun);
+            }
+          });
     }
 
     /** Whether a message of a visit is to be read on. */

@@ -43,15 +43,13 @@ class ProxyCommandTest {
             "cut gently", "'gently' is not 'reset'",
             "to-server", "a command is missing",
             "lives 1s now", "'now' is not 'reset'")
-        .forEach(
-            (line, message) -> {
-              String said =
-                  String.valueOf(
-                      assertThrows(
-                              IllegalArgumentException.class, () -> ProxyCommand.parse(line), line)
-                          .getMessage());
-              assertTrue(said.contains(message), said);
-            });
+        .forEach((line, message) -> {
+          String said =
+              String.valueOf(
+                  assertThrows(IllegalArgumentException.class, () -> ProxyCommand.parse(line), line)
+                      .getMessage());
+          assertTrue(said.contains(message), said);
+        });
   }
 
   @Test

@@ -143,14 +143,13 @@ public final class StorageFuzz {
   private static void checkPast(RecoveredState state) {
     state
         .safetyRecord()
-        .ifPresent(
-            record -> {
-              boolean known = false;
-              for (int vote = 1; vote <= VOTES; vote++) {
-                known |= record.equals(safety(vote));
-              }
-              require(known, "a safety record that was never written: " + record);
-            });
+        .ifPresent(record -> {
+          boolean known = false;
+          for (int vote = 1; vote <= VOTES; vote++) {
+            known |= record.equals(safety(vote));
+          }
+          require(known, "a safety record that was never written: " + record);
+        });
     for (Bytes block : state.undecided()) {
       boolean known = false;
       for (int vote = 1; vote <= VOTES; vote++) {

@@ -142,10 +142,9 @@ class CheckedApplication extends ForwardingApplication implements DurableApplica
   private Optional<String> objection(
       String method, Transaction transaction, Function<Transaction, Optional<String>> question) {
     Optional<String> answer = call(method, member.height(), () -> question.apply(transaction));
-    answer.ifPresent(
-        reason ->
-            history.objections.putIfAbsent(
-                transaction, new Seen<>(member.index(), new Objection(member.highest(), reason))));
+    answer.ifPresent(reason ->
+        history.objections.putIfAbsent(
+            transaction, new Seen<>(member.index(), new Objection(member.highest(), reason))));
     return answer;
   }
 

@@ -168,13 +168,12 @@ public final class RollupSimulation {
     List<Result> results =
         seeds
             .toRun()
-            .mapToObj(
-                seed ->
-                    RollupRun.play(
-                        seed,
-                        new Settings(),
-                        log,
-                        replay.formatted(seed, ApplicationSimulation.SEED_PROPERTY)))
+            .mapToObj(seed ->
+                RollupRun.play(
+                    seed,
+                    new Settings(),
+                    log,
+                    replay.formatted(seed, ApplicationSimulation.SEED_PROPERTY)))
             .map(run -> new Result(run.seed(), run.counts(), run.trace()))
             .toList();
     List<String> seen = results.stream().flatMap(it -> it.counts().keySet().stream()).toList();

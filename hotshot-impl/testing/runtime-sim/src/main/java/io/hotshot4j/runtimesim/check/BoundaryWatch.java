@@ -100,10 +100,9 @@ public final class BoundaryWatch {
     history
         .objectionTo(ended.membership, end)
         .or(() -> history.add(end))
-        .ifPresent(
-            why -> {
-              throw new Violation(NAME, "node " + node + " accepted the " + end + ": " + why);
-            });
+        .ifPresent(why -> {
+          throw new Violation(NAME, "node " + node + " accepted the " + end + ": " + why);
+        });
     ended.certificates.onBelieved(end.certificate());
     if (history.latest().epoch().value() > epochs.size()) {
       epochs.add(new EpochWatch(history.latest(), keys, quorums));

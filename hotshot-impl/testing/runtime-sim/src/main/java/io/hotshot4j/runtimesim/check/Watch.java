@@ -183,10 +183,9 @@ public final class Watch {
       return false;
     }
     return record(node, platter)
-        .filter(
-            record ->
-                record.lastTimeoutView().isAfter(record.floor())
-                    || record.lastVote().filter(v -> v.view().isAfter(record.floor())).isPresent())
+        .filter(record ->
+            record.lastTimeoutView().isAfter(record.floor())
+                || record.lastVote().filter(v -> v.view().isAfter(record.floor())).isPresent())
         .isPresent();
   }
 

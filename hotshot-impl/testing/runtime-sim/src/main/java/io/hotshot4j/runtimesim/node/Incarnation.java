@@ -279,10 +279,9 @@ public final class Incarnation
     if (killed || statement.epoch().compareTo(Epoch.FIRST) < 0) {
       return; // A receipt for payloads is of no epoch.
     }
-    universe.log(
-        () ->
-            "%d signs %s of epoch %s, view %s"
-                .formatted(host.index, statement.type(), statement.epoch(), statement.view()));
+    universe.log(() ->
+        "%d signs %s of epoch %s, view %s"
+            .formatted(host.index, statement.type(), statement.epoch(), statement.view()));
     if (world.watch().boundary().crosses(host.index, statement)) {
       host.onBoundary();
     }
@@ -467,12 +466,11 @@ public final class Incarnation
       var unused =
           node()
               .submitForReceipt(transaction)
-              .whenComplete(
-                  (receipt, failure) -> {
-                    if (failure != null || receipt.result() == SubmitResult.POOL_FULL) {
-                      delivery.onEvicted(blamed);
-                    }
-                  });
+              .whenComplete((receipt, failure) -> {
+                if (failure != null || receipt.result() == SubmitResult.POOL_FULL) {
+                  delivery.onEvicted(blamed);
+                }
+              });
     }
   }
 
@@ -484,11 +482,10 @@ public final class Incarnation
     submitted.put(transaction.hash(), transaction);
     var unused =
         up.submit(transaction)
-            .thenAccept(
-                result -> {
-                  if (result == SubmitResult.ACCEPTED && !killed) {
-                    world.watch().delivery().onAccepted(host.index, transaction);
-                  }
-                });
+            .thenAccept(result -> {
+              if (result == SubmitResult.ACCEPTED && !killed) {
+                world.watch().delivery().onAccepted(host.index, transaction);
+              }
+            });
   }
 }

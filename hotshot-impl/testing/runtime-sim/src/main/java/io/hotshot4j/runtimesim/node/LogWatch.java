@@ -81,13 +81,12 @@ final class LogWatch extends ForwardingStorage {
     if (!host.world.watch().isTampered(host.index)) {
       host.world
           .universe()
-          .guard(
-              () -> {
-                HeldBlocks had = HeldBlocks.in(before);
-                HeldBlocks has = HeldBlocks.in(after);
-                long kept = has.last() < had.last() ? had.last() + 1 : has.first();
-                check("deletes a file", had, kept, host.database.height());
-              });
+          .guard(() -> {
+            HeldBlocks had = HeldBlocks.in(before);
+            HeldBlocks has = HeldBlocks.in(after);
+            long kept = has.last() < had.last() ? had.last() + 1 : has.first();
+            check("deletes a file", had, kept, host.database.height());
+          });
     }
   }
 

@@ -163,9 +163,8 @@ public final class Succession {
     if (members.size() == 1) {
       members.add(new Member(keys.get((faulty + 1) % keys.size()), 1));
     }
-    members.replaceAll(
-        each ->
-            each.key().equals(keys.get(faulty)) ? each : new Member(each.key(), each.stake() + 1));
+    members.replaceAll(each ->
+        each.key().equals(keys.get(faulty)) ? each : new Member(each.key(), each.stake() + 1));
     return tolerating(members);
   }
 

@@ -74,10 +74,8 @@ final class L1Machine implements BlockArchive {
     var unused =
         started
             .termination()
-            .thenAccept(
-                end ->
-                    world.universe.found(
-                        "L1", "node " + index + " stopped", end.cause().orElse(null)));
+            .thenAccept(end ->
+                world.universe.found("L1", "node " + index + " stopped", end.cause().orElse(null)));
   }
 
   /** Returns the real application, whose drafts pass through the simulation. */
@@ -97,10 +95,8 @@ final class L1Machine implements BlockArchive {
               Object result = method.invoke(real, arguments);
               return method.getName().equals("build")
                   ? ((CompletionStage<?>) result)
-                      .thenApply(
-                          draft ->
-                              world.proposed(
-                                  index, (BuildContext) arguments[0], (BlockDraft) draft))
+                      .thenApply(draft ->
+                          world.proposed(index, (BuildContext) arguments[0], (BlockDraft) draft))
                   : result;
             });
   }

@@ -89,11 +89,10 @@ class L1SimulationTest {
     assertTrue(entry.signatures().size() >= 3, "I1");
     entry
         .signatures()
-        .forEach(
-            (member, signature) ->
-                assertTrue(
-                    Ed25519.verifier().verify(committee.member(member).key(), statement, signature),
-                    "I1"));
+        .forEach((member, signature) ->
+            assertTrue(
+                Ed25519.verifier().verify(committee.member(member).key(), statement, signature),
+                "I1"));
   }
 
   private static void checkCopies(DecidedBlock block, L1Batch batch) {

@@ -89,11 +89,10 @@ class StateMachineSimulationTest {
     assertBreaks(
         Rule.PROGRESS,
         "",
-        ApplicationSimulation.ofStateMachine(
-            (state, transaction, block) -> {
-              state.charge(WorkLimits.DEFAULT.perCall());
-              return Outcome.done(0L);
-            }));
+        ApplicationSimulation.ofStateMachine((state, transaction, block) -> {
+          state.charge(WorkLimits.DEFAULT.perCall());
+          return Outcome.done(0L);
+        }));
   }
 
   @Test
@@ -114,11 +113,10 @@ class StateMachineSimulationTest {
     assertBreaks(
         Rule.DETERMINISM,
         "the block with state",
-        ApplicationSimulation.ofStateMachine(
-            (state, transaction, block) -> {
-              state.putLong("id", dice.number());
-              return Outcome.done("ok");
-            }));
+        ApplicationSimulation.ofStateMachine((state, transaction, block) -> {
+          state.putLong("id", dice.number());
+          return Outcome.done("ok");
+        }));
   }
 
   @Test
@@ -127,9 +125,8 @@ class StateMachineSimulationTest {
     assertBreaks(
         Rule.DETERMINISM,
         "Reply[00, text, [",
-        ApplicationSimulation.ofStateMachine(
-            (state, transaction, block) ->
-                Outcome.done(new Reply(new byte[1], "text", Optional.of(dice.number())))));
+        ApplicationSimulation.ofStateMachine((state, transaction, block) ->
+            Outcome.done(new Reply(new byte[1], "text", Optional.of(dice.number())))));
   }
 
   @Test
@@ -156,9 +153,8 @@ class StateMachineSimulationTest {
     assertBreaks(
         Rule.PROGRESS,
         "NumberFormatException",
-        ApplicationSimulation.ofStateMachine(
-            (state, transaction, block) ->
-                Outcome.done(Long.parseLong(transaction.bytes().utf8()))));
+        ApplicationSimulation.ofStateMachine((state, transaction, block) ->
+            Outcome.done(Long.parseLong(transaction.bytes().utf8()))));
   }
 
   @Test
@@ -166,10 +162,9 @@ class StateMachineSimulationTest {
     assertBreaks(
         Rule.NO_FAILURE,
         "StackOverflowError",
-        ApplicationSimulation.ofStateMachine(
-            (state, transaction, block) -> {
-              throw new StackOverflowError();
-            }));
+        ApplicationSimulation.ofStateMachine((state, transaction, block) -> {
+          throw new StackOverflowError();
+        }));
   }
 
   @Test
@@ -237,11 +232,10 @@ class StateMachineSimulationTest {
           public void beginBlock(Store state, BlockInfo block) {
             block
                 .missedLeaders()
-                .forEach(
-                    leader -> {
-                      named.add(leader.index());
-                      state.add("missed/" + leader.index(), 1);
-                    });
+                .forEach(leader -> {
+                  named.add(leader.index());
+                  state.add("missed/" + leader.index(), 1);
+                });
           }
         };
     var results =

@@ -163,10 +163,9 @@ final class Audit {
               && tree.rootBelow(at).map(oracle.rootBelow(at)::equals).orElse(mayLack)
               && (at == until
                   || tree.path(at, until)
-                      .map(
-                          it ->
-                              MerklePath.root(BlockTree.leafHash(oracle.entry(at)), at, until, it)
-                                  .equals(root))
+                      .map(it ->
+                          MerklePath.root(BlockTree.leafHash(oracle.entry(at)), at, until, it)
+                              .equals(root))
                       .orElse(mayLack)),
           "D1",
           () -> "the tree of " + site + " is wrong at height " + at);

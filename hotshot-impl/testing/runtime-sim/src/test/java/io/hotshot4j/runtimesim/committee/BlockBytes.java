@@ -267,16 +267,14 @@ public final class BlockBytes {
   /** Returns the mean over the measured blocks and the members with a role, in KiB. */
   double mean(Role role, Function<Round, long[]> bytes) {
     return measured()
-            .flatMapToLong(
-                round ->
-                    IntStream.range(0, keys.size())
-                        .filter(
-                            i ->
-                                role
-                                    == (i == round.leader()
-                                        ? Role.LEADER
-                                        : i < daCommittee ? Role.DA_MEMBER : Role.ORDINARY))
-                        .mapToLong(i -> bytes.apply(round)[i]))
+            .flatMapToLong(round ->
+                IntStream.range(0, keys.size())
+                    .filter(i ->
+                        role
+                            == (i == round.leader()
+                                ? Role.LEADER
+                                : i < daCommittee ? Role.DA_MEMBER : Role.ORDINARY))
+                    .mapToLong(i -> bytes.apply(round)[i]))
             .average()
             .orElseThrow()
         / 1024;

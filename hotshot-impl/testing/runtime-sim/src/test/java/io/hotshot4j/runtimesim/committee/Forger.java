@@ -179,13 +179,11 @@ final class Forger {
         it -> leader.inject(it.key().toPeerId(), it.isFaulty ? original : forged.proposal()));
     Statement stored = Statement.daVote(epoch.domain(), epoch.epoch(), view, payload, vid);
 
-    faulty.forEach(
-        (index, site) -> {
-          if (epoch.daCommittee().contains(index)) {
-            broadcast(
-                site, new DaVote(view, epoch.epoch(), payload, vid, index, site.sign(stored)));
-          }
-        });
+    faulty.forEach((index, site) -> {
+      if (epoch.daCommittee().contains(index)) {
+        broadcast(site, new DaVote(view, epoch.epoch(), payload, vid, index, site.sign(stored)));
+      }
+    });
   }
 
   /**
@@ -193,16 +191,13 @@ final class Forger {
    */
   boolean voteInstead(Vote original, Site voter) {
     Optional<Forged> forged = byOriginal.getOrDefault(original.leaf(), Optional.empty());
-    forged.ifPresent(
-        it -> {
-          Hash leaf = it.proposal().block().commitment();
-          Signature signature =
-              voter.sign(
-                  Statement.vote(it.epoch().domain(), original.epoch(), original.view(), leaf));
-          broadcast(
-              voter,
-              new Vote(original.view(), original.epoch(), leaf, original.signer(), signature));
-        });
+    forged.ifPresent(it -> {
+      Hash leaf = it.proposal().block().commitment();
+      Signature signature =
+          voter.sign(Statement.vote(it.epoch().domain(), original.epoch(), original.view(), leaf));
+      broadcast(
+          voter, new Vote(original.view(), original.epoch(), leaf, original.signer(), signature));
+    });
     return forged.isPresent();
   }
 

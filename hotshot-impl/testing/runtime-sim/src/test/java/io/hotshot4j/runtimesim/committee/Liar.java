@@ -112,33 +112,31 @@ final class Liar extends Tap {
       world
           .oracle
           .block(Frames.height(frame))
-          .ifPresent(
-              block -> {
-                FinalizedState state = falseState(block);
-                if (!state.equals(world.oracle.state(state.height()))) {
-                  world.count(Event.FALSE_STATE);
-                  inner.send(
-                      from,
-                      Frames.about(frame, Frames.SIGNED)
-                          .raw(site.sign(state).encoded())
-                          .toBytes()
-                          .toFrame());
-                }
-              });
+          .ifPresent(block -> {
+            FinalizedState state = falseState(block);
+            if (!state.equals(world.oracle.state(state.height()))) {
+              world.count(Event.FALSE_STATE);
+              inner.send(
+                  from,
+                  Frames.about(frame, Frames.SIGNED)
+                      .raw(site.sign(state).encoded())
+                      .toBytes()
+                      .toFrame());
+            }
+          });
     } else if (kind == Frames.STUCK) {
       world
           .oracle
           .block(Frames.height(frame) + 1)
-          .ifPresent(
-              block -> {
-                world.count(Event.FALSE_TREE);
-                inner.send(
-                    from,
-                    Frames.about(frame, Frames.PAST)
-                        .raw(falseTree(block).encoded())
-                        .toBytes()
-                        .toFrame());
-              });
+          .ifPresent(block -> {
+            world.count(Event.FALSE_TREE);
+            inner.send(
+                from,
+                Frames.about(frame, Frames.PAST)
+                    .raw(falseTree(block).encoded())
+                    .toBytes()
+                    .toFrame());
+          });
     } else if (message instanceof SnapshotRequest request && site.isRunning()) {
       assertDoesNotThrow(() -> offerFalseSnapshot(from, request));
     } else if (message instanceof BlockRequest request && request.withPayload()) {

@@ -79,12 +79,11 @@ final class Site implements NodeExtension {
     node = host.start(boot -> assemble(boot, mode));
     node.orElseThrow()
         .ended()
-        .whenComplete(
-            (nothing, failure) -> {
-              if (failure != null && host.isUp()) {
-                world.universe.found("failed node", this + ": " + failure, failure);
-              }
-            });
+        .whenComplete((nothing, failure) -> {
+          if (failure != null && host.isUp()) {
+            world.universe.found("failed node", this + ": " + failure, failure);
+          }
+        });
   }
 
   private Node assemble(SimHost.Boot boot, StartMode mode) {
@@ -98,12 +97,11 @@ final class Site implements NodeExtension {
             .key(host.key())
             .genesis(world.genesis)
             .application(run -> new ForgettingSequencer(archive).ignoreHeaderData())
-            .options(
-                it ->
-                    it.withStartMode(mode)
-                        .withTiming(world.timing)
-                        .withSnapshotEvery(world.snapshotEvery)
-                        .withRetainedBlocks(world.retained))
+            .options(it ->
+                it.withStartMode(mode)
+                    .withTiming(world.timing)
+                    .withSnapshotEvery(world.snapshotEvery)
+                    .withRetainedBlocks(world.retained))
             .engine(it -> it.protocolVersion(world.version).commitVotes(world.hasCommitVotes))
             .with(this)
             .with(members)

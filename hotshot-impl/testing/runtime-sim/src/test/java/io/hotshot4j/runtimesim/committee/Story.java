@@ -167,10 +167,9 @@ final class Story {
     Site site =
         dice.pick(
             world.honest().stream()
-                .filter(
-                    it ->
-                        oracle.latest().committee().indexOf(it.key()).stream()
-                            .noneMatch(oracle.latest().daCommittee()::contains))
+                .filter(it ->
+                    oracle.latest().committee().indexOf(it.key()).stream()
+                        .noneMatch(oracle.latest().daCommittee()::contains))
                 .toList());
     if (world.newcomer().isRunning()) {
       long end = world.time.nanoTime() + SNAPSHOT_HOLD.toNanos();
@@ -185,9 +184,8 @@ final class Story {
         () ->
             !site.tree().first().equals(first)
                 || world.honest().stream()
-                    .allMatch(
-                        it ->
-                            it.equals(site) || !it.isMember() || it.hasPruned(site.tree().size())));
+                    .allMatch(it ->
+                        it.equals(site) || !it.isMember() || it.hasPruned(site.tree().size())));
     world.log(site + " gets payloads again");
     site.isStarved = false;
     world.isSigningFalsely = true;
@@ -215,10 +213,9 @@ final class Story {
         "settlement (D1)",
         () ->
             world.settled().stream()
-                .anyMatch(
-                    it ->
-                        it.height() > Math.max(calm, oracle.lastVoid())
-                            && it.nextEpoch() == oracle.latest().epoch().value()));
+                .anyMatch(it ->
+                    it.height() > Math.max(calm, oracle.lastVoid())
+                        && it.nextEpoch() == oracle.latest().epoch().value()));
     world.count(Event.VOID_BLOCK_SETTLED);
     Site asked = dice.pick(world.honest());
     long proven = Math.max(oracle.lastVoid(), asked.tree().first().orElseThrow());

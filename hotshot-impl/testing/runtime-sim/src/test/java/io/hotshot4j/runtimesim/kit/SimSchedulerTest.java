@@ -30,11 +30,10 @@ class SimSchedulerTest {
     return assertThrows(
             Violation.class,
             () ->
-                run(
-                    time -> {
-                      body.run(time);
-                      time.sleep(ofSeconds(1));
-                    }))
+                run(time -> {
+                  body.run(time);
+                  time.sleep(ofSeconds(1));
+                }))
         .checker();
   }
 
@@ -49,66 +48,62 @@ class SimSchedulerTest {
 
   @Test
   void tasksWakeInOrderUnlessTheyAreStoppedPausedOrKilled() {
-    run(
-        time -> {
-          SimScheduler paused = time.process("paused");
-          SimScheduler killed = time.process("killed");
-          paused.start("a", () -> sleep(time, 2));
-          killed.start("b", () -> sleep(time, 2));
-          killed.after(ofSeconds(2), () -> seen.add("timer"));
-          time.start("c", () -> sleep(time, 3));
-          var stopped = time.start("d", () -> sleep(time, 2));
-          sleep(time, 1);
-          paused.pause(ofSeconds(4));
-          killed.kill(() -> {});
-          stopped.stop();
-          assertThrows(
-              TimeoutException.class, () -> time.await(new CompletableFuture<>(), ofSeconds(9)));
-        });
+    run(time -> {
+      SimScheduler paused = time.process("paused");
+      SimScheduler killed = time.process("killed");
+      paused.start("a", () -> sleep(time, 2));
+      killed.start("b", () -> sleep(time, 2));
+      killed.after(ofSeconds(2), () -> seen.add("timer"));
+      time.start("c", () -> sleep(time, 3));
+      var stopped = time.start("d", () -> sleep(time, 2));
+      sleep(time, 1);
+      paused.pause(ofSeconds(4));
+      killed.kill(() -> {});
+      stopped.stop();
+      assertThrows(
+          TimeoutException.class, () -> time.await(new CompletableFuture<>(), ofSeconds(9)));
+    });
     assertEquals(List.of("woke at 1", "interrupted", "woke at 3", "woke at 5"), seen);
   }
 
   @Test
   void aWaitInAProcessEndsWithIt() {
-    run(
-        time -> {
-          SimScheduler other = time.process("other");
-          time.after(ofSeconds(1), () -> other.kill(() -> {}));
-          assertThrows(SimScheduler.Gone.class, () -> other.join(new CompletableFuture<>()));
-          assertEquals(ofSeconds(1).toNanos(), time.nanoTime());
-        });
+    run(time -> {
+      SimScheduler other = time.process("other");
+      time.after(ofSeconds(1), () -> other.kill(() -> {}));
+      assertThrows(SimScheduler.Gone.class, () -> other.join(new CompletableFuture<>()));
+      assertEquals(ofSeconds(1).toNanos(), time.nanoTime());
+    });
   }
 
   @Test
   void aMutexIsReentrantAndExcludesOthersWhileItsHolderWaits() {
-    run(
-        time -> {
-          Mutex mutex = new Mutex(time);
-          time.start("second", () -> mutex.run(() -> sleep(time, 1)));
-          mutex.run(() -> mutex.run(() -> sleep(time, 5)));
-          time.sleep(ofSeconds(9));
-        });
+    run(time -> {
+      Mutex mutex = new Mutex(time);
+      time.start("second", () -> mutex.run(() -> sleep(time, 1)));
+      mutex.run(() -> mutex.run(() -> sleep(time, 5)));
+      time.sleep(ofSeconds(9));
+    });
     assertEquals(List.of("woke at 5", "woke at 6"), seen);
   }
 
   @Test
   void roundsShareOneThreadAndNoThreadOutlivesTheRun() {
     List<Thread> threads = new ArrayList<>();
-    run(
-        time -> {
-          for (int i = 0; i < 5; i++) {
-            time.repeat(
-                "rounds",
-                () -> {
-                  threads.add(Thread.currentThread());
-                  return ofSeconds(1);
-                });
-          }
-          time.sleep(ofSeconds(9));
-          assertEquals(1, threads.stream().distinct().count());
-          time.start("blocked", () -> sleep(time, 100));
-          time.sleep(ofSeconds(9));
-        });
+    run(time -> {
+      for (int i = 0; i < 5; i++) {
+        time.repeat(
+            "rounds",
+            () -> {
+              threads.add(Thread.currentThread());
+              return ofSeconds(1);
+            });
+      }
+      time.sleep(ofSeconds(9));
+      assertEquals(1, threads.stream().distinct().count());
+      time.start("blocked", () -> sleep(time, 100));
+      time.sleep(ofSeconds(9));
+    });
     assertFalse(threads.stream().anyMatch(Thread::isAlive));
     assertEquals(List.of(), seen);
   }
@@ -118,17 +113,13 @@ class SimSchedulerTest {
     assertEquals("exception", finding(time -> time.start("task", () -> seen.remove(0))));
     assertEquals(
         "exception",
-        finding(
-            time ->
-                new RepeatingTaskThread(
-                        time, "worker", () -> Duration.parse("?"), any -> ofSeconds(1))
-                    .start()));
+        finding(time ->
+            new RepeatingTaskThread(time, "worker", () -> Duration.parse("?"), any -> ofSeconds(1))
+                .start()));
     assertEquals(
         "thread",
-        finding(
-            time ->
-                CompletableFuture.runAsync(time::nanoTime, task -> new Thread(task).start())
-                    .join()));
+        finding(time ->
+            CompletableFuture.runAsync(time::nanoTime, task -> new Thread(task).start()).join()));
     assertEquals("deadlock", finding(time -> time.join(new CompletableFuture<>())));
     assertEquals("livelock", finding(time -> time.repeat("spin", () -> Duration.ZERO)));
   }

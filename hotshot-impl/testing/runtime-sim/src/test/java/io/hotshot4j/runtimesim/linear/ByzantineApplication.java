@@ -74,20 +74,18 @@ final class ByzantineApplication extends ForwardingApplication {
     // If the library lacked a check, it would take the request and compute a state that passes.
     return build(context, stamp, with(pending, bad))
         .exceptionallyCompose(refused -> build(context, stamp, pending))
-        .thenApply(
-            draft -> {
-              Payload payload = Payload.of(with(draft.payload().transactions(), bad));
-              Hash state =
-                  tactic == Event.FALSE_STATE
-                      ? Sha256.hash(Bytes.ofLong(dice.number()))
-                      : draft.stateCommitment();
-              Hash parent = context.parent().commitment();
-              attacks.drafts.put(
-                  new Attacks.Draft(
-                      parent, context.view(), stamp.timestampMillis(), payload, state),
-                  tactic);
-              return new BlockDraft(payload, state, draft.header());
-            });
+        .thenApply(draft -> {
+          Payload payload = Payload.of(with(draft.payload().transactions(), bad));
+          Hash state =
+              tactic == Event.FALSE_STATE
+                  ? Sha256.hash(Bytes.ofLong(dice.number()))
+                  : draft.stateCommitment();
+          Hash parent = context.parent().commitment();
+          attacks.drafts.put(
+              new Attacks.Draft(parent, context.view(), stamp.timestampMillis(), payload, state),
+              tactic);
+          return new BlockDraft(payload, state, draft.header());
+        });
   }
 
   private CompletionStage<BlockDraft> build(

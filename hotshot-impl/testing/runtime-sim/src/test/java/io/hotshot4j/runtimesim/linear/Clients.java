@@ -104,11 +104,8 @@ final class Clients {
     int slot = dice.below(keys.length);
     long inDoubt =
         history.stream()
-            .filter(
-                each ->
-                    each.key == keys[slot]
-                        && each.kind != Kind.READ
-                        && each.status == Status.IN_DOUBT)
+            .filter(each ->
+                each.key == keys[slot] && each.kind != Kind.READ && each.status == Status.IN_DOUBT)
             .count();
     if (inDoubt >= MAX_IN_DOUBT) {
       keys[slot] = nextKey++;
@@ -226,26 +223,21 @@ final class Clients {
     // A separate event, because a future would swallow what the checks throw.
     server
         .call(call)
-        .whenComplete(
-            (value, failure) ->
-                universe.time.after(
-                    0,
-                    () -> {
-                      server.log(
-                          () ->
-                              "answers "
-                                  + operation
-                                  + " with "
-                                  + (failure == null ? value : failure));
-                      if (failure == null) {
-                        onValue.accept(value);
-                      } else {
-                        onFailure(
-                            operation,
-                            failure instanceof CompletionException ? failure.getCause() : failure,
-                            backend);
-                      }
-                    }));
+        .whenComplete((value, failure) ->
+            universe.time.after(
+                0,
+                () -> {
+                  server.log(() ->
+                      "answers " + operation + " with " + (failure == null ? value : failure));
+                  if (failure == null) {
+                    onValue.accept(value);
+                  } else {
+                    onFailure(
+                        operation,
+                        failure instanceof CompletionException ? failure.getCause() : failure,
+                        backend);
+                  }
+                }));
   }
 
   private void onFailure(Operation operation, @Nullable Throwable failure, FaultyBackend backend) {
@@ -300,10 +292,8 @@ final class Clients {
         IntStream.range(0, nextKey).mapToObj(key -> begin(Kind.READ, key)).toList();
     Function<StateView, Map<Operation, Long>> query =
         state -> {
-          reads.forEach(
-              read ->
-                  read.answer(
-                      clock++, Status.DONE, OptionalLong.of(Registers.value(state, read.key))));
+          reads.forEach(read ->
+              read.answer(clock++, Status.DONE, OptionalLong.of(Registers.value(state, read.key))));
           Map<Operation, Long> runs = new LinkedHashMap<>();
           history.stream()
               .filter(each -> each.kind != Kind.READ)

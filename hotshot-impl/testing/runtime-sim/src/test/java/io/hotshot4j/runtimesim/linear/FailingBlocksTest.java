@@ -161,12 +161,11 @@ class FailingBlocksTest extends TimedNetwork {
     }
     requireServedWithin(boundMillis() + 15_000);
     pass(35_000);
-    disputed.forEach(
-        each ->
-            assertTrue(
-                each.handle((none, failure) -> failure.getMessage())
-                    .getNow("")
-                    .contains("not deterministic")));
+    disputed.forEach(each ->
+        assertTrue(
+            each.handle((none, failure) -> failure.getMessage())
+                .getNow("")
+                .contains("not deterministic")));
   }
 
   @ParameterizedTest

@@ -32,12 +32,11 @@ class OverloadTest extends TimedNetwork {
       wallet = clients.equals("wallets") ? newWallet(5 + (int) sequence) : wallet;
       var unused =
           (clients.equals("nodes") ? call(i % entries, CALL) : callAsWallet(i % entries, CALL))
-              .whenComplete(
-                  (done, failure) ->
-                      answers.merge(
-                          failure == null ? "done" : ((RequestException) failure).reason().name(),
-                          1,
-                          Integer::sum));
+              .whenComplete((done, failure) ->
+                  answers.merge(
+                      failure == null ? "done" : ((RequestException) failure).reason().name(),
+                      1,
+                      Integer::sum));
       pass(1_000 / perSecond);
     }
   }

@@ -196,13 +196,12 @@ final class LoadNode implements InvocationHandler {
       time.spend(nanos);
     }
     var committed = workload.commitBlocks ? time.call(() -> applied) : time.after(nanos, applied);
-    committed.thenRun(
-        () -> {
-          if (!isKilled) {
-            counter.committedHeight = block.height().value();
-            counter.committedNonces |= workload.hasNonces ? Nonces.of(block.transactions()) : 0;
-          }
-        });
+    committed.thenRun(() -> {
+      if (!isKilled) {
+        counter.committedHeight = block.height().value();
+        counter.committedNonces |= workload.hasNonces ? Nonces.of(block.transactions()) : 0;
+      }
+    });
     return committed;
   }
 

@@ -125,15 +125,14 @@ class SlowApplicationTest extends LoadScenario {
   void anOwnPoolSendsNoMoreOverSlowLinksThanTheEnginesPool() {
     List<Long> sent =
         List.of(Kind.OWN_POOL, Kind.CUSTOM_BUILD).stream()
-            .map(
-                kind -> {
-                  workload.kind = kind;
-                  start();
-                  IntStream.range(0, 4).forEach(i -> network().net.setBandwidth(i, 1_250_000));
-                  IntStream.range(0, 800).forEach(any -> network().submit(0, "good", 0, 10_000));
-                  requireDecidedWithin(300_000);
-                  return IntStream.range(0, 4).mapToLong(network().net::sentBytes).sum();
-                })
+            .map(kind -> {
+              workload.kind = kind;
+              start();
+              IntStream.range(0, 4).forEach(i -> network().net.setBandwidth(i, 1_250_000));
+              IntStream.range(0, 800).forEach(any -> network().submit(0, "good", 0, 10_000));
+              requireDecidedWithin(300_000);
+              return IntStream.range(0, 4).mapToLong(network().net::sentBytes).sum();
+            })
             .toList();
 
     System.out.println("bytes with an own pool, and with the engine's: " + sent);

@@ -81,12 +81,11 @@ final class SweepClients {
     }
     node.engine()
         .submit(transaction)
-        .whenComplete(
-            (result, failure) -> {
-              if (failure != null || result == SubmitResult.POOL_FULL) {
-                retry(transaction);
-              }
-            });
+        .whenComplete((result, failure) -> {
+          if (failure != null || result == SubmitResult.POOL_FULL) {
+            retry(transaction);
+          }
+        });
   }
 
   private void retry(Transaction transaction) {

@@ -65,10 +65,8 @@ final class CommitAttacks extends Attacker {
                 .anyMatch(next -> next.protocolVersion() > membership.protocolVersion());
     this.members =
         world.members(membership).stream()
-            .filter(
-                node ->
-                    active
-                        && (world.isScripted(node.index) || world.role(node.index) == Role.TRAITOR))
+            .filter(node ->
+                active && (world.isScripted(node.index) || world.role(node.index) == Role.TRAITOR))
             .toList();
   }
 
@@ -162,16 +160,15 @@ final class CommitAttacks extends Attacker {
   private void offerProofs(SimNode victim, long from) {
     QuorumCertificate votes = knowledge.highestQcBelow(Long.MAX_VALUE);
     offer(FaultKind.SWAPPED_PROOF_FORM, victim, range(from, votes, Leaf::commitment));
-    commits.ifPresent(
-        certificate -> {
-          offer(FaultKind.PRIVATE_COMMIT_PROOF, victim, range(from, certificate, Leaf::commitment));
-          offer(
-              FaultKind.SWAPPED_PROOF_FORM,
-              victim,
-              dice.chance(0.5)
-                  ? range(from, certificate, Leaf::parent)
-                  : Optional.of(new Certificates(certificate, Optional.empty())));
-        });
+    commits.ifPresent(certificate -> {
+      offer(FaultKind.PRIVATE_COMMIT_PROOF, victim, range(from, certificate, Leaf::commitment));
+      offer(
+          FaultKind.SWAPPED_PROOF_FORM,
+          victim,
+          dice.chance(0.5)
+              ? range(from, certificate, Leaf::parent)
+              : Optional.of(new Certificates(certificate, Optional.empty())));
+    });
   }
 
   private void offer(FaultKind kind, SimNode victim, Optional<Message> message) {

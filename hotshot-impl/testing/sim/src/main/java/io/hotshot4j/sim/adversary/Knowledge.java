@@ -192,16 +192,15 @@ final class Knowledge {
           .put(timeout.signer(), timeout.signature());
     }
     List<TimeoutCertificate.Group> proven = new ArrayList<>();
-    groups.forEach(
-        (high, signatures) ->
-            proven.add(
-                new TimeoutCertificate.Group(
-                    high,
-                    signers(signatures),
-                    world.crypto.assemble(
-                        membership.committee(),
-                        ascending.get(0).statement(membership.domain()),
-                        signatures))));
+    groups.forEach((high, signatures) ->
+        proven.add(
+            new TimeoutCertificate.Group(
+                high,
+                signers(signatures),
+                world.crypto.assemble(
+                    membership.committee(),
+                    ascending.get(0).statement(membership.domain()),
+                    signatures))));
     return new TimeoutCertificate(
         view, membership.epoch(), proven, ascending.get(ascending.size() - 1).highQc());
   }

@@ -54,9 +54,8 @@ final class Poison {
       case 2 -> blocks.set(at, new RangeResponse.Entry(blocks.get(at).block(), OTHER_PAYLOAD));
       case 3 ->
           proof =
-              proof.map(
-                  sound ->
-                      new CommitProof(sound.path(), sound.child(), flipped(sound.childQc(), dice)));
+              proof.map(sound ->
+                  new CommitProof(sound.path(), sound.child(), flipped(sound.childQc(), dice)));
       default -> blocks.add(blocks.get(at));
     }
     return new RangeResponse(

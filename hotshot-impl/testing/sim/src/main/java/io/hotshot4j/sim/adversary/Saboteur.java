@@ -125,11 +125,10 @@ final class Saboteur extends Attacker {
       case 5 -> List.of(proposal(member, old.block(qc.leaf()).orElseThrow(), qc, after));
       default ->
           old.timeouts(failed).stream()
-              .<Message>map(
-                  real ->
-                      dice.chance(0.5)
-                          ? real
-                          : timeout(real.view(), real.signer(), root, real.signature()))
+              .<Message>map(real ->
+                  dice.chance(0.5)
+                      ? real
+                      : timeout(real.view(), real.signer(), root, real.signature()))
               .toList();
     };
   }

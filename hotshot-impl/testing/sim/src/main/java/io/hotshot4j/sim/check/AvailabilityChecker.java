@@ -98,10 +98,9 @@ public final class AvailabilityChecker {
   void onDaVote(int member, DurableState disk, UnsignedDaVote vote) {
     boolean held =
         disk.kept().stream()
-            .anyMatch(
-                kept ->
-                    kept.payload().merkleRoot().equals(vote.payload())
-                        && vid.disperse(kept.payload()).equals(vote.vid()));
+            .anyMatch(kept ->
+                kept.payload().merkleRoot().equals(vote.payload())
+                    && vid.disperse(kept.payload()).equals(vote.vid()));
     Violation.unless(
         held && daCommittee.contains(member),
         NAME,

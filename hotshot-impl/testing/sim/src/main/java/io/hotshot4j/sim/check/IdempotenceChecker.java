@@ -59,11 +59,10 @@ public final class IdempotenceChecker {
   private static boolean isNewsNow(Message message, List<Effect> first) {
     return message instanceof BlockResponse response
         && first.stream()
-            .anyMatch(
-                effect ->
-                    effect instanceof Effect.Send send
-                        && send.message() instanceof BlockRequest request
-                        && request.leaf().equals(response.block().commitment()));
+            .anyMatch(effect ->
+                effect instanceof Effect.Send send
+                    && send.message() instanceof BlockRequest request
+                    && request.leaf().equals(response.block().commitment()));
   }
 
   /** How many messages were delivered again for this. */

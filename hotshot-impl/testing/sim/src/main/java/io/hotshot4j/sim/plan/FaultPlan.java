@@ -87,12 +87,11 @@ public final class FaultPlan {
   @Override
   public String toString() {
     StringBuilder text = new StringBuilder();
-    intensities.forEach(
-        (kind, intensity) -> {
-          if (intensity > 0) {
-            text.append(String.format(" %s=%.2f", kind, intensity));
-          }
-        });
+    intensities.forEach((kind, intensity) -> {
+      if (intensity > 0) {
+        text.append(String.format(" %s=%.2f", kind, intensity));
+      }
+    });
     return text.toString().strip();
   }
 }

@@ -65,13 +65,12 @@ public record Restriction(Set<FaultKind> off, Map<FaultKind, Set<Long>> kept) {
   public String toString() {
     TreeSet<String> words = new TreeSet<>();
     off.forEach(kind -> words.add("-" + kind));
-    kept.forEach(
-        (kind, ordinals) ->
-            words.add(
-                kind
-                    + "="
-                    + String.join(
-                        ";", new TreeSet<>(ordinals).stream().map(String::valueOf).toList())));
+    kept.forEach((kind, ordinals) ->
+        words.add(
+            kind
+                + "="
+                + String.join(
+                    ";", new TreeSet<>(ordinals).stream().map(String::valueOf).toList())));
     return String.join(",", words);
   }
 

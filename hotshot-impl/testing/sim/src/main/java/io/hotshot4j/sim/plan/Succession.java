@@ -179,10 +179,9 @@ final class Succession {
   public String toString() {
     return terms.stream()
         .skip(1)
-        .map(
-            term ->
-                ", then members %s with stakes %s and version %d after %d blocks"
-                    .formatted(term.nodes(), term.stakes(), term.version(), term.dueAfter()))
+        .map(term ->
+            ", then members %s with stakes %s and version %d after %d blocks"
+                .formatted(term.nodes(), term.stakes(), term.version(), term.dueAfter()))
         .collect(Collectors.joining());
   }
 }

@@ -95,10 +95,9 @@ final class BlockWork {
         || world.nodes(next.committee()).stream()
             .filter(
                 each -> !world.byzantine.get(each.index) && !world.scenario.doomed.get(each.index))
-            .allMatch(
-                each ->
-                    each.epoch.compareTo(handover.membership().epoch()) >= 0
-                        && !each.disk.isRecordLost()
-                        && view.isAfter(each.disk.durableRecord().floor()));
+            .allMatch(each ->
+                each.epoch.compareTo(handover.membership().epoch()) >= 0
+                    && !each.disk.isRecordLost()
+                    && view.isAfter(each.disk.durableRecord().floor()));
   }
 }

@@ -163,9 +163,8 @@ final class Handover {
         (mutant == Mutant.ASKS_ONLY_FORMER_MEMBERS ? membership : epochs.latest()).committee();
     epochs
         .end(membership.epoch())
-        .ifPresent(
-            end ->
-                incarnation.call(end, (replica, now) -> replica.onEnd(now, end, latest, present)));
+        .ifPresent(end ->
+            incarnation.call(end, (replica, now) -> replica.onEnd(now, end, latest, present)));
   }
 
   /** Tells the replica whom the application names, once its decided state makes a change due. */

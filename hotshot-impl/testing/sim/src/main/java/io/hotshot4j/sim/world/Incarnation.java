@@ -188,20 +188,19 @@ public final class Incarnation implements Effect.Visitor {
 
   /** An input is void once its replica is replaced, unless it is about the peers or the pool. */
   private void step(Replica target, Input input) {
-    whenAwake(
-        () -> {
-          if (input instanceof Input.PeerChanged changed) {
-            handover.onPeer(changed);
-            stepNow(input);
-          } else if (input instanceof Input.Started) {
-            handover.passEnd();
-            stepNow(input);
-            handover.name();
-            handover.announce();
-          } else if (target.equals(replica) || input instanceof Input.PoolChanged) {
-            stepNow(input);
-          }
-        });
+    whenAwake(() -> {
+      if (input instanceof Input.PeerChanged changed) {
+        handover.onPeer(changed);
+        stepNow(input);
+      } else if (input instanceof Input.Started) {
+        handover.passEnd();
+        stepNow(input);
+        handover.name();
+        handover.announce();
+      } else if (target.equals(replica) || input instanceof Input.PoolChanged) {
+        stepNow(input);
+      }
+    });
   }
 
   private void stepNow(Input input) {

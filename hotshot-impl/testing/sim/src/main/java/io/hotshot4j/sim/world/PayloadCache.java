@@ -91,11 +91,9 @@ final class PayloadCache {
       return Payload.EMPTY;
     }
     return find(block.header().payloadCommitment())
-        .orElseThrow(
-            () ->
-                new Violation(
-                    "I-12 payloads",
-                    "node " + node.index + " never received the payload of " + block));
+        .orElseThrow(() ->
+            new Violation(
+                "I-12 payloads", "node " + node.index + " never received the payload of " + block));
   }
 
   /** The payload with a commitment, if it is in memory. */

@@ -128,14 +128,13 @@ final class CdnStartupGate implements CdnClientListener {
    * the operator forces to rejoin; both wait for the transport's start.
    */
   private Transport startingAfter(CompletionStage<?> signal, Transport transport) {
-    signal.whenComplete(
-        (any, failure) -> {
-          if (failure == null) {
-            answered.complete(null);
-          } else {
-            answered.completeExceptionally(failure);
-          }
-        });
+    signal.whenComplete((any, failure) -> {
+      if (failure == null) {
+        answered.complete(null);
+      } else {
+        answered.completeExceptionally(failure);
+      }
+    });
     return new ForwardingTransport(transport) {
       @Override
       public CompletionStage<Void> start(Set<Topic> topics, InboundHandler handler) {

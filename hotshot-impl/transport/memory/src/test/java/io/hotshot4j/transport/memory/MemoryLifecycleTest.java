@@ -94,11 +94,10 @@ class MemoryLifecycleTest {
       assertTrue(inside.await(Inbox.DEADLINE_SECONDS, TimeUnit.SECONDS));
       AtomicBoolean returnedEarly = new AtomicBoolean();
       Thread closer =
-          new Thread(
-              () -> {
-                b.close();
-                returnedEarly.set(finished.get() == 0);
-              });
+          new Thread(() -> {
+            b.close();
+            returnedEarly.set(finished.get() == 0);
+          });
       closer.start();
       // Whether close has begun shows in b's being gone.
       long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(Inbox.DEADLINE_SECONDS);

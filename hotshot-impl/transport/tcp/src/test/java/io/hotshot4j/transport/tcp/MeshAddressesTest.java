@@ -102,10 +102,8 @@ class MeshAddressesTest {
       assertTrue(moved.address().port() != taken.getLocalPort());
       Inbox.of(moved);
       List<Endpoint> now = List.of(moved.address().endpoint());
-      inbox.await(
-          () ->
-              records(directory.resolve("0")).stream()
-                  .anyMatch(each -> each.endpoints().equals(now)));
+      inbox.await(() ->
+          records(directory.resolve("0")).stream().anyMatch(each -> each.endpoints().equals(now)));
     }
     network.close();
   }

@@ -87,15 +87,14 @@ final class RawPeer implements AutoCloseable {
   /** So that a slow test is not taken for a dead peer. */
   private void pingSoon() {
     CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS)
-        .execute(
-            () -> {
-              try {
-                send(MeshWireFormat.PING, Bytes.EMPTY);
-                pingSoon();
-              } catch (IOException e) {
-                // The connection has ended.
-              }
-            });
+        .execute(() -> {
+          try {
+            send(MeshWireFormat.PING, Bytes.EMPTY);
+            pingSoon();
+          } catch (IOException e) {
+            // The connection has ended.
+          }
+        });
   }
 
   void send(int type, Bytes body) throws IOException {

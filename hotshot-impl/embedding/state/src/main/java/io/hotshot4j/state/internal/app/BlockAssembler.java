@@ -187,9 +187,8 @@ final class BlockAssembler<R> {
       this.bytesLeft =
           entry
               .map(L1EntryCodec::encode)
-              .map(
-                  it ->
-                      (long) context.maxPayloadBytes() - Integer.BYTES - Payload.encodedLength(it))
+              .map(it ->
+                  (long) context.maxPayloadBytes() - Integer.BYTES - Payload.encodedLength(it))
               .orElse(Long.MAX_VALUE);
       long nanosLeft = context.timeLeft().toNanos();
       // Set the deadline only now, so that a slow beginBlock or L1 message handler does not use up

@@ -102,10 +102,9 @@ public final class L1EntrySelector {
   private Optional<String> missingQuorum() {
     return openConsents().stream()
         .findFirst()
-        .map(
-            index ->
-                "this member has consented to failing a message, and proposes none until it restarts or "
-                    + remedy(index.toString()));
+        .map(index ->
+            "this member has consented to failing a message, and proposes none until it restarts or "
+                + remedy(index.toString()));
   }
 
   /**

@@ -250,10 +250,9 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker, 
         // a half-migrated state.
         if (!ExecutionVersions.of(state.trie()).isMigrating()) {
           return calls.stream()
-              .map(
-                  call ->
-                      ReadOnlyStateView.check(
-                          machine, state.trie(), state.height(), call, client, reads, recipients))
+              .map(call ->
+                  ReadOnlyStateView.check(
+                      machine, state.trie(), state.height(), call, client, reads, recipients))
               .toList();
         }
       }

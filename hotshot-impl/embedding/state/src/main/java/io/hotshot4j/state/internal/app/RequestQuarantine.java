@@ -165,12 +165,11 @@ final class RequestQuarantine {
         groups.computeIfAbsent(group, first -> new ArrayList<>()).add(request);
       }
     }
-    groups.forEach(
-        (group, requests) -> {
-          if (group.isTrial()) {
-            requests.sort(Comparator.comparingInt(each -> history(each.id()).failuresAlone));
-          }
-        });
+    groups.forEach((group, requests) -> {
+      if (group.isTrial()) {
+        requests.sort(Comparator.comparingInt(each -> history(each.id()).failuresAlone));
+      }
+    });
     return groups.entrySet().stream()
         .sorted(Comparator.comparingLong(each -> lastTurnOfLane[each.getKey().lane().ordinal()]))
         .toList();

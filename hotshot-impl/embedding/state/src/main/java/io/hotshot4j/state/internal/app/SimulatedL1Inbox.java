@@ -69,9 +69,8 @@ public final class SimulatedL1Inbox implements L1Source {
     for (Signer signer : signers) {
       committee
           .indexOf(signer.publicKey())
-          .ifPresent(
-              member ->
-                  signatures.put(member, signer.sign(statement).toCompletableFuture().join()));
+          .ifPresent(member ->
+              signatures.put(member, signer.sign(statement).toCompletableFuture().join()));
     }
     return new L1Entry(batch, signatures);
   }

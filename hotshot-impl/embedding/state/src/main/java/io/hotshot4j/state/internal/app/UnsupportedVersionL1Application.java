@@ -77,14 +77,13 @@ public final class UnsupportedVersionL1Application extends ForwardingApplication
     }
     return state
         .onDecide(block)
-        .exceptionallyCompose(
-            failure -> {
-              if (FutureFailures.cause(failure) instanceof UnsupportedVersionFailure why) {
-                report(why);
-                return CompletableFuture.completedStage(null);
-              }
-              return CompletableFuture.failedStage(failure);
-            });
+        .exceptionallyCompose(failure -> {
+          if (FutureFailures.cause(failure) instanceof UnsupportedVersionFailure why) {
+            report(why);
+            return CompletableFuture.completedStage(null);
+          }
+          return CompletableFuture.failedStage(failure);
+        });
   }
 
   @Override

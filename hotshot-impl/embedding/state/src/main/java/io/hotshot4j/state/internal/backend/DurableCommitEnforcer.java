@@ -66,12 +66,11 @@ final class DurableCommitEnforcer {
     String flush = SqlTables.value(connection, "PRAGMA fullfsync");
     // Roll back and begin again around each change of PRAGMA synchronous: it cannot change in a
     // transaction, and without autocommit the driver always has one open.
-    lease.atEnd(
-        () -> {
-          SqlTables.execute(connection, List.of("ROLLBACK", "PRAGMA synchronous = " + level));
-          copyToMainFile(connection);
-          SqlTables.execute(connection, List.of("PRAGMA fullfsync = " + flush, "BEGIN"));
-        });
+    lease.atEnd(() -> {
+      SqlTables.execute(connection, List.of("ROLLBACK", "PRAGMA synchronous = " + level));
+      copyToMainFile(connection);
+      SqlTables.execute(connection, List.of("PRAGMA fullfsync = " + flush, "BEGIN"));
+    });
     SqlTables.execute(
         connection,
         List.of("ROLLBACK", "PRAGMA synchronous = EXTRA", "PRAGMA fullfsync = ON", "BEGIN"));

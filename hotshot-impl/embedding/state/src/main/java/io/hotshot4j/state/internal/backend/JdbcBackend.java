@@ -116,28 +116,27 @@ public final class JdbcBackend implements StateBackend {
 
   private boolean write(Update update, boolean syncs) throws IOException {
     AtomicBoolean mayHaveCommitted = new AtomicBoolean();
-    return transact(
-        loan -> {
-          Connection connection = loan.connection();
-          SqlDialect dialect = loan.dialect();
-          boolean isDurable = syncs && DurableCommitEnforcer.request(loan, prefix);
-          dialect.beforeWrite(connection);
-          // Compare and swap the row that identifies the latest state. If an earlier attempt is
-          // still committing, its lock on that row makes this wait for the outcome.
-          if (tables.swapHead(connection, update)) {
-            tables.remove(connection, update.removed(), dialect.rowsPerDelete);
-            tables.add(connection, dialect, update.added());
-            mayHaveCommitted.set(true);
-            return isDurable;
-          }
-          SqlTables.Row found = tables.head(connection);
-          if (!mayHaveCommitted.get() || !found.head().equals(Optional.of(update.head()))) {
-            throw conflict(found);
-          }
-          // An earlier attempt has committed. It is not known to be durable, since it may be
-          // visible before it is replicated.
-          return false;
-        });
+    return transact(loan -> {
+      Connection connection = loan.connection();
+      SqlDialect dialect = loan.dialect();
+      boolean isDurable = syncs && DurableCommitEnforcer.request(loan, prefix);
+      dialect.beforeWrite(connection);
+      // Compare and swap the row that identifies the latest state. If an earlier attempt is
+      // still committing, its lock on that row makes this wait for the outcome.
+      if (tables.swapHead(connection, update)) {
+        tables.remove(connection, update.removed(), dialect.rowsPerDelete);
+        tables.add(connection, dialect, update.added());
+        mayHaveCommitted.set(true);
+        return isDurable;
+      }
+      SqlTables.Row found = tables.head(connection);
+      if (!mayHaveCommitted.get() || !found.head().equals(Optional.of(update.head()))) {
+        throw conflict(found);
+      }
+      // An earlier attempt has committed. It is not known to be durable, since it may be
+      // visible before it is replicated.
+      return false;
+    });
   }
 
   private static IOException conflict(SqlTables.Row found) {

@@ -139,11 +139,10 @@ final class JdbcConnections {
       String product = database.getDatabaseProductName();
       dialect =
           SqlDialect.named(product)
-              .orElseThrow(
-                  () ->
-                      new IOException(
-                          product
-                              + " is not supported. Use SQLite, H2 or PostgreSQL, or implement StateBackend"));
+              .orElseThrow(() ->
+                  new IOException(
+                      product
+                          + " is not supported. Use SQLite, H2 or PostgreSQL, or implement StateBackend"));
       name = JdbcUrls.display(Objects.requireNonNullElse(database.getURL(), product));
       int connections = dialect.connections(connection);
       identified = dialect;

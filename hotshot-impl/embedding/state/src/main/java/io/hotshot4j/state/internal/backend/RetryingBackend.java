@@ -97,45 +97,42 @@ public final class RetryingBackend implements StateBackend {
 
   @Override
   public Optional<Bytes> head() throws IOException {
-    return call(
-        () ->
-            withHead(
-                () -> {
-                  Optional<Bytes> found = backend.head();
-                  if (!hasRead) {
-                    hasRead = true;
-                    known = found;
-                    reach(found);
-                    if (!shared.hasOpened && found.isPresent()) {
-                      // Tolerate one write beyond the state just found: the last write of the node
-                      // that used this backend before may still complete after its close().
-                      shared.reached.accumulateAndGet(revision(found) + 1, Math::max);
-                    }
-                  }
-                  return found;
-                }));
+    return call(() ->
+        withHead(() -> {
+          Optional<Bytes> found = backend.head();
+          if (!hasRead) {
+            hasRead = true;
+            known = found;
+            reach(found);
+            if (!shared.hasOpened && found.isPresent()) {
+              // Tolerate one write beyond the state just found: the last write of the node
+              // that used this backend before may still complete after its close().
+              shared.reached.accumulateAndGet(revision(found) + 1, Math::max);
+            }
+          }
+          return found;
+        }));
   }
 
   @Override
   public Map<Long, Bytes> read(List<Long> ids) throws IOException {
-    return call(
-        () -> {
-          Map<Long, Bytes> found;
-          try {
-            found = backend.read(ids);
-          } catch (IOException e) {
-            if (run.timeoutNanos() > 0) {
-              checkHead(); // The tables may be gone.
-            }
-            throw e;
-          }
-          if (found.size() < ids.size() && found.size() < Set.copyOf(ids).size()) {
-            // Check whether the backend has lost recent writes, as in a failover. Only if it has
-            // not does a missing record mean damage.
-            checkHead();
-          }
-          return found;
-        });
+    return call(() -> {
+      Map<Long, Bytes> found;
+      try {
+        found = backend.read(ids);
+      } catch (IOException e) {
+        if (run.timeoutNanos() > 0) {
+          checkHead(); // The tables may be gone.
+        }
+        throw e;
+      }
+      if (found.size() < ids.size() && found.size() < Set.copyOf(ids).size()) {
+        // Check whether the backend has lost recent writes, as in a failover. Only if it has
+        // not does a missing record mean damage.
+        checkHead();
+      }
+      return found;
+    });
   }
 
   /**
@@ -203,25 +200,24 @@ public final class RetryingBackend implements StateBackend {
    * the backend has lost updates.
    */
   private Optional<Bytes> requireOwnHead() throws IOException {
-    return withHead(
-        () -> {
-          Optional<Bytes> found = backend.head();
-          if (found.equals(known) || found.isPresent() && found.equals(inDoubt)) {
-            return found;
-          }
-          // A revision beyond this node's last write means another writer, so fail permanently. A
-          // standby database that catches up also moves forward, but never that far.
-          if (revision(found) > shared.reached.get()) {
-            throw new NonRetryableException(
-                "its head is not the one that this node last saw, nor an earlier one. If another node"
-                    + " uses these tables, give each its own database or table prefix");
-          }
-          if (waits && !isObsolete && !run.isOver()) {
-            isObsolete = true;
-            restart.run();
-          }
-          throw obsolete();
-        });
+    return withHead(() -> {
+      Optional<Bytes> found = backend.head();
+      if (found.equals(known) || found.isPresent() && found.equals(inDoubt)) {
+        return found;
+      }
+      // A revision beyond this node's last write means another writer, so fail permanently. A
+      // standby database that catches up also moves forward, but never that far.
+      if (revision(found) > shared.reached.get()) {
+        throw new NonRetryableException(
+            "its head is not the one that this node last saw, nor an earlier one. If another node"
+                + " uses these tables, give each its own database or table prefix");
+      }
+      if (waits && !isObsolete && !run.isOver()) {
+        isObsolete = true;
+        restart.run();
+      }
+      throw obsolete();
+    });
   }
 
   private static IOException obsolete() {

@@ -72,17 +72,16 @@ public record BridgeReads(ConsistentReads.Source node) implements BridgeAccess {
 
   private <T> CompletableFuture<T> read(long count, Function<BridgeLedger, T> query) {
     return node.reads()
-        .latest(
-            state -> {
-              BridgeLedger account = BridgeLedger.of(state);
-              if (account.count() < count) {
-                throw new RequestException(
-                    RequestException.Reason.UNAVAILABLE,
-                    false,
-                    "this node has %d of %d withdrawals; wait until it has caught up, or ask another"
-                        .formatted(account.count(), count));
-              }
-              return query.apply(account);
-            });
+        .latest(state -> {
+          BridgeLedger account = BridgeLedger.of(state);
+          if (account.count() < count) {
+            throw new RequestException(
+                RequestException.Reason.UNAVAILABLE,
+                false,
+                "this node has %d of %d withdrawals; wait until it has caught up, or ask another"
+                    .formatted(account.count(), count));
+          }
+          return query.apply(account);
+        });
   }
 }

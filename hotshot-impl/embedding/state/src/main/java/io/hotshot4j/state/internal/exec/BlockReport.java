@@ -60,14 +60,13 @@ public final class BlockReport {
     }
     line(STEP + ++stepsWritten + ": " + what + (call == null ? "" : " " + quote(call.bytes())));
     line(RESULT + text(result.reason() != null ? result.reason() : result.result()));
-    writes.forEach(
-        (key, value) -> {
-          KeySpace space = KeySpace.values()[key.get(0)];
-          String where =
-              (space == KeySpace.APPLICATION ? "" : space + " ")
-                  + quote(key.slice(1, key.length() - 1));
-          line(value.map(it -> "  put " + where + " = " + quote(it)).orElse("  delete " + where));
-        });
+    writes.forEach((key, value) -> {
+      KeySpace space = KeySpace.values()[key.get(0)];
+      String where =
+          (space == KeySpace.APPLICATION ? "" : space + " ")
+              + quote(key.slice(1, key.length() - 1));
+      line(value.map(it -> "  put " + where + " = " + quote(it)).orElse("  delete " + where));
+    });
     line("  status " + result.status());
   }
 

@@ -49,10 +49,9 @@ public record ExecutionVersions(int rules, int machineVersion, boolean isMigrati
 
   static ExecutionVersions decode(Optional<Bytes> stored) {
     return stored
-        .map(
-            it ->
-                new ExecutionVersions(
-                    it.get(0), (int) it.slice(2, Long.BYTES).toLong(), it.get(1) != 0))
+        .map(it ->
+            new ExecutionVersions(
+                it.get(0), (int) it.slice(2, Long.BYTES).toLong(), it.get(1) != 0))
         .orElse(FIRST);
   }
 

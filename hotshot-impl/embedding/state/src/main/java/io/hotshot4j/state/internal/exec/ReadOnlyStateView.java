@@ -177,12 +177,11 @@ public class ReadOnlyStateView implements StateView {
     dependOnAll();
     Stream<Withdrawal> all = account.withdrawals(to, fromIndex);
     meter.read(0);
-    return all.map(
-        each -> {
-          meter.read(0); // Charge for the recipient index's entry.
-          meter.read(0); // Charge for the withdrawal itself.
-          return each;
-        });
+    return all.map(each -> {
+      meter.read(0); // Charge for the recipient index's entry.
+      meter.read(0); // Charge for the withdrawal itself.
+      return each;
+    });
   }
 
   @Override
@@ -220,11 +219,10 @@ public class ReadOnlyStateView implements StateView {
       Stream<Map.Entry<Bytes, Bytes>> entries, Bytes prefix, Bytes bound) {
     dependOnAll();
     meter.read(prefix.length() + (long) bound.length());
-    return entries.map(
-        each -> {
-          Bytes key = each.getKey().slice(1, each.getKey().length() - 1);
-          meter.read(key.length() + (long) each.getValue().length());
-          return Map.entry(key, each.getValue());
-        });
+    return entries.map(each -> {
+      Bytes key = each.getKey().slice(1, each.getKey().length() - 1);
+      meter.read(key.length() + (long) each.getValue().length());
+      return Map.entry(key, each.getValue());
+    });
   }
 }

@@ -68,11 +68,10 @@ final class WriteOverlay {
     }
     bytesWritten += WRITE_OVERHEAD + key.length() + value.orElse(Bytes.EMPTY).length();
     if (before == null) {
-      fromBase(
-          () -> {
-            prefetcher.add(key);
-            return key;
-          });
+      fromBase(() -> {
+        prefetcher.add(key);
+        return key;
+      });
     }
     if (bytesSinceBegin() >= partBytes) {
       base = fromBase(this::storePart);

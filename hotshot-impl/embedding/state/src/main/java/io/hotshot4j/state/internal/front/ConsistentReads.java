@@ -258,23 +258,21 @@ public final class ConsistentReads {
 
     void runAfter(CompletableFuture<?> awaited) {
       var unused =
-          awaited.whenComplete(
-              (any, failure) -> {
-                if (failure == null) {
-                  phase = Phase.QUERYING;
-                  mark = congestion.mark(dueNanos);
-                  Runnable onServed = queries.enter(1);
-                  threads.execute(
-                      () -> {
-                        mark = QueueOverloadClock.NEVER;
-                        onServed.run();
-                        run();
-                      });
-                } else {
-                  limiter.release(0);
-                  fail(failure);
-                }
+          awaited.whenComplete((any, failure) -> {
+            if (failure == null) {
+              phase = Phase.QUERYING;
+              mark = congestion.mark(dueNanos);
+              Runnable onServed = queries.enter(1);
+              threads.execute(() -> {
+                mark = QueueOverloadClock.NEVER;
+                onServed.run();
+                run();
               });
+            } else {
+              limiter.release(0);
+              fail(failure);
+            }
+          });
       if (awaited instanceof CallerFuture<?> barrier) {
         barrier.deliverAtOnce();
       }

@@ -103,20 +103,19 @@ final class RequestCheckRunner<R> {
     }
 
     void add(PendingRequest<R> pending, Runnable onEnd, Job job) {
-      jobs.add(
-          toVerify -> {
-            Supplier<Runnable> rest = begin(job, toVerify);
-            return () -> {
-              try {
-                return rest.get();
-              } catch (RuntimeException e) {
-                // Failure policy: a backend that cannot be read fails only this caller.
-                return () -> listener.onCheckFailed(pending, e);
-              } finally {
-                onEnd.run();
-              }
-            };
-          });
+      jobs.add(toVerify -> {
+        Supplier<Runnable> rest = begin(job, toVerify);
+        return () -> {
+          try {
+            return rest.get();
+          } catch (RuntimeException e) {
+            // Failure policy: a backend that cannot be read fails only this caller.
+            return () -> listener.onCheckFailed(pending, e);
+          } finally {
+            onEnd.run();
+          }
+        };
+      });
     }
 
     private Supplier<Runnable> begin(Job job, List<SignedRequest> toVerify) {
@@ -158,12 +157,11 @@ final class RequestCheckRunner<R> {
 
     private void finish(List<Runnable> results) {
       node.scheduler()
-          .execute(
-              () -> {
-                tasks--;
-                start();
-                results.forEach(Runnable::run);
-              });
+          .execute(() -> {
+            tasks--;
+            start();
+            results.forEach(Runnable::run);
+          });
     }
   }
 

@@ -274,14 +274,13 @@ public final class RequestFrontend<R> implements StateApplication.Host<R> {
       List<PendingCall<R>> unsent = drain(calls);
       List<PendingCall<R>> signed =
           drain(requests).stream().map(RequestSubmitter.Signed::call).toList();
-      scheduler.execute(
-          () -> {
-            tracker.fail(unsent, new RequestException(Reason.UNAVAILABLE, false, why));
-            tracker.fail(signed, new RequestException(Reason.UNAVAILABLE, true, why));
-            tracker.onStopped(why);
-            reads.onStopped(why);
-            questions.reads().onStopped(why);
-          });
+      scheduler.execute(() -> {
+        tracker.fail(unsent, new RequestException(Reason.UNAVAILABLE, false, why));
+        tracker.fail(signed, new RequestException(Reason.UNAVAILABLE, true, why));
+        tracker.onStopped(why);
+        reads.onStopped(why);
+        questions.reads().onStopped(why);
+      });
     }
   }
 
@@ -322,12 +321,11 @@ public final class RequestFrontend<R> implements StateApplication.Host<R> {
   }
 
   private void onProgress(Runnable report) {
-    scheduler.execute(
-        () -> {
-          report.run();
-          reads.onProgress();
-          questions.reads().onProgress();
-          declarations.renew();
-        });
+    scheduler.execute(() -> {
+      report.run();
+      reads.onProgress();
+      questions.reads().onProgress();
+      declarations.renew();
+    });
   }
 }

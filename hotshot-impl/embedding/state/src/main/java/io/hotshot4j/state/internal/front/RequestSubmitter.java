@@ -206,9 +206,8 @@ final class RequestSubmitter<R> implements RequestCheckRunner.Listener<R> {
   private void sign(PendingRequest<R> pending, List<Transaction> transactions) {
     open.add(pending);
     CompletableFuture.completedStage(node.scheduler().nonce())
-        .thenCompose(
-            nonce ->
-                SignedRequest.sign(domain, node.signer(), nonce, pending.expiry(), transactions))
+        .thenCompose(nonce ->
+            SignedRequest.sign(domain, node.signer(), nonce, pending.expiry(), transactions))
         .whenCompleteAsync(
             (request, failure) -> {
               if (failure != null) {
@@ -366,10 +365,9 @@ final class RequestSubmitter<R> implements RequestCheckRunner.Listener<R> {
    */
   private boolean isFollowedByOthers(PendingRequest<R> pending, SignedRequest request) {
     return byRequest.getOrDefault(request.id(), Set.of()).stream()
-        .anyMatch(
-            other ->
-                !other.equals(pending)
-                    && Objects.requireNonNull(other.request()).encoded().equals(request.encoded()));
+        .anyMatch(other ->
+            !other.equals(pending)
+                && Objects.requireNonNull(other.request()).encoded().equals(request.encoded()));
   }
 
   /**

@@ -26,9 +26,8 @@ final class BlockWritesRecord {
       return Optional.empty();
     }
     CanonicalWriter record = new CanonicalWriter((int) length + Hash.LENGTH);
-    writes.forEach(
-        (key, value) ->
-            record.bytes(key).u8(value.isPresent() ? 1 : 0).bytes(value.orElse(Bytes.EMPTY)));
+    writes.forEach((key, value) ->
+        record.bytes(key).u8(value.isPresent() ? 1 : 0).bytes(value.orElse(Bytes.EMPTY)));
     return Optional.of(Checksum.seal(record));
   }
 

@@ -81,11 +81,10 @@ public record SignedRequest(
     Hash id = writer.sha256();
     return signerOfId
         .apply(id)
-        .thenApply(
-            signature -> {
-              Transaction encoded = Transaction.of(writer.bytes(signature.encoded()).toBytes());
-              return new SignedRequest(client, sequence, expiry, calls, id, signature, encoded);
-            });
+        .thenApply(signature -> {
+          Transaction encoded = Transaction.of(writer.bytes(signature.encoded()).toBytes());
+          return new SignedRequest(client, sequence, expiry, calls, id, signature, encoded);
+        });
   }
 
   private static CanonicalWriter start(

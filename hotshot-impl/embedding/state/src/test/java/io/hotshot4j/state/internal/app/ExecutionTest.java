@@ -180,12 +180,8 @@ class ExecutionTest {
         List.of("c", "initial"),
         node.application
             .decided()
-            .read(
-                state ->
-                    state
-                        .scan(Bytes.EMPTY, Bytes.ofUtf8("b"))
-                        .map(it -> it.getKey().utf8())
-                        .toList()));
+            .read(state ->
+                state.scan(Bytes.EMPTY, Bytes.ofUtf8("b")).map(it -> it.getKey().utf8()).toList()));
     Stream<?> escaped = node.application.decided().read(state -> state.scan(""));
     mentions(assertThrows(IllegalStateException.class, escaped::toList), "collect a scan");
   }

@@ -40,9 +40,8 @@ class RequestCostTest {
       measure("Ed25519, new keys, alone", 1, () -> node.request(keys++, EXPIRY, CALL));
       measure("Ethereum", BATCH, this::ethereum);
     }
-    nanos.forEach(
-        (kind, sum) ->
-            System.out.printf("%s: %.0f us%n", kind, sum / 1e3 / BATCH / (ROUNDS - ROUNDS / 2)));
+    nanos.forEach((kind, sum) ->
+        System.out.printf("%s: %.0f us%n", kind, sum / 1e3 / BATCH / (ROUNDS - ROUNDS / 2)));
   }
 
   private SignedRequest ethereum() {

@@ -81,11 +81,10 @@ class StoredStateTest {
     long read =
         node.application
             .decided()
-            .read(
-                state -> {
-                  IntStream.range(0, 5).forEach(i -> node.next(node.request("add initial 1")));
-                  return state.getLong("initial");
-                });
+            .read(state -> {
+              IntStream.range(0, 5).forEach(i -> node.next(node.request("add initial 1")));
+              return state.getLong("initial");
+            });
     assertEquals(7, read);
     requireNoGarbage(node);
   }

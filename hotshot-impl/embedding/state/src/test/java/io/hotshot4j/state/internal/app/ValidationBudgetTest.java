@@ -87,12 +87,11 @@ class ValidationBudgetTest {
     Membership members = Membership.of(Driver.GENESIS);
     List<DecidedBlock> blocks =
         IntStream.range(0, 12)
-            .mapToObj(
-                i -> {
-                  DecidedBlock built = new Driver(0).build(leader.tip, slow);
-                  return leader.block(
-                      leader.tip, built.payload(), built.block().header().stateCommitment());
-                })
+            .mapToObj(i -> {
+              DecidedBlock built = new Driver(0).build(leader.tip, slow);
+              return leader.block(
+                  leader.tip, built.payload(), built.block().header().stateCommitment());
+            })
             .toList();
     voter.nanosPerCall = MILLI;
     Proposer first = members.leader(blocks.get(0).view());

@@ -143,11 +143,10 @@ abstract class JdbcContractTest extends StateBackendTck {
   void keepsAnUnpooledConnectionUntilItIsClosed() throws Exception {
     List<Connection> opened = new ArrayList<>();
     StateBackend backend =
-        on(
-            () -> {
-              opened.add(0, connect());
-              return opened.get(0);
-            });
+        on(() -> {
+          opened.add(0, connect());
+          return opened.get(0);
+        });
     assertAt(1, afterFirstStep(backend));
     assertEquals(1, opened.size());
     backend.close();

@@ -77,13 +77,12 @@ class SqliteBackendTest extends JdbcContractTest {
       StateBackend backend = Updates.afterFirstStep(on(() -> only));
       FutureTask<?> read = new FutureTask<>(() -> backend.read(List.of(1L)));
       Thread reader = new Thread(read);
-      beforeCommit.set(
-          () -> {
-            reader.start();
-            while (reader.getState() == Thread.State.RUNNABLE) {
-              Thread.onSpinWait();
-            }
-          });
+      beforeCommit.set(() -> {
+        reader.start();
+        while (reader.getState() == Thread.State.RUNNABLE) {
+          Thread.onSpinWait();
+        }
+      });
       backend.write(Updates.step(2));
       read.get();
       Updates.assertAt(2, backend);
@@ -171,10 +170,9 @@ class SqliteBackendTest extends JdbcContractTest {
   @Test
   void closingEndsTheRetries() {
     StateBackend backend =
-        on(
-            () -> {
-              throw new SQLException("refused", "08001");
-            });
+        on(() -> {
+          throw new SQLException("refused", "08001");
+        });
     inPause = backend::close;
     Updates.assertFails("is closed", backend::head);
   }

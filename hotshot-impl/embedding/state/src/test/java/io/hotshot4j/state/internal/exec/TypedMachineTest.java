@@ -118,8 +118,7 @@ class TypedMachineTest {
   }
 
   private static Admission check(Chain chain, String call) {
-    return chain.read(
-        state ->
-            assertDoesNotThrow(() -> chain.machine.check(state, Transaction.ofUtf8(call), WALLET)));
+    return chain.read(state ->
+        assertDoesNotThrow(() -> chain.machine.check(state, Transaction.ofUtf8(call), WALLET)));
   }
 }

@@ -25,60 +25,56 @@ class TypedTablesTest {
   void scansAreOrderedLazyAndStayWithinTheirPrefix() {
     List<Long> prices = List.of(Long.MIN_VALUE, -10L, -9L, -1L, 0L, 9L, 10L, Long.MAX_VALUE);
     List<String> markets = List.of("", "a", "ab", "a/", "a%2f", "é");
-    inCall(
-        state -> {
-          markets.forEach(
-              market -> prices.forEach(it -> BOOK.put(state, new Key(market, it), market)));
-          Counters.of("books", Long.class).add(state, 1L, 1);
+    inCall(state -> {
+      markets.forEach(market -> prices.forEach(it -> BOOK.put(state, new Key(market, it), market)));
+      Counters.of("books", Long.class).add(state, 1L, 1);
 
-          assertEquals(48, BOOK.scan(state).count());
-          for (String market : markets) {
-            assertEquals(
-                prices.stream().map(it -> Map.entry(new Key(market, it), market)).toList(),
-                BOOK.scan(state, market).toList());
-          }
-          assertEquals(
-              List.of(Long.MAX_VALUE, 10L), prices(BOOK.scanBackward(state, "a").limit(2)));
-          assertEquals(
-              List.of(10L, Long.MAX_VALUE), prices(BOOK.scanFrom(state, new Key("a", 10), "a")));
-          assertEquals(
-              List.of(-10L, Long.MIN_VALUE), prices(BOOK.scanBefore(state, new Key("a", -9), "a")));
+      assertEquals(48, BOOK.scan(state).count());
+      for (String market : markets) {
+        assertEquals(
+            prices.stream().map(it -> Map.entry(new Key(market, it), market)).toList(),
+            BOOK.scan(state, market).toList());
+      }
+      assertEquals(List.of(Long.MAX_VALUE, 10L), prices(BOOK.scanBackward(state, "a").limit(2)));
+      assertEquals(
+          List.of(10L, Long.MAX_VALUE), prices(BOOK.scanFrom(state, new Key("a", 10), "a")));
+      assertEquals(
+          List.of(-10L, Long.MIN_VALUE), prices(BOOK.scanBefore(state, new Key("a", -9), "a")));
 
-          long before = state.workUsed();
-          Key last = BOOK.scanBackward(state).findFirst().orElseThrow().getKey();
-          assertEquals(20, state.workUsed() - before);
-          assertEquals(Optional.of("é"), BOOK.get(state, last));
-          BOOK.delete(state, last);
-          assertEquals(Optional.empty(), BOOK.get(state, last));
-          assertThrows(IllegalArgumentException.class, () -> BOOK.scan(state, "a", 1L));
-        });
+      long before = state.workUsed();
+      Key last = BOOK.scanBackward(state).findFirst().orElseThrow().getKey();
+      assertEquals(20, state.workUsed() - before);
+      assertEquals(Optional.of("é"), BOOK.get(state, last));
+      BOOK.delete(state, last);
+      assertEquals(Optional.empty(), BOOK.get(state, last));
+      assertThrows(IllegalArgumentException.class, () -> BOOK.scan(state, "a", 1L));
+    });
   }
 
   @Test
   void countersConserveTheirSumAndWriteNothingWhenTheyThrow() {
-    inCall(
-        state -> {
-          assertEquals(7, CASH.add(state, "a", 7));
-          assertEquals(5, CASH.take(state, "a", 2));
-          CASH.put(state, "full", Long.MAX_VALUE);
-          CASH.move(state, "a", "a", 5);
-          assertThrows(ArithmeticException.class, () -> CASH.move(state, "a", "full", 1));
-          for (Runnable wrong :
-              List.<Runnable>of(
-                  () -> CASH.add(state, "a", -1),
-                  () -> CASH.take(state, "a", -1),
-                  () -> CASH.take(state, "a", 6),
-                  () -> CASH.put(state, "a", -1L),
-                  () -> CASH.move(state, "a", "a", 6),
-                  () -> CASH.move(state, "a", "b", 6),
-                  () -> CASH.move(state, "b", "a", -1))) {
-            assertThrows(IllegalArgumentException.class, wrong::run);
-          }
-          CASH.move(state, "a", "b", 5);
-          assertEquals(
-              List.of(Map.entry("b", 5L), Map.entry("full", Long.MAX_VALUE)),
-              CASH.scan(state).toList());
-        });
+    inCall(state -> {
+      assertEquals(7, CASH.add(state, "a", 7));
+      assertEquals(5, CASH.take(state, "a", 2));
+      CASH.put(state, "full", Long.MAX_VALUE);
+      CASH.move(state, "a", "a", 5);
+      assertThrows(ArithmeticException.class, () -> CASH.move(state, "a", "full", 1));
+      for (Runnable wrong :
+          List.<Runnable>of(
+              () -> CASH.add(state, "a", -1),
+              () -> CASH.take(state, "a", -1),
+              () -> CASH.take(state, "a", 6),
+              () -> CASH.put(state, "a", -1L),
+              () -> CASH.move(state, "a", "a", 6),
+              () -> CASH.move(state, "a", "b", 6),
+              () -> CASH.move(state, "b", "a", -1))) {
+        assertThrows(IllegalArgumentException.class, wrong::run);
+      }
+      CASH.move(state, "a", "b", 5);
+      assertEquals(
+          List.of(Map.entry("b", 5L), Map.entry("full", Long.MAX_VALUE)),
+          CASH.scan(state).toList());
+    });
   }
 
   @Test

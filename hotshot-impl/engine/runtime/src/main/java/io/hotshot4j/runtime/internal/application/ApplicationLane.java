@@ -119,18 +119,17 @@ public final class ApplicationLane {
       EmptyBlocksAfterDaFailure attempts,
       Consumer<ReplicaWorkItem> answer) {
     BlockBuilder.Job job = builder.job(effect, answer);
-    lane.execute(
-        () ->
-            states.whenKnown(
-                effect.parent().commitment(),
-                parent ->
-                    job.start(
-                        parent,
-                        () -> states.isKnown(effect.parent().commitment()),
-                        undecided(parent.block()),
-                        highQc,
-                        attempts,
-                        recheck::ask)));
+    lane.execute(() ->
+        states.whenKnown(
+            effect.parent().commitment(),
+            parent ->
+                job.start(
+                    parent,
+                    () -> states.isKnown(effect.parent().commitment()),
+                    undecided(parent.block()),
+                    highQc,
+                    attempts,
+                    recheck::ask)));
     return job;
   }
 
@@ -184,20 +183,19 @@ public final class ApplicationLane {
       Effect.Validate effect, Payload payload, BooleanSupplier abandoned, Runnable failed) {
     long cameMillis = scheduling.wallMillis();
     long buildMillis = time.buildMillis(effect.block().view());
-    lane.execute(
-        () ->
-            states.whenKnown(
-                effect.block().leaf().parent(),
-                parent -> {
-                  if (effect.checkClock()) {
-                    onProposal(effect.block(), parent.block(), cameMillis, buildMillis);
-                  }
-                  if (abandoned.getAsBoolean()) {
-                    failed.run();
-                  } else {
-                    validate(effect, payload, parent, abandoned, failed);
-                  }
-                }));
+    lane.execute(() ->
+        states.whenKnown(
+            effect.block().leaf().parent(),
+            parent -> {
+              if (effect.checkClock()) {
+                onProposal(effect.block(), parent.block(), cameMillis, buildMillis);
+              }
+              if (abandoned.getAsBoolean()) {
+                failed.run();
+              } else {
+                validate(effect, payload, parent, abandoned, failed);
+              }
+            }));
   }
 
   /** Records a heartbeat of the leader of the current view. Any thread. */
@@ -309,13 +307,12 @@ public final class ApplicationLane {
 
   /** The payload of an undecided block has arrived, perhaps after its validation. Any thread. */
   public void onPayload(Block block, Payload payload) {
-    lane.execute(
-        () -> {
-          Payload counted = effective.apply(payload);
-          pool.onPayload(block, counted);
-          unapplied.add(block, counted);
-          context.poolChanged().run();
-        });
+    lane.execute(() -> {
+      Payload counted = effective.apply(payload);
+      pool.onPayload(block, counted);
+      unapplied.add(block, counted);
+      context.poolChanged().run();
+    });
   }
 
   private void reject(Block block, String reason) {
@@ -341,12 +338,11 @@ public final class ApplicationLane {
    */
   public CompletableFuture<Void> suspend() {
     CompletableFuture<Void> ended = new CompletableFuture<>();
-    lane.execute(
-        () -> {
-          states.suspend();
-          recheck.suspend();
-          reads.discard(ended);
-        });
+    lane.execute(() -> {
+      states.suspend();
+      recheck.suspend();
+      reads.discard(ended);
+    });
     return ended;
   }
 
@@ -357,21 +353,19 @@ public final class ApplicationLane {
    * @param validateAgain receives each accepted, undecided block on the lane, parents first
    */
   public void onRestored(Consumer<Block> validateAgain) {
-    lane.execute(
-        () -> {
-          pool.dropForwarded();
-          context.poolChanged().run();
-          states.invalidate().forEach(validateAgain);
-        });
+    lane.execute(() -> {
+      pool.dropForwarded();
+      context.poolChanged().run();
+      states.invalidate().forEach(validateAgain);
+    });
   }
 
   /** Lets builds, validations and pool rechecks run again after {@code suspend}. Any thread. */
   public void resume() {
-    lane.execute(
-        () -> {
-          states.resume();
-          recheck.resume();
-        });
+    lane.execute(() -> {
+      states.resume();
+      recheck.resume();
+    });
   }
 
   // ---------------------------------------------------------------- decide
@@ -383,17 +377,16 @@ public final class ApplicationLane {
    */
   public void decided(List<FinalBlock> blocks) {
     time.decided(blocks.get(blocks.size() - 1).block().view());
-    lane.executeWithNext(
-        () -> {
-          for (FinalBlock each : blocks) {
-            states.decided(each.block());
-            if (dispersed) {
-              pool.unseen().onDecided(each.height(), each.payload().isPresent());
-            }
-            settle(each.block(), each.payload().map(effective).orElse(Payload.EMPTY));
-          }
-          context.poolChanged().run();
-        });
+    lane.executeWithNext(() -> {
+      for (FinalBlock each : blocks) {
+        states.decided(each.block());
+        if (dispersed) {
+          pool.unseen().onDecided(each.height(), each.payload().isPresent());
+        }
+        settle(each.block(), each.payload().map(effective).orElse(Payload.EMPTY));
+      }
+      context.poolChanged().run();
+    });
   }
 
   /**
@@ -425,11 +418,10 @@ public final class ApplicationLane {
   public void begin(Membership next, int self) {
     time = time.in(next, self);
     outage().onEpoch();
-    lane.execute(
-        () -> {
-          pool.onDecided(new View(View.MAX_VALUE), Payload.EMPTY);
-          context.poolChanged().run();
-        });
+    lane.execute(() -> {
+      pool.onDecided(new View(View.MAX_VALUE), Payload.EMPTY);
+      context.poolChanged().run();
+    });
   }
 
   /**

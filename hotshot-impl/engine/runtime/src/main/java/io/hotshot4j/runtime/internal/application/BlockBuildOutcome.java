@@ -38,9 +38,8 @@ sealed interface BlockBuildOutcome {
         Hash claimed, Hash parentState, @Nullable Verdict verdict, @Nullable Throwable thrown) {
       if (verdict instanceof Verdict.Accepted accepted) {
         return Optional.of(new Failed(Cause.REJECTED, "validate", "computes another state"))
-            .filter(
-                any ->
-                    !claimed.equals(parentState) && !claimed.equals(accepted.state().commitment()));
+            .filter(any ->
+                !claimed.equals(parentState) && !claimed.equals(accepted.state().commitment()));
       }
       return Optional.of(
           verdict instanceof Verdict.Rejected rejected

@@ -110,21 +110,20 @@ public final class DecidedBlockApplier {
 
   /** The next consecutive blocks are decided and durable. Any thread. */
   public void onDurable(List<FinalBlock> blocks) {
-    lane.execute(
-        () -> {
-          for (FinalBlock block : blocks) {
-            decided = block.height();
-            // The cache holds consecutive blocks up to the decided height. Earlier ones are in the
-            // log.
-            cached.add(block);
-            cachedBytes += block.length();
-          }
-          while (cachedBytes > MAX_CACHED_BYTES && cached.size() > 1) {
-            cachedBytes -= cached.remove().length();
-          }
-          listener.onStored(decided);
-          advance();
-        });
+    lane.execute(() -> {
+      for (FinalBlock block : blocks) {
+        decided = block.height();
+        // The cache holds consecutive blocks up to the decided height. Earlier ones are in the
+        // log.
+        cached.add(block);
+        cachedBytes += block.length();
+      }
+      while (cachedBytes > MAX_CACHED_BYTES && cached.size() > 1) {
+        cachedBytes -= cached.remove().length();
+      }
+      listener.onStored(decided);
+      advance();
+    });
   }
 
   /**
@@ -144,27 +143,25 @@ public final class DecidedBlockApplier {
    */
   public CompletableFuture<BlockHeight> pause() {
     CompletableFuture<BlockHeight> paused = new CompletableFuture<>();
-    lane.execute(
-        () -> {
-          pause = paused;
-          advance();
-        });
+    lane.execute(() -> {
+      pause = paused;
+      advance();
+    });
     return paused;
   }
 
   /** Ends a pause, in which the application may have been restored to this height. Any thread. */
   public void goOn(BlockHeight height) {
-    lane.execute(
-        () -> {
-          pending = false;
-          if (height.isAfter(applied)) {
-            applied = height;
-            repairing = null;
-            listener.onApplied(height);
-            execution.onRestored(height);
-          }
-          advance();
-        });
+    lane.execute(() -> {
+      pending = false;
+      if (height.isAfter(applied)) {
+        applied = height;
+        repairing = null;
+        listener.onApplied(height);
+        execution.onRestored(height);
+      }
+      advance();
+    });
   }
 
   /** Runs a task that the next block waits for, unless the application is busy. On the lane. */

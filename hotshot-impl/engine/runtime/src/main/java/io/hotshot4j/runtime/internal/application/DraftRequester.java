@@ -391,16 +391,15 @@ final class DraftRequester {
       if (best == null && !last.all().isEmpty()) {
         // Finds out whether the application fails or hangs without transactions too.
         var none = new BuildTransactionOffer(suspects, any -> 0, List.of(), 0, 0);
-        later(
-            () ->
-                draft(
-                    none,
-                    draft -> {
-                      if (draft instanceof Built built) {
-                        ownTransactions = built.payload().transactions().size();
-                      }
-                      onEmptyDraft(draft);
-                    }));
+        later(() ->
+            draft(
+                none,
+                draft -> {
+                  if (draft instanceof Built built) {
+                    ownTransactions = built.payload().transactions().size();
+                  }
+                  onEmptyDraft(draft);
+                }));
       }
     }
 

@@ -185,15 +185,12 @@ public final class BlockLogWriter {
     Optional<BlockRecord> before = stored(block.commitment());
     return before
         .filter(BlockRecord::hasPayload) // Keeps a stored payload that memory has evicted.
-        .or(
-            () ->
-                memory
-                    .share(block.header().vidCommitment())
-                    .or(() -> before.flatMap(BlockRecord::share))
-                    .map(
-                        own ->
-                            new BlockRecord(
-                                block, effect.justify(), Bytes.EMPTY, Optional.of(own))))
+        .or(() ->
+            memory
+                .share(block.header().vidCommitment())
+                .or(() -> before.flatMap(BlockRecord::share))
+                .map(
+                    own -> new BlockRecord(block, effect.justify(), Bytes.EMPTY, Optional.of(own))))
         .orElseThrow(
             () -> new IllegalStateException("No payload or share is in memory for " + block));
   }

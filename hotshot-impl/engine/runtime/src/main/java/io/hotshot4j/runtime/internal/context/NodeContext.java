@@ -210,11 +210,10 @@ public record NodeContext(
         lanes.add(scheduling.lane(name, this::fail));
       }
     } finally {
-      onClose(
-          () -> {
-            isClosed.set(true);
-            lanes.forEach(Lane::close);
-          });
+      onClose(() -> {
+        isClosed.set(true);
+        lanes.forEach(Lane::close);
+      });
     }
     return Workers.of(lanes.stream().<Executor>map(lane -> lane::execute).toList(), isClosed::get);
   }

@@ -77,10 +77,9 @@ public final class NodeEventReporter {
     if (event instanceof TraceEvent.ViewEntered entered) {
       LOG.get().debug("{} entered view {} ({})", node, entered.view(), entered.reason());
       String reason = entered.reason().name().toLowerCase(Locale.ROOT);
-      events.publish(
-          number ->
-              new NodeEvent.ViewEntered(
-                  number, entered.view(), committee.member(entered.leader()).key(), reason));
+      events.publish(number ->
+          new NodeEvent.ViewEntered(
+              number, entered.view(), committee.member(entered.leader()).key(), reason));
     } else if (event instanceof TraceEvent.ViewTimedOut timedOut) {
       viewsTimedOut.incrementAndGet();
       LOG.get().debug("{} timed out in view {}", node, timedOut.view());
@@ -173,14 +172,13 @@ public final class NodeEventReporter {
       decidedByCommitVotes.incrementAndGet();
     }
     LOG.get().debug("{} decided height {} (view {})", node, block.height(), block.view());
-    events.publish(
-        number ->
-            new NodeEvent.BlockDecided(
-                number,
-                block.height(),
-                block.view(),
-                block.commitment(),
-                block.header().transactionCount()));
+    events.publish(number ->
+        new NodeEvent.BlockDecided(
+            number,
+            block.height(),
+            block.view(),
+            block.commitment(),
+            block.header().transactionCount()));
   }
 
   /** Member indices refer to this committee from now on. */
@@ -194,14 +192,13 @@ public final class NodeEventReporter {
     info(
         "%s begins at height %s; in that epoch, this node is %s"
             .formatted(membership, first, isMember ? "a member" : "an observer"));
-    events.publish(
-        number ->
-            new NodeEvent.EpochBegun(
-                number,
-                membership.epoch(),
-                first,
-                membership.committee(),
-                membership.protocolVersion()));
+    events.publish(number ->
+        new NodeEvent.EpochBegun(
+            number,
+            membership.epoch(),
+            first,
+            membership.committee(),
+            membership.protocolVersion()));
   }
 
   public void versionUnknown(Membership membership) {
@@ -211,9 +208,8 @@ public final class NodeEventReporter {
             node,
             membership.epoch(),
             membership.protocolVersion());
-    events.publish(
-        number ->
-            new NodeEvent.VersionUnknown(number, membership.epoch(), membership.protocolVersion()));
+    events.publish(number ->
+        new NodeEvent.VersionUnknown(number, membership.epoch(), membership.protocolVersion()));
   }
 
   public void changeDue(NextEpoch next) {

@@ -243,13 +243,12 @@ public final class EpochChangeReadiness {
    */
   public synchronized void onAbsent(PeerId peer) {
     long stale = nanoTime.getAsLong() - FRESH_NANOS;
-    heard.forEach(
-        (key, ofSigner) -> {
-          if (key.toPeerId().equals(peer)) {
-            ofSigner.replaceAll((hash, each) -> new TimedAnnouncement(each.announcement(), stale));
-            latestAnnouncement.remove(key);
-          }
-        });
+    heard.forEach((key, ofSigner) -> {
+      if (key.toPeerId().equals(peer)) {
+        ofSigner.replaceAll((hash, each) -> new TimedAnnouncement(each.announcement(), stale));
+        latestAnnouncement.remove(key);
+      }
+    });
   }
 
   /** Returns whether a change of committee or protocol version is pending on this node. */
@@ -334,10 +333,9 @@ public final class EpochChangeReadiness {
         .flatMap(member -> Stream.ofNullable(reasons.get(member.key())))
         .findFirst()
         .filter(any -> stake < committee.quorum())
-        .map(
-            why ->
-                "the %s members that are ready and count have stake %d of the required %d; %s"
-                    .formatted(which, stake, committee.quorum(), why));
+        .map(why ->
+            "the %s members that are ready and count have stake %d of the required %d; %s"
+                .formatted(which, stake, committee.quorum(), why));
   }
 
   /**
@@ -443,14 +441,13 @@ public final class EpochChangeReadiness {
   private Set<PublicKey> ready(NextEpoch next, boolean fresh, int size) {
     Set<PublicKey> ready = new HashSet<>(announcements(next, fresh).keySet());
     long now = nanoTime.getAsLong();
-    latestAnnouncement.forEach(
-        (key, each) -> {
-          if (each.members() >= size
-              && each.protocolVersion() >= next.protocolVersion()
-              && now - each.nanos() < FRESH_NANOS) {
-            ready.add(key);
-          }
-        });
+    latestAnnouncement.forEach((key, each) -> {
+      if (each.members() >= size
+          && each.protocolVersion() >= next.protocolVersion()
+          && now - each.nanos() < FRESH_NANOS) {
+        ready.add(key);
+      }
+    });
     return ready;
   }
 
@@ -463,15 +460,14 @@ public final class EpochChangeReadiness {
     Hash hash = next.committeeHash();
     long now = nanoTime.getAsLong();
     Map<PublicKey, Announcement> found = new LinkedHashMap<>();
-    heard.forEach(
-        (key, ofSigner) -> {
-          TimedAnnouncement each = ofSigner.get(hash);
-          if (each != null
-              && each.announcement().protocolVersion() >= next.protocolVersion()
-              && (!fresh || now - each.nanos() < FRESH_NANOS)) {
-            found.put(key, each.announcement());
-          }
-        });
+    heard.forEach((key, ofSigner) -> {
+      TimedAnnouncement each = ofSigner.get(hash);
+      if (each != null
+          && each.announcement().protocolVersion() >= next.protocolVersion()
+          && (!fresh || now - each.nanos() < FRESH_NANOS)) {
+        found.put(key, each.announcement());
+      }
+    });
     return found;
   }
 }

@@ -65,12 +65,11 @@ public final class NextCommitteeQuery {
     Checked last = checked;
     if (last == null || !last.in().equals(membership) || !last.named().equals(named)) {
       Optional<String> objection = objection(membership, named);
-      objection.ifPresent(
-          why ->
-              trouble.accept(
-                  "the application names a committee that cannot take over: "
-                      + why
-                      + ". The current committee continues until the application names a valid one"));
+      objection.ifPresent(why ->
+          trouble.accept(
+              "the application names a committee that cannot take over: "
+                  + why
+                  + ". The current committee continues until the application names a valid one"));
       last = new Checked(membership, named, objection.isEmpty() ? named : membership.committee());
       checked = last;
     }

@@ -261,11 +261,10 @@ public final class EpochSwitch implements EpochChangeMessageSink {
   private void onEndAdded() {
     if (!endsAdded) {
       endsAdded = true;
-      loop.execute(
-          () -> {
-            endsAdded = false;
-            passOnEnd();
-          });
+      loop.execute(() -> {
+        endsAdded = false;
+        passOnEnd();
+      });
     }
   }
 
@@ -274,13 +273,11 @@ public final class EpochSwitch implements EpochChangeMessageSink {
     epochs
         .history()
         .end(epochs.current().epoch())
-        .ifPresent(
-            end ->
-                loop.call(
-                    (replica, now) -> {
-                      bootstrapDetector.requireEndInChain(end, replica::knows);
-                      return replica.onEnd(now, end, latest, node.net().peers().present());
-                    }));
+        .ifPresent(end ->
+            loop.call((replica, now) -> {
+              bootstrapDetector.requireEndInChain(end, replica::knows);
+              return replica.onEnd(now, end, latest, node.net().peers().present());
+            }));
   }
 
   @Override
@@ -379,11 +376,10 @@ public final class EpochSwitch implements EpochChangeMessageSink {
       }
     }
     if (!unknown.isEmpty() && polling.compareAndSet(false, true)) {
-      loop.execute(
-          () -> {
-            polling.set(false);
-            unknown.forEach(node.net().ends()::ask);
-          });
+      loop.execute(() -> {
+        polling.set(false);
+        unknown.forEach(node.net().ends()::ask);
+      });
     }
     return Collections.unmodifiableSet(known);
   }

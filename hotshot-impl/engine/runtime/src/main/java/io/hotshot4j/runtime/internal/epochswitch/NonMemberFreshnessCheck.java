@@ -104,13 +104,12 @@ final class NonMemberFreshnessCheck {
       }
     }
     if (stake < committee.quorum() && askingRejoining.compareAndSet(false, true)) {
-      loop.execute(
-          () -> {
-            askingRejoining.set(false);
-            node.epochs().current().peers().stream()
-                .filter(rejoining::contains)
-                .forEach(node.net().ends()::ask);
-          });
+      loop.execute(() -> {
+        askingRejoining.set(false);
+        node.epochs().current().peers().stream()
+            .filter(rejoining::contains)
+            .forEach(node.net().ends()::ask);
+      });
     }
     return stake >= committee.quorum();
   }

@@ -184,11 +184,10 @@ public final class PendingEpochChangeTracker {
   private void post(Named now) {
     if (!now.equals(posted)) {
       posted = now;
-      loop.execute(
-          () -> {
-            named = now;
-            update();
-          });
+      loop.execute(() -> {
+        named = now;
+        update();
+      });
     }
   }
 
@@ -430,10 +429,8 @@ public final class PendingEpochChangeTracker {
   /** Returns this node's pending change, or else one that other members still announce. */
   private Optional<Due> shown() {
     return Optional.ofNullable(due)
-        .or(
-            () ->
-                Optional.ofNullable(dueOnOthers)
-                    .filter(it -> !book.ready(it.next, true).isEmpty()));
+        .or(() ->
+            Optional.ofNullable(dueOnOthers).filter(it -> !book.ready(it.next, true).isEmpty()));
   }
 
   public void onPeer(PeerId peer, boolean present) {

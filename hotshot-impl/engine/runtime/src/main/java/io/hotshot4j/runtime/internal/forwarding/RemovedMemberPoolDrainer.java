@@ -148,11 +148,10 @@ public final class RemovedMemberPoolDrainer {
     }
     known = now;
     describeRemoval()
-        .ifPresent(
-            what -> {
-              node.reporter().info(what + "; it accepts no more transactions");
-              watch();
-            });
+        .ifPresent(what -> {
+          node.reporter().info(what + "; it accepts no more transactions");
+          watch();
+        });
   }
 
   private void watch() {

@@ -223,23 +223,21 @@ public final class DataHandoverAckCollector {
     }
     long now = node.nanoTime();
     Map<PeerId, Successor> due = new LinkedHashMap<>();
-    successors.forEach(
-        (peer, each) -> {
-          if (each.next <= lastHeight && !each.skipping && now >= each.askNanos) {
-            each.askNanos = now + each.pauses.next();
-            due.put(peer, each);
-          }
-        });
+    successors.forEach((peer, each) -> {
+      if (each.next <= lastHeight && !each.skipping && now >= each.askNanos) {
+        each.askNanos = now + each.pauses.next();
+        due.put(peer, each);
+      }
+    });
     if (!due.isEmpty()) {
       firstKept = log.firstKept(firstKept, lastHeight);
     }
-    due.forEach(
-        (peer, each) -> {
-          each.next = Math.max(each.next, firstKept);
-          var request =
-              PayloadStorageReceipt.request(node.components().self(), ended.epoch(), each.next);
-          node.net().outbound().send(Recipients.only(peer), request.message());
-        });
+    due.forEach((peer, each) -> {
+      each.next = Math.max(each.next, firstKept);
+      var request =
+          PayloadStorageReceipt.request(node.components().self(), ended.epoch(), each.next);
+      node.net().outbound().send(Recipients.only(peer), request.message());
+    });
     loop.timers().set(now + TICK_NANOS, () -> tick(current, ended));
   }
 
@@ -274,10 +272,9 @@ public final class DataHandoverAckCollector {
     }
     if (stake(isDone) >= committee.quorum()) {
       return names(mayLack, each -> each.key + " lacks those below height " + each.prunedBelow)
-          .map(
-              names ->
-                  "members that need an upgrade may lack retained blocks (%s), so it serves them until they are outside its retention, which now starts at height %d"
-                      .formatted(names, floor));
+          .map(names ->
+              "members that need an upgrade may lack retained blocks (%s), so it serves them until they are outside its retention, which now starts at height %d"
+                  .formatted(names, floor));
     }
     return Optional.of(
         "members with a stake of %d have taken over its blocks up to height %d, but %d is needed (%s)%s"
@@ -398,11 +395,10 @@ public final class DataHandoverAckCollector {
         successor.next,
         lastHeight,
         found ->
-            loop.execute(
-                () -> {
-                  successor.skipping = false;
-                  advance(successor, found.until());
-                }));
+            loop.execute(() -> {
+              successor.skipping = false;
+              advance(successor, found.until());
+            }));
   }
 
   private static void advance(Successor successor, long height) {

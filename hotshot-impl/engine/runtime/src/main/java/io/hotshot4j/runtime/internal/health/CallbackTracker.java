@@ -62,16 +62,14 @@ public final class CallbackTracker {
     String describe() {
       long seconds = nanos / 1_000_000_000L;
       return thread
-          .map(
-              blocked ->
-                  ("the application's %s has not returned for %d s%s; see the stack of thread %s in"
-                          + " the log, and remove what blocks it or restart the node")
-                      .formatted(method, seconds, work(), blocked.getName()))
-          .orElseGet(
-              () ->
-                  ("the application's %s has not completed for %d s%s; check what it waits for,"
-                          + " such as the disk, a database or an execution client, or restart the node")
-                      .formatted(method, seconds, work()));
+          .map(blocked ->
+              ("the application's %s has not returned for %d s%s; see the stack of thread %s in"
+                      + " the log, and remove what blocks it or restart the node")
+                  .formatted(method, seconds, work(), blocked.getName()))
+          .orElseGet(() ->
+              ("the application's %s has not completed for %d s%s; check what it waits for,"
+                      + " such as the disk, a database or an execution client, or restart the node")
+                  .formatted(method, seconds, work()));
     }
 
     private String work() {

@@ -233,9 +233,8 @@ public final class ReadinessTracker {
     return doubt
         .get()
         .map(why -> NodeReadiness.of(Reason.STATE_UNCONFIRMED, why))
-        .or(
-            () ->
-                completeness.progress().map(it -> NodeReadiness.of(Reason.RETRIEVING, it + losses)))
+        .or(() ->
+            completeness.progress().map(it -> NodeReadiness.of(Reason.RETRIEVING, it + losses)))
         .orElse(
             losses.isEmpty() ? answer : NodeReadiness.of(Reason.READY, answer.detail() + losses));
   }

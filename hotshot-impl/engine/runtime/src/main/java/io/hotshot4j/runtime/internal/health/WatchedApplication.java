@@ -155,12 +155,11 @@ public record WatchedApplication(
 
   private CompletionStage<?> blaming(
       Method method, Object @Nullable [] arguments, CompletionStage<?> stage) {
-    return stage.whenComplete(
-        (value, failure) -> {
-          if (failure != null) {
-            blame(method, arguments, FutureFailures.cause(failure));
-          }
-        });
+    return stage.whenComplete((value, failure) -> {
+      if (failure != null) {
+        blame(method, arguments, FutureFailures.cause(failure));
+      }
+    });
   }
 
   private Throwable blame(Method method, Object @Nullable [] arguments, Throwable failure) {

@@ -195,19 +195,18 @@ public final class HistoryBackfill implements StoredDataCompleteness {
    */
   public CompletableFuture<Void> scheduleBelow(BlockHeight snapshot) {
     var recorded = new CompletableFuture<Void>();
-    execute(
-        () -> {
-          if (snapshot.isAfter(log.lastDecided())) {
-            markNewBlocks();
-            state = State.FETCHING;
-            lowest = snapshot.value();
-            checkPauseNanos = RETRY_NANOS;
-            failures = 0;
-            start = null;
-            reset();
-          }
-          recorded.complete(null);
-        });
+    execute(() -> {
+      if (snapshot.isAfter(log.lastDecided())) {
+        markNewBlocks();
+        state = State.FETCHING;
+        lowest = snapshot.value();
+        checkPauseNanos = RETRY_NANOS;
+        failures = 0;
+        start = null;
+        reset();
+      }
+      recorded.complete(null);
+    });
     return recorded;
   }
 
@@ -482,24 +481,22 @@ public final class HistoryBackfill implements StoredDataCompleteness {
     failures = 0;
     markNewBlocks();
     Runnable then =
-        afterWaiting(
-            () -> {
-              if (first.isPruned()) {
-                finish();
+        afterWaiting(() -> {
+          if (first.isPruned()) {
+            finish();
+          }
+        });
+    replicaThread.execute(() ->
+        CompletionStages.then(
+            node.components().storage().append(batch, Durability.SYNCED),
+            replicaThread,
+            (done, failure) -> {
+              if (failure != null) {
+                node.fail(failure);
+              } else {
+                then.run();
               }
-            });
-    replicaThread.execute(
-        () ->
-            CompletionStages.then(
-                node.components().storage().append(batch, Durability.SYNCED),
-                replicaThread,
-                (done, failure) -> {
-                  if (failure != null) {
-                    node.fail(failure);
-                  } else {
-                    then.run();
-                  }
-                }));
+            }));
   }
 
   private void markNewBlocks() {
@@ -517,13 +514,12 @@ public final class HistoryBackfill implements StoredDataCompleteness {
     isWaiting = true;
     LogBackfillBatchBuilder before = start;
     return () ->
-        execute(
-            () -> {
-              isWaiting = false;
-              if (!isSuspended && Objects.equals(before, start)) {
-                task.run();
-              }
-            });
+        execute(() -> {
+          isWaiting = false;
+          if (!isSuspended && Objects.equals(before, start)) {
+            task.run();
+          }
+        });
   }
 
   private void finish() {
@@ -561,12 +557,11 @@ public final class HistoryBackfill implements StoredDataCompleteness {
    */
   private void end(State next, Optional<Heights> missing) {
     Runnable then =
-        afterWaiting(
-            () -> {
-              marker.write(missing);
-              hasNewBlocks = false;
-              state = next;
-            });
+        afterWaiting(() -> {
+          marker.write(missing);
+          hasNewBlocks = false;
+          state = next;
+        });
     if (hasNewBlocks) {
       payloads.recheck(then);
     } else {

@@ -171,16 +171,12 @@ public final class JointRecovery implements EpochChangeMessageSink {
     return plan.absent().stream()
         .filter(key -> key.equals(node.components().self()) || committee.indexOf(key).isEmpty())
         .findFirst()
-        .map(
-            key ->
-                "the absent key %s is not that of another member of epoch %s".formatted(key, epoch))
+        .map(key ->
+            "the absent key %s is not that of another member of epoch %s".formatted(key, epoch))
         .or(() -> RecoveryRule.objection(committee, participants()))
         .map(why -> "refused: " + why + " (" + SettingName.RECOVER_WITHOUT + ")")
-        .or(
-            () ->
-                plan.isFromBackups()
-                    ? restored.obstacle(decided, participants())
-                    : Optional.empty());
+        .or(() ->
+            plan.isFromBackups() ? restored.obstacle(decided, participants()) : Optional.empty());
   }
 
   /**
@@ -192,11 +188,10 @@ public final class JointRecovery implements EpochChangeMessageSink {
     Duration running = Duration.ofNanos(node.nanoTime() - startNanos);
     round
         .values()
-        .removeIf(
-            summary ->
-                !RecoveryRule.counts(summary, record, running)
-                    && !(plan.isFromBackups()
-                        && RecoveryRule.countsUpTo(summary, record, clock().value())));
+        .removeIf(summary ->
+            !RecoveryRule.counts(summary, record, running)
+                && !(plan.isFromBackups()
+                    && RecoveryRule.countsUpTo(summary, record, clock().value())));
     restored.sign(this::onSignerFailed);
     if (missing().isEmpty()) {
       roundResult = finishRound(record);

@@ -71,11 +71,10 @@ record SafetySummaryMessage(Hash plan, Hash nonce, Optional<SafetyRecordSummary>
     List<Announcement> parts = new ArrayList<>();
     parts.add(new Announcement(sender, plan, 0, UNSIGNED));
     parts.add(new Announcement(sender, nonce, 0, UNSIGNED));
-    summary.ifPresent(
-        own -> {
-          parts.add(new Announcement(sender, own.start(), 0, UNSIGNED));
-          parts.add(new Announcement(sender, views(own), own.kind().code, signature));
-        });
+    summary.ifPresent(own -> {
+      parts.add(new Announcement(sender, own.start(), 0, UNSIGNED));
+      parts.add(new Announcement(sender, views(own), own.kind().code, signature));
+    });
     return new Ready(NO_EPOCH, parts);
   }
 

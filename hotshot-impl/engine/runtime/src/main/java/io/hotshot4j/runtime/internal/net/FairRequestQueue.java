@@ -92,11 +92,10 @@ final class FairRequestQueue {
             .filter(queue -> delay.applyAsLong(queue.getKey()) == 0)
             .map(Map.Entry::getValue)
             .min((one, other) -> Long.compare(one.servedBytes, other.servedBytes));
-    return least.map(
-        queue -> {
-          level = queue.servedBytes;
-          return queue.requests.remove();
-        });
+    return least.map(queue -> {
+      level = queue.servedBytes;
+      return queue.requests.remove();
+    });
   }
 
   /**

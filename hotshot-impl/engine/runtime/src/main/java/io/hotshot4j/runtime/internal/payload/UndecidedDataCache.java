@@ -110,13 +110,12 @@ public final class UndecidedDataCache<V> {
   public synchronized void prune(View decided) {
     ahead.headMap(decided, true).clear();
     held.values()
-        .removeIf(
-            each -> {
-              boolean over = !each.view().isAfter(decided);
-              if (over) {
-                count(each, -1);
-              }
-              return over;
-            });
+        .removeIf(each -> {
+          boolean over = !each.view().isAfter(decided);
+          if (over) {
+            count(each, -1);
+          }
+          return over;
+        });
   }
 }

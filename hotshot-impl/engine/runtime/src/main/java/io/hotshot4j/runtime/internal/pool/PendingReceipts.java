@@ -52,12 +52,9 @@ public final class PendingReceipts {
     // Registers before submitting, or the decision could be missed.
     boolean hasRoom = add(hash, waiter);
     CompletableFuture<Receipt> receipt =
-        CompletionStages.called(
-                () ->
-                    follow(
-                        hasRoom ? pool.submit(transaction) : POOL_FULL,
-                        pool.isDecided(hash),
-                        waiter))
+        CompletionStages.called(() ->
+                follow(
+                    hasRoom ? pool.submit(transaction) : POOL_FULL, pool.isDecided(hash), waiter))
             .toCompletableFuture();
     // Also removes the waiter if the receipt is cancelled.
     receipt.whenComplete((any, failure) -> remove(hash, waiter));

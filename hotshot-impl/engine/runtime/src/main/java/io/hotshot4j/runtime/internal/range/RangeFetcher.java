@@ -227,12 +227,11 @@ public final class RangeFetcher {
     return supplier
         .find(from)
         .map(same -> same.wake == null)
-        .orElseGet(
-            () ->
-                now >= supplier.quietNanos
-                    && supplier.emptyAnswers == 0
-                    && (!supplier.isAskedSingly
-                        || supplier.open.isEmpty() && recentOfReplica(peer, now).isEmpty()));
+        .orElseGet(() ->
+            now >= supplier.quietNanos
+                && supplier.emptyAnswers == 0
+                && (!supplier.isAskedSingly
+                    || supplier.open.isEmpty() && recentOfReplica(peer, now).isEmpty()));
   }
 
   private Request begin(PeerId peer, long from) {

@@ -155,10 +155,8 @@ public final class BlockLogReader {
   public Optional<DecidedBlock> decidedBlock(BlockHeight height) {
     return decided(height)
         .filter(stored -> stored.record().hasPayload())
-        .map(
-            stored ->
-                new DecidedBlock(
-                    stored.record().block(), payload(stored.record()), stored.proof()));
+        .map(stored ->
+            new DecidedBlock(stored.record().block(), payload(stored.record()), stored.proof()));
   }
 
   /**

@@ -32,12 +32,11 @@ public record SnapshotFileName(boolean fetched, long height, Hash state) {
     return store.names().stream()
         .map(FORM::matcher)
         .filter(Matcher::matches)
-        .map(
-            name ->
-                new SnapshotFileName(
-                    name.group(1).equals("fetched"),
-                    Long.parseLong(name.group(2)),
-                    Hash.of(Bytes.ofHex(name.group(3)).toByteArray())))
+        .map(name ->
+            new SnapshotFileName(
+                name.group(1).equals("fetched"),
+                Long.parseLong(name.group(2)),
+                Hash.of(Bytes.ofHex(name.group(3)).toByteArray())))
         .toList();
   }
 

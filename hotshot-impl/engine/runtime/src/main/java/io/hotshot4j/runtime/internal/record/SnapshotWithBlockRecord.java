@@ -116,9 +116,8 @@ public record SnapshotWithBlockRecord(
                     ? VERSION
                     : attachment().isEmpty() ? STREAMED_VERSION : ATTACHED_VERSION);
     proof.write(block.write(writer));
-    chunks.ifPresent(
-        file ->
-            writer.u8(file.name().fetched() ? 1 : 0).i64(file.name().height()).i64(file.length()));
+    chunks.ifPresent(file ->
+        writer.u8(file.name().fetched() ? 1 : 0).i64(file.name().height()).i64(file.length()));
     return writer.raw(content).toBytes();
   }
 

@@ -124,12 +124,11 @@ public final class PeerBlockRepair {
 
   private void poll(Request request) {
     if (isOpen(request) && !completeFromLatest(request)) {
-      onLane(
-          () -> {
-            for (RangeFetchSession.Answer answer : request.search().poll(node.nanoTime())) {
-              loop.execute(() -> onVerified(request, answer));
-            }
-          });
+      onLane(() -> {
+        for (RangeFetchSession.Answer answer : request.search().poll(node.nanoTime())) {
+          loop.execute(() -> onVerified(request, answer));
+        }
+      });
     }
   }
 
@@ -181,9 +180,8 @@ public final class PeerBlockRepair {
   public boolean isOverdue() {
     return !requests.isEmpty()
         && requests.stream()
-            .anyMatch(
-                request ->
-                    request.wanted().essential() && request.search().isOverdue(node.nanoTime()));
+            .anyMatch(request ->
+                request.wanted().essential() && request.search().isOverdue(node.nanoTime()));
   }
 
   /**

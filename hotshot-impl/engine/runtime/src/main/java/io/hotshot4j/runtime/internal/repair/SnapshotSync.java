@@ -282,24 +282,23 @@ public final class SnapshotSync {
    */
   private CompletableFuture<Void> begun(SnapshotWithBlockRecord record) {
     CompletableFuture<Void> begun = new CompletableFuture<>();
-    loop.execute(
-        () -> {
-          BlockHeight height = record.block().height();
-          restoredHeight = height;
-          if (height.isAfter(loop.status().decided().height())) {
-            if (!isFork(record)) {
-              if (!record.block().leaf().epoch().equals(node.epochs().current().epoch())) {
-                epochSwitch.jumpTo(record.block());
-              }
-              logWriter.beginAnew(record, () -> begun.complete(null));
-            }
-            restored(record);
-          } else if (logWriter.waitsAtOrBelow(height)) {
-            logWriter.beginAnew(record, () -> begun.complete(null));
-          } else {
-            begun.complete(null); // The log has the block already.
+    loop.execute(() -> {
+      BlockHeight height = record.block().height();
+      restoredHeight = height;
+      if (height.isAfter(loop.status().decided().height())) {
+        if (!isFork(record)) {
+          if (!record.block().leaf().epoch().equals(node.epochs().current().epoch())) {
+            epochSwitch.jumpTo(record.block());
           }
-        });
+          logWriter.beginAnew(record, () -> begun.complete(null));
+        }
+        restored(record);
+      } else if (logWriter.waitsAtOrBelow(height)) {
+        logWriter.beginAnew(record, () -> begun.complete(null));
+      } else {
+        begun.complete(null); // The log has the block already.
+      }
+    });
     return begun;
   }
 

@@ -142,15 +142,11 @@ final class AbandonedPayloadBackfills {
 
   synchronized Optional<String> describe() {
     return range()
-        .map(
-            all ->
-                heights.size() == 1
-                    ? "no connected member supplies the payload at height " + all.first()
-                    : "no connected member supplies %s%d payloads at heights %d to %d"
-                        .formatted(
-                            overflowed ? "more than " : "",
-                            heights.size(),
-                            all.first(),
-                            all.last()));
+        .map(all ->
+            heights.size() == 1
+                ? "no connected member supplies the payload at height " + all.first()
+                : "no connected member supplies %s%d payloads at heights %d to %d"
+                    .formatted(
+                        overflowed ? "more than " : "", heights.size(), all.first(), all.last()));
   }
 }

@@ -150,11 +150,10 @@ public final class PayloadBackfill implements StoredDataCompleteness, PayloadRet
   public void recheck(Runnable then) {
     dependencies
         .retrieval()
-        .execute(
-            () -> {
-              reset();
-              then.run();
-            });
+        .execute(() -> {
+          reset();
+          then.run();
+        });
   }
 
   private void reset() {

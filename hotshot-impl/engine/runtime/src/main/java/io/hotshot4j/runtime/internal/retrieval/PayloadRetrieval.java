@@ -209,21 +209,20 @@ public final class PayloadRetrieval implements RetrievalSink {
    * @param more whether others are missing, which are asked for after these
    */
   public void want(List<BlockHeight> heights, boolean more) {
-    execute(
-        () -> {
-          askAgain |= more;
-          for (BlockHeight height : heights) {
-            logOnly.remove(height);
-            if (waiting.size() >= MAX_WAITING) {
-              askAgain = true;
-              destination.onUnsupplied(height);
-            } else if (postponed.containsKey(height)) {
-              destination.onUnsupplied(height);
-            } else if (!active.containsKey(height)) {
-              waiting.add(height);
-            }
-          }
-        });
+    execute(() -> {
+      askAgain |= more;
+      for (BlockHeight height : heights) {
+        logOnly.remove(height);
+        if (waiting.size() >= MAX_WAITING) {
+          askAgain = true;
+          destination.onUnsupplied(height);
+        } else if (postponed.containsKey(height)) {
+          destination.onUnsupplied(height);
+        } else if (!active.containsKey(height)) {
+          waiting.add(height);
+        }
+      }
+    });
   }
 
   /**
@@ -302,28 +301,26 @@ public final class PayloadRetrieval implements RetrievalSink {
 
   @Override
   public void onBlock(PeerId from, Hash leaf, Optional<Payload> payload) {
-    execute(
-        () -> {
-          for (RetrievalAttempt each : List.copyOf(active.values())) {
-            if (each.block().commitment().equals(leaf)) {
-              each.onAnswer(requests, from, payload.isPresent(), scheduling.nanoTime());
-              payload.ifPresent(it -> onSupplied(each, it));
-            }
-          }
-        });
+    execute(() -> {
+      for (RetrievalAttempt each : List.copyOf(active.values())) {
+        if (each.block().commitment().equals(leaf)) {
+          each.onAnswer(requests, from, payload.isPresent(), scheduling.nanoTime());
+          payload.ifPresent(it -> onSupplied(each, it));
+        }
+      }
+    });
   }
 
   @Override
   public void onShare(VidShare message, VerifiedPayloadShare share) {
-    execute(
-        () -> {
-          for (RetrievalAttempt each : List.copyOf(active.values())) {
-            if (!each.isFinished() && each.isOf(message)) {
-              each.onShare(requests, message.member(), scheduling.nanoTime());
-              each.add(share).ifPresent(payload -> onSupplied(each, payload));
-            }
-          }
-        });
+    execute(() -> {
+      for (RetrievalAttempt each : List.copyOf(active.values())) {
+        if (!each.isFinished() && each.isOf(message)) {
+          each.onShare(requests, message.member(), scheduling.nanoTime());
+          each.add(share).ifPresent(payload -> onSupplied(each, payload));
+        }
+      }
+    });
   }
 
   /** Runs a task on the loop. Any thread. */

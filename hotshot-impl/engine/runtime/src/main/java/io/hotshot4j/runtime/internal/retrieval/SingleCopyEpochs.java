@@ -51,10 +51,9 @@ final class SingleCopyEpochs {
    */
   static boolean areIn(Membership epoch) {
     return IntStream.range(0, epoch.committee().size())
-        .anyMatch(
-            member ->
-                epoch.daCommittee().contains(member)
-                    && epoch.committee().member(member).stake() >= epoch.committee().quorum());
+        .anyMatch(member ->
+            epoch.daCommittee().contains(member)
+                && epoch.committee().member(member).stake() >= epoch.committee().quorum());
   }
 
   /**

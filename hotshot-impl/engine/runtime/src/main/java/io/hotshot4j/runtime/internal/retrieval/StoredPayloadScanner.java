@@ -56,11 +56,10 @@ public final class StoredPayloadScanner {
    */
   public void skipStored(
       long from, long last, PeerId formerMember, boolean fetch, Consumer<Found> then) {
-    retrieval.execute(
-        () -> {
-          retrieval.askAlso(formerMember);
-          then.accept(skipStored(from, Math.min(last, log.lastDecided().value()), fetch));
-        });
+    retrieval.execute(() -> {
+      retrieval.askAlso(formerMember);
+      then.accept(skipStored(from, Math.min(last, log.lastDecided().value()), fetch));
+    });
   }
 
   /** Finds the first retained payload up to {@code last} that is missing, and retrieves it. */
@@ -99,26 +98,24 @@ public final class StoredPayloadScanner {
 
   /** Retrieves the payload of a decided block whose record is damaged, and stores both again. */
   public void repair(Block block) {
-    retrieval.execute(
-        () -> {
-          if (log.isDamaged(block.height())) {
-            retrieval.repair(block);
-          }
-        });
+    retrieval.execute(() -> {
+      if (log.isDamaged(block.height())) {
+        retrieval.repair(block);
+      }
+    });
   }
 
   /** Retrieves a missing payload for the log, which the application may never ask for. */
   public void complete(BlockHeight height) {
-    retrieval.execute(
-        () -> {
-          if (retrieval.recentlyVoid().contains(height)) {
-            return;
-          }
-          if (retrieval.hasRoom()) {
-            retrieval.takeOver(height);
-          }
-          retrieval.hasten(height);
-        });
+    retrieval.execute(() -> {
+      if (retrieval.recentlyVoid().contains(height)) {
+        return;
+      }
+      if (retrieval.hasRoom()) {
+        retrieval.takeOver(height);
+      }
+      retrieval.hasten(height);
+    });
   }
 
   /**
@@ -126,27 +123,23 @@ public final class StoredPayloadScanner {
    * the scan stopped.
    */
   public void skipAbsent(long from, long last, Consumer<Found> then) {
-    retrieval.execute(
-        () -> {
-          long keptFrom = log.firstKept(from, last);
-          long height = keptFrom;
-          long bytes = 0;
-          for (; height <= last && bytes < MAX_BYTES; height++) {
-            // Stop at an unreadable block too: it may still have a payload or a share.
-            Optional<BlockRecord> record = read(height);
-            if (record
-                .map(
-                    each ->
-                        !each.payload().isEmpty()
-                            || each.share().isPresent()
-                            || !each.evidence().isEmpty())
-                .orElse(true)) {
-              break;
-            }
-            bytes += cost(record);
-          }
-          then.accept(new Found(keptFrom, height, bytes));
-        });
+    retrieval.execute(() -> {
+      long keptFrom = log.firstKept(from, last);
+      long height = keptFrom;
+      long bytes = 0;
+      for (; height <= last && bytes < MAX_BYTES; height++) {
+        // Stop at an unreadable block too: it may still have a payload or a share.
+        Optional<BlockRecord> record = read(height);
+        if (record
+            .map(each ->
+                !each.payload().isEmpty() || each.share().isPresent() || !each.evidence().isEmpty())
+            .orElse(true)) {
+          break;
+        }
+        bytes += cost(record);
+      }
+      then.accept(new Found(keptFrom, height, bytes));
+    });
   }
 
   Optional<BlockRecord> read(long height) {

@@ -95,14 +95,13 @@ public final class AttestationSender implements PersistThenSignQueue.Outcome {
 
   /** Runs a task on the replica's thread, once no statement waits to be signed. Any thread. */
   public void whenIdle(Runnable task) {
-    loop.execute(
-        () -> {
-          if (lane.size() == 0) {
-            task.run();
-          } else {
-            loop.after(IDLE_POLL_NANOS, () -> whenIdle(task));
-          }
-        });
+    loop.execute(() -> {
+      if (lane.size() == 0) {
+        task.run();
+      } else {
+        loop.after(IDLE_POLL_NANOS, () -> whenIdle(task));
+      }
+    });
   }
 
   /**

@@ -149,13 +149,12 @@ public final class PersistThenSignQueue {
     Epoch epoch = guard.record().epoch();
     ViewsAbandonedByRecovery.resetVote(guard.record())
         .filter(any -> !failed && !rejoining)
-        .ifPresent(
-            vote ->
-                sign(
-                    Statement.vote(domain, epoch, vote.view(), vote.leaf()),
-                    signature ->
-                        signed.accept(new Vote(vote.view(), epoch, vote.leaf(), self, signature)),
-                    unsigned));
+        .ifPresent(vote ->
+            sign(
+                Statement.vote(domain, epoch, vote.view(), vote.leaf()),
+                signature ->
+                    signed.accept(new Vote(vote.view(), epoch, vote.leaf(), self, signature)),
+                unsigned));
   }
 
   private void sign(Statement statement, Consumer<Signature> signed, Consumer<Throwable> unsigned) {
@@ -311,12 +310,11 @@ public final class PersistThenSignQueue {
    * chain would otherwise never get to the current view.
    */
   private void signNext() {
-    pending.removeIf(
-        each ->
-            each.durable
-                && !each.signing
-                && isDroppable(each)
-                && durableView.value() - view(each).value() > STALE_VIEWS);
+    pending.removeIf(each ->
+        each.durable
+            && !each.signing
+            && isDroppable(each)
+            && durableView.value() - view(each).value() > STALE_VIEWS);
     Pending head = pending.peek();
     if (failed || head == null || !head.durable || head.signing) {
       return;

@@ -271,10 +271,9 @@ final class DownloadSourceSelector {
     }
     candidates.stream()
         .filter(each -> kind.stored(each) > 0 && !contenders.contains(each))
-        .filter(
-            each ->
-                !each.offer().hash().equals(leader.offer().hash())
-                    || !leader.height().isAfter(each.height()))
+        .filter(each ->
+            !each.offer().hash().equals(leader.offer().hash())
+                || !leader.height().isAfter(each.height()))
         .forEach(contenders::add);
     contenders.remove(leader);
     return contenders.stream()

@@ -131,17 +131,16 @@ public final class InMemorySnapshotManager extends SnapshotManager {
             },
             applicationLane::execute)
         .thenCompose(stage -> stage)
-        .handle(
-            (done, failure) -> {
-              if (failure != null) {
-                trouble.accept(
-                    "Rejected the snapshot at height %s: %s"
-                            .formatted(
-                                record.block().height(), FailureText.describe(failure.getCause()))
-                        + ". The node looks for another one");
-              }
-              return failure == null;
-            });
+        .handle((done, failure) -> {
+          if (failure != null) {
+            trouble.accept(
+                "Rejected the snapshot at height %s: %s"
+                        .formatted(
+                            record.block().height(), FailureText.describe(failure.getCause()))
+                    + ". The node looks for another one");
+          }
+          return failure == null;
+        });
   }
 
   @Override

@@ -48,22 +48,18 @@ public record Restorer(
     return CompletableFuture.supplyAsync(call, lane::execute)
         .thenCompose(stage -> stage)
         .thenApply(commitment -> Objects.requireNonNull(commitment, "restore returned null"))
-        .handle(
-            (commitment, failure) -> {
-              if (failure != null) {
-                return refused(
-                    block,
-                    "the application cannot restore it: "
-                        + FailureText.describe(failure.getCause()),
-                    outcomeOf(record, failure.getCause()));
-              }
-              return commitment.equals(block.header().stateCommitment())
-                  ? Outcome.RESTORED
-                  : refused(
-                      block,
-                      "its state does not match its block's state commitment",
-                      Outcome.FALSE);
-            });
+        .handle((commitment, failure) -> {
+          if (failure != null) {
+            return refused(
+                block,
+                "the application cannot restore it: " + FailureText.describe(failure.getCause()),
+                outcomeOf(record, failure.getCause()));
+          }
+          return commitment.equals(block.header().stateCommitment())
+              ? Outcome.RESTORED
+              : refused(
+                  block, "its state does not match its block's state commitment", Outcome.FALSE);
+        });
   }
 
   /**

@@ -231,14 +231,13 @@ public final class SnapshotDownloadCoordinator {
         record
             .map(kind::accepts)
             .orElse(CompletableFuture.completedFuture(true))
-            .thenAccept(
-                isResult -> {
-                  if (isResult) {
-                    waiting.complete(record);
-                  }
-                  checking = false;
-                  loop.wake();
-                });
+            .thenAccept(isResult -> {
+              if (isResult) {
+                waiting.complete(record);
+              }
+              checking = false;
+              loop.wake();
+            });
     return Turn.IDLE;
   }
 
@@ -276,9 +275,8 @@ public final class SnapshotDownloadCoordinator {
                 .candidate(member)
                 .filter(each -> kind.stored(each) > 0)
                 .or(() -> leader)
-                .map(
-                    each ->
-                        new SnapshotRequest(each.offer().hash(), StreamedSnapshotServer.NO_PIECE))
+                .map(each ->
+                    new SnapshotRequest(each.offer().hash(), StreamedSnapshotServer.NO_PIECE))
                 .orElseGet(kind::inquiry));
       }
     }

@@ -228,11 +228,10 @@ public final class StreamedSnapshotManager extends SnapshotManager {
       }
       ChunkFile file = files.open(SnapshotFileName.of(false, at.block()));
       open(at)
-          .ifPresent(
-              chunks ->
-                  inProgress.set(
-                      new SnapshotInProgress(
-                          at, file, chunks, SnapshotWithAttachment.of(chunks), now())));
+          .ifPresent(chunks ->
+              inProgress.set(
+                  new SnapshotInProgress(
+                      at, file, chunks, SnapshotWithAttachment.of(chunks), now())));
     } catch (IOException | RuntimeException e) {
       // Failure policy: the node continues with its previous snapshot.
       reportFailure(at, e);

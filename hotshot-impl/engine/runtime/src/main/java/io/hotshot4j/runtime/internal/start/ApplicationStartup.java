@@ -170,10 +170,8 @@ public final class ApplicationStartup {
     }
     state
         .filter(it -> it.height().equals(BlockHeight.GENESIS))
-        .ifPresent(
-            it ->
-                StartupAppStateChainCheck.requireInitialState(
-                    components.genesis(), it.commitment()));
+        .ifPresent(it ->
+            StartupAppStateChainCheck.requireInitialState(components.genesis(), it.commitment()));
     if (!(components.storage() instanceof NoSkipAheadStorage)
         && !WatchedApplication.overrides(durable, "onStart", "stateCommitmentAtStart")) {
       database = state;
@@ -371,13 +369,12 @@ public final class ApplicationStartup {
           .or(() -> snapshotAbove(log, last))
           .or(() -> repaired(fetcher, log, check, search::isOverdue))
           .or(() -> snapshotAbove(log, last))
-          .orElseThrow(
-              () -> {
-                HotShotException failure = search.failure(why);
-                return ignored.isEmpty()
-                    ? failure
-                    : new HotShotException(failure.getMessage() + ignoredOffer(), why);
-              });
+          .orElseThrow(() -> {
+            HotShotException failure = search.failure(why);
+            return ignored.isEmpty()
+                ? failure
+                : new HotShotException(failure.getMessage() + ignoredOffer(), why);
+          });
     }
   }
 

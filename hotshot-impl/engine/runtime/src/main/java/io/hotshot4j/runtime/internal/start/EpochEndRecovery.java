@@ -26,14 +26,13 @@ record EpochEndRecovery(EpochTable epochs, BlockLogReader log) {
       epochs.addDecided(
           log.decided(lastOf(latest, last.height()))
               .flatMap(stored -> EpochEnd.of(stored.record().block(), stored.proof()))
-              .orElseThrow(
-                  () ->
-                      new HotShotException(
-                          ("The storage has blocks of epoch %s but lacks the end of epoch %s. Restore"
-                                  + " the storage, or start the node with an empty one. A storage in"
-                                  + " a directory needs only a copy of the file 'ends' from another"
-                                  + " node of this network")
-                              .formatted(last.leaf().epoch(), latest.epoch()))));
+              .orElseThrow(() ->
+                  new HotShotException(
+                      ("The storage has blocks of epoch %s but lacks the end of epoch %s. Restore"
+                              + " the storage, or start the node with an empty one. A storage in"
+                              + " a directory needs only a copy of the file 'ends' from another"
+                              + " node of this network")
+                          .formatted(last.leaf().epoch(), latest.epoch()))));
     }
   }
 
@@ -45,9 +44,8 @@ record EpochEndRecovery(EpochTable epochs, BlockLogReader log) {
       long middle = (low + high + 1) >>> 1;
       boolean isLater =
           log.decided(new BlockHeight(middle))
-              .filter(
-                  stored ->
-                      stored.record().block().leaf().epoch().compareTo(membership.epoch()) > 0)
+              .filter(stored ->
+                  stored.record().block().leaf().epoch().compareTo(membership.epoch()) > 0)
               .isPresent();
       if (isLater) {
         high = middle - 1;

@@ -87,12 +87,11 @@ record SafetyRecordDoubt(NodeComponents components) {
     return stored
         .doubt()
         .filter(it -> it.record().isPresent())
-        .map(
-            it ->
-                ("%s. Only if the member last ran on this very storage, which was not restored or"
-                        + " rolled back, keep the safety record by calling %s for one start, with"
-                        + " height %s and commitment %s")
-                    .formatted(text, STATEMENT, it.database().height(), it.database().commitment()))
+        .map(it ->
+            ("%s. Only if the member last ran on this very storage, which was not restored or"
+                    + " rolled back, keep the safety record by calling %s for one start, with"
+                    + " height %s and commitment %s")
+                .formatted(text, STATEMENT, it.database().height(), it.database().commitment()))
         .orElse(text);
   }
 

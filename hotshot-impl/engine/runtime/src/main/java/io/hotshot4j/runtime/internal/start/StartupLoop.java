@@ -93,10 +93,8 @@ final class StartupLoop implements InboundHandler {
     // Unlike a callback on ended, anyOf is released with the result. A long fetch waits many times.
     var unused =
         CompletableFuture.anyOf(result, ended)
-            .thenRun(
-                () ->
-                    Optional.ofNullable(ended.getNow(null))
-                        .ifPresent(result::completeExceptionally));
+            .thenRun(() ->
+                Optional.ofNullable(ended.getNow(null)).ifPresent(result::completeExceptionally));
     loop.wake();
     return node.await(result, otherwise);
   }

@@ -87,18 +87,16 @@ public final class StartupRecovery {
       if (components.forcesRejoin()) {
         BlockLogReader log = new BlockLogReader(storage, genesis.block());
         log.readable(last)
-            .ifPresent(
-                stored ->
-                    new EpochEndRecovery(node.epochs(), log).addUpTo(stored.record().block()));
+            .ifPresent(stored ->
+                new EpochEndRecovery(node.epochs(), log).addUpTo(stored.record().block()));
       }
       enter(node.epochs().history().at(last.next()).epoch());
       Optional<DurableState> database = startup.databaseAbove(last);
       current = found(state);
       // The genesis hash stands in for the commitment of an application that reports none.
-      startup.setMarker(
-          height ->
-              doubt.explanation(
-                  mark(state, database.orElse(new DurableState(height, genesis.hash())))));
+      startup.setMarker(height ->
+          doubt.explanation(
+              mark(state, database.orElse(new DurableState(height, genesis.hash())))));
       if (database.isPresent()) {
         StoredSafety marked = mark(state, database.get());
         // An unreadable snapshot may be that of an interrupted restore, which is then repeated.
@@ -313,12 +311,11 @@ public final class StartupRecovery {
     components
         .epochSettings()
         .checkpoint()
-        .ifPresent(
-            checkpoint -> {
-              checkpoint.require(genesis.block());
-              log.readable(checkpoint.height())
-                  .ifPresent(stored -> checkpoint.require(stored.record().block()));
-            });
+        .ifPresent(checkpoint -> {
+          checkpoint.require(genesis.block());
+          log.readable(checkpoint.height())
+              .ifPresent(stored -> checkpoint.require(stored.record().block()));
+        });
   }
 
   /**
@@ -362,13 +359,12 @@ public final class StartupRecovery {
 
   private BlockLogReader.Decided read(BlockLogReader log, BlockHeight last) {
     return log.decided(last)
-        .orElseThrow(
-            () ->
-                new HotShotException(
-                    "The storage records height "
-                        + last
-                        + " as decided but lacks that block. Restore the storage, and start once with "
-                        + SettingName.REJOIN));
+        .orElseThrow(() ->
+            new HotShotException(
+                "The storage records height "
+                    + last
+                    + " as decided but lacks that block. Restore the storage, and start once with "
+                    + SettingName.REJOIN));
   }
 
   /**

@@ -48,14 +48,13 @@ final class TransportStart {
     }
     transport
         .start(topics, handler)
-        .whenComplete(
-            (done, failure) -> {
-              if (failure == null) {
-                started.complete(null);
-              } else {
-                started.completeExceptionally(FutureFailures.cause(failure));
-              }
-            });
+        .whenComplete((done, failure) -> {
+          if (failure == null) {
+            started.complete(null);
+          } else {
+            started.completeExceptionally(FutureFailures.cause(failure));
+          }
+        });
   }
 
   /** Waits until the transport has started, however long that takes. */

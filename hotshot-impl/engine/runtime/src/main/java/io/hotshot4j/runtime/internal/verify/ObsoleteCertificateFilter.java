@@ -137,11 +137,10 @@ final class ObsoleteCertificateFilter {
       Optional<TimeoutCertificate> tc,
       QuorumCertificate beside,
       ReplicaConsensusPosition progress) {
-    return tc.filter(
-        some ->
-            !progress.view().isAfter(some.view())
-                || !isTold(some, progress)
-                || !some.highQc().certifiesSameAs(beside) && !isOld(some.highQc(), progress));
+    return tc.filter(some ->
+        !progress.view().isAfter(some.view())
+            || !isTold(some, progress)
+            || !some.highQc().certifiesSameAs(beside) && !isOld(some.highQc(), progress));
   }
 
   private boolean isTold(TimeoutCertificate tc, ReplicaConsensusPosition progress) {

@@ -249,14 +249,13 @@ final class FrameEncoder {
         SnapshotResponseEnvelope.newBuilder().setChunk(response.chunk());
     response
         .offer()
-        .ifPresent(
-            offer ->
-                envelope.setOffer(
-                    SnapshotResponseEnvelope.Offer.newBuilder()
-                        .setBlock(canonical(offer.block()::write))
-                        .setProof(canonical(offer.proof()::write))
-                        .setLength(offer.length())
-                        .setHash(bytes(offer.hash()))));
+        .ifPresent(offer ->
+            envelope.setOffer(
+                SnapshotResponseEnvelope.Offer.newBuilder()
+                    .setBlock(canonical(offer.block()::write))
+                    .setProof(canonical(offer.proof()::write))
+                    .setLength(offer.length())
+                    .setHash(bytes(offer.hash()))));
     return envelope.build();
   }
 

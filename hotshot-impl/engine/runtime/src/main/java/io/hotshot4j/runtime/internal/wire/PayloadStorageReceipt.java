@@ -100,16 +100,9 @@ public record PayloadStorageReceipt(
     return Stream.of(Kind.values())
         .filter(kind -> valid && kind.code == only.protocolVersion())
         .findFirst()
-        .map(
-            kind ->
-                new PayloadStorageReceipt(
-                    only.signer(),
-                    kind,
-                    new Epoch(ended),
-                    from,
-                    keptFrom,
-                    until,
-                    only.signature()));
+        .map(kind ->
+            new PayloadStorageReceipt(
+                only.signer(), kind, new Epoch(ended), from, keptFrom, until, only.signature()));
   }
 
   public boolean isRequest() {

@@ -100,11 +100,10 @@ final class ClockWorld {
       long own = time(leader);
       Map<Long, Integer> votes = new HashMap<>();
       honest()
-          .forEach(
-              i -> {
-                long timestamp = liars.contains(leader) ? lie() : own;
-                votes.merge(timestamp, accepts(i, timestamp) ? 1 : 0, Integer::sum);
-              });
+          .forEach(i -> {
+            long timestamp = liars.contains(leader) ? lie() : own;
+            votes.merge(timestamp, accepts(i, timestamp) ? 1 : 0, Integer::sum);
+          });
       int bought = dice.nextBoolean() ? liars.size() : 0;
       votes.forEach((timestamp, count) -> certify(timestamp, count + bought));
     }

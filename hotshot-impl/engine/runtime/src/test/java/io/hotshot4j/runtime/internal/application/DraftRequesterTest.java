@@ -69,13 +69,12 @@ class DraftRequesterTest extends BlockBuilderScenario {
   }
 
   private void throwOn(Predicate<List<Transaction>> fails) {
-    buildWith(
-        (offer, stamp) -> {
-          if (fails.test(offer)) {
-            throw new IllegalArgumentException("malformed");
-          }
-          return offer;
-        });
+    buildWith((offer, stamp) -> {
+      if (fails.test(offer)) {
+        throw new IllegalArgumentException("malformed");
+      }
+      return offer;
+    });
   }
 
   private void throwOnAnyOf(List<Transaction> bad) {
@@ -84,15 +83,14 @@ class DraftRequesterTest extends BlockBuilderScenario {
 
   /** Makes the application add a transaction of its own to each offer that is not empty. */
   private void add(ToIntFunction<List<Transaction>> addedBytes, long millis) {
-    buildWith(
-        (offer, stamp) -> {
-          now += millis;
-          List<Transaction> all = new ArrayList<>(offer);
-          if (!offer.isEmpty()) {
-            all.add(filler(-1, addedBytes.applyAsInt(offer)));
-          }
-          return all;
-        });
+    buildWith((offer, stamp) -> {
+      now += millis;
+      List<Transaction> all = new ArrayList<>(offer);
+      if (!offer.isEmpty()) {
+        all.add(filler(-1, addedBytes.applyAsInt(offer)));
+      }
+      return all;
+    });
   }
 
   /** Runs a turn whose block is decided, and returns its transactions from the pool. */
@@ -202,11 +200,10 @@ class DraftRequesterTest extends BlockBuilderScenario {
     Transaction bad = submit(20, 0).get(3);
     throwOnAnyOf(List.of(bad));
     turns(1);
-    throwOn(
-        offer -> {
-          now += offer.equals(List.of(bad)) ? 350 : 0;
-          return offer.contains(bad);
-        });
+    throwOn(offer -> {
+      now += offer.equals(List.of(bad)) ? 350 : 0;
+      return offer.contains(bad);
+    });
     turn();
     assertTrue(offers.contains(1), offers::toString);
 
@@ -249,13 +246,12 @@ class DraftRequesterTest extends BlockBuilderScenario {
   void aSkippedTransactionIsTriedAtGrowingIntervalsUntilItSucceeds() {
     Transaction bad = submit(20, 0).get(5);
     List<Long> trials = new ArrayList<>();
-    throwOn(
-        offer -> {
-          if (offer.contains(bad) && now > START) {
-            trials.add((now - START) / 1_000);
-          }
-          return offer.contains(bad) && now - START < 10_000;
-        });
+    throwOn(offer -> {
+      if (offer.contains(bad) && now > START) {
+        trials.add((now - START) / 1_000);
+      }
+      return offer.contains(bad) && now - START < 10_000;
+    });
 
     for (int second = 0; second <= 20; second++) {
       assertTrue(turns(1).size() >= (second == 0 ? 19 : 1));
@@ -289,17 +285,16 @@ class DraftRequesterTest extends BlockBuilderScenario {
   void aReportedTransactionNeedsNoSearch(boolean failsAfterwards) {
     List<Transaction> all = submit(100, 0);
     Transaction bad = all.get(37);
-    buildWith(
-        (offer, stamp) -> {
-          if (offer.contains(bad)) {
-            var failure = new IllegalArgumentException("out of gas");
-            stamp.reportFailure(bad, failure);
-            if (failsAfterwards) {
-              throw failure;
-            }
-          }
-          return offer.stream().filter(each -> !each.equals(bad)).toList();
-        });
+    buildWith((offer, stamp) -> {
+      if (offer.contains(bad)) {
+        var failure = new IllegalArgumentException("out of gas");
+        stamp.reportFailure(bad, failure);
+        if (failsAfterwards) {
+          throw failure;
+        }
+      }
+      return offer.stream().filter(each -> !each.equals(bad)).toList();
+    });
 
     assertEquals(without(all, List.of(bad)), Set.copyOf(turn()));
     assertTrue(offers.size() <= (failsAfterwards ? 3 : 1), offers::toString);
@@ -310,11 +305,10 @@ class DraftRequesterTest extends BlockBuilderScenario {
 
   @Test
   void aReportOfATransactionThatWasNotOfferedIsIgnored() {
-    buildWith(
-        (offer, stamp) -> {
-          stamp.reportFailure(filler(5, 0), new IllegalArgumentException("unknown"));
-          return offer;
-        });
+    buildWith((offer, stamp) -> {
+      stamp.reportFailure(filler(5, 0), new IllegalArgumentException("unknown"));
+      return offer;
+    });
 
     assertEquals(submit(5, 0), turn());
     assertEquals(List.of(), troubles);
@@ -341,11 +335,10 @@ class DraftRequesterTest extends BlockBuilderScenario {
   @Test
   void anOverrunLimitsOffersUntilTheBacklogHasEnded() {
     builder.drafts.size.onOverrun();
-    buildWith(
-        (offer, stamp) -> {
-          now += 5L * offer.size();
-          return offer;
-        });
+    buildWith((offer, stamp) -> {
+      now += 5L * offer.size();
+      return offer;
+    });
     submit(200, 0);
     assertEquals(64, turn().size());
     assertEquals(64, turn().size());
@@ -362,16 +355,15 @@ class DraftRequesterTest extends BlockBuilderScenario {
   void aDraftAfterASlowFailureGetsOnlyWhatIsLeftOfTheLimit() {
     List<Transaction> own = IntStream.range(0, 300).mapToObj(i -> filler(i, 0)).toList();
     List<Integer> sizes = new ArrayList<>();
-    buildWith(
-        (none, stamp) -> {
-          List<Transaction> offer = stamp.withoutUndecided(own);
-          sizes.add(offer.size());
-          if (offer.contains(own.get(0))) {
-            now += 400;
-            throw new IllegalArgumentException("malformed");
-          }
-          return offer;
-        });
+    buildWith((none, stamp) -> {
+      List<Transaction> offer = stamp.withoutUndecided(own);
+      sizes.add(offer.size());
+      if (offer.contains(own.get(0))) {
+        now += 400;
+        throw new IllegalArgumentException("malformed");
+      }
+      return offer;
+    });
     builder.drafts.size.onOverrun();
 
     turn();
@@ -384,11 +376,10 @@ class DraftRequesterTest extends BlockBuilderScenario {
     budgetNanos = 15_000_000_000L;
     List<Transaction> all = submit(64, 0);
     List<Transaction> bad = List.of(all.get(5), all.get(40), all.get(50));
-    throwOn(
-        offer -> {
-          now += 10L * offer.size();
-          return !Collections.disjoint(offer, bad);
-        });
+    throwOn(offer -> {
+      now += 10L * offer.size();
+      return !Collections.disjoint(offer, bad);
+    });
 
     assertEquals(all.subList(56, 64), turn());
     assertEquals(List.of(64, 32, 16, 8), offers);
@@ -399,11 +390,10 @@ class DraftRequesterTest extends BlockBuilderScenario {
     budgetNanos = 15_000_000_000L;
     List<Transaction> all = submit(8, 0);
     builder.drafts.size.validations.add(1, 400_000_000L);
-    throwOn(
-        offer -> {
-          now += 400;
-          return offer.contains(all.get(3));
-        });
+    throwOn(offer -> {
+      now += 400;
+      return offer.contains(all.get(3));
+    });
 
     assertEquals(without(all, all.subList(3, 4)), Set.copyOf(turns(2)));
   }
@@ -504,12 +494,11 @@ class DraftRequesterTest extends BlockBuilderScenario {
   @Test
   void slowFailuresTakeAtMostHalfOfTheTime() {
     List<Transaction> bad = submit(30, 0);
-    throwOn(
-        offer -> {
-          boolean fails = !Collections.disjoint(offer, bad);
-          now += fails ? 300 : 0;
-          return fails;
-        });
+    throwOn(offer -> {
+      boolean fails = !Collections.disjoint(offer, bad);
+      now += fails ? 300 : 0;
+      return fails;
+    });
     turns(3);
     long began = now;
 

@@ -57,115 +57,109 @@ class PeerClockEstimatorTest {
 
   @Test
   void aThirdWithWrongClocksOrThatLiesIsOfNoConsequence() {
-    forAll(
-        (world, dice) -> {
-          int wrong = third(world);
-          Arrays.setAll(world.clocks, i -> i < wrong ? anyClock(dice) : dice.nextInt(1_000));
-          for (int i = 0; i < wrong; i++) {
-            if (dice.nextBoolean()) {
-              world.liars.add(i);
-            }
-          }
-          for (int i = 0; i < VIEWS; i++) {
-            long before = world.timestamp();
-            world.play();
-            assertTrue(world.ahead() <= 1_000 + Limits.CLOCK_DRIFT_MILLIS, "far ahead");
-            if (world.leader() >= wrong) {
-              assertTrue(world.certified, "the block of a leader with a right clock is refused");
-              assertTrue(
-                  world.timestamp() == before || Math.abs(world.ahead()) <= 1_000 + LATENCY,
-                  "a leader with a right clock does not write its time");
-            }
-          }
-        });
+    forAll((world, dice) -> {
+      int wrong = third(world);
+      Arrays.setAll(world.clocks, i -> i < wrong ? anyClock(dice) : dice.nextInt(1_000));
+      for (int i = 0; i < wrong; i++) {
+        if (dice.nextBoolean()) {
+          world.liars.add(i);
+        }
+      }
+      for (int i = 0; i < VIEWS; i++) {
+        long before = world.timestamp();
+        world.play();
+        assertTrue(world.ahead() <= 1_000 + Limits.CLOCK_DRIFT_MILLIS, "far ahead");
+        if (world.leader() >= wrong) {
+          assertTrue(world.certified, "the block of a leader with a right clock is refused");
+          assertTrue(
+              world.timestamp() == before || Math.abs(world.ahead()) <= 1_000 + LATENCY,
+              "a leader with a right clock does not write its time");
+        }
+      }
+    });
   }
 
   @Test
   void whateverTheClocksShowNobodyStopsTheNetworkByTimestamps() {
-    forAll(
-        (world, dice) -> {
-          int members = world.clocks.length;
-          Arrays.setAll(world.clocks, i -> anyClock(dice));
-          while (world.liars.size() < third(world)) {
-            world.liars.add(dice.nextInt(members));
-          }
-          long highest = world.honest().mapToLong(i -> world.clocks[i]).max().orElseThrow();
-          for (int i = 0; i < VIEWS; i++) {
-            world.play();
-            assertTrue(world.view - world.decided <= 2 * members + 4, "nothing is decided");
-            assertTrue(
-                world.ahead() <= highest + Limits.CLOCK_DRIFT_MILLIS, "ahead of all honest clocks");
-          }
-        });
+    forAll((world, dice) -> {
+      int members = world.clocks.length;
+      Arrays.setAll(world.clocks, i -> anyClock(dice));
+      while (world.liars.size() < third(world)) {
+        world.liars.add(dice.nextInt(members));
+      }
+      long highest = world.honest().mapToLong(i -> world.clocks[i]).max().orElseThrow();
+      for (int i = 0; i < VIEWS; i++) {
+        world.play();
+        assertTrue(world.view - world.decided <= 2 * members + 4, "nothing is decided");
+        assertTrue(
+            world.ahead() <= highest + Limits.CLOCK_DRIFT_MILLIS, "ahead of all honest clocks");
+      }
+    });
   }
 
   /** A third is dead, so the votes of all others are needed. */
   @Test
   void membersWithWrongClocksVoteAndLeadLikeOthers() {
-    forAll(
-        (world, dice) -> {
-          int members = world.clocks.length;
-          Arrays.setAll(world.clocks, i -> (dice.nextInt(61) - 30) * MINUTE);
-          while (world.dead.size() < third(world)) {
-            world.dead.add(dice.nextInt(members));
-          }
-          for (int i = 0; i < VIEWS; i++) {
-            world.play();
-            assertTrue(
-                world.certified || i < 4 * members || world.dead.contains(world.leader()),
-                "a block is refused");
-          }
-        });
+    forAll((world, dice) -> {
+      int members = world.clocks.length;
+      Arrays.setAll(world.clocks, i -> (dice.nextInt(61) - 30) * MINUTE);
+      while (world.dead.size() < third(world)) {
+        world.dead.add(dice.nextInt(members));
+      }
+      for (int i = 0; i < VIEWS; i++) {
+        world.play();
+        assertTrue(
+            world.certified || i < 4 * members || world.dead.contains(world.leader()),
+            "a block is refused");
+      }
+    });
   }
 
   @Test
   void timestampsAreThoseOfTheRightClocks() {
-    forAll(
-        (world, dice) -> {
-          int wrong = third(world);
-          int members = world.clocks.length;
-          Arrays.setAll(world.clocks, i -> i < wrong ? (dice.nextInt(121) - 60) * MINUTE : 0);
-          while (world.dead.size() < third(world)) {
-            world.dead.add(wrong + dice.nextInt(members - wrong));
-          }
-          for (int i = 0; i < VIEWS; i++) {
-            world.play();
-            if (i >= 2 * members && !world.dead.contains(world.leader())) {
-              assertTrue(world.ahead() <= 0, "ahead");
-              assertTrue(
-                  world.clocks[world.leader()] < 0 || world.ahead() >= -2 * SECOND,
-                  "behind although the leader's clock is not");
-            }
-          }
-        });
+    forAll((world, dice) -> {
+      int wrong = third(world);
+      int members = world.clocks.length;
+      Arrays.setAll(world.clocks, i -> i < wrong ? (dice.nextInt(121) - 60) * MINUTE : 0);
+      while (world.dead.size() < third(world)) {
+        world.dead.add(wrong + dice.nextInt(members - wrong));
+      }
+      for (int i = 0; i < VIEWS; i++) {
+        world.play();
+        if (i >= 2 * members && !world.dead.contains(world.leader())) {
+          assertTrue(world.ahead() <= 0, "ahead");
+          assertTrue(
+              world.clocks[world.leader()] < 0 || world.ahead() >= -2 * SECOND,
+              "behind although the leader's clock is not");
+        }
+      }
+    });
   }
 
   /** Clocks that were all wrong by the same are set right, at once or one after the other. */
   @Test
   void timestampsFollowWhenClocksAreSet() {
-    forAll(
-        (world, dice) -> {
-          int members = world.clocks.length;
-          Arrays.fill(
-              world.clocks, (dice.nextBoolean() ? -1 : 1) * (5 + dice.nextInt(60)) * MINUTE);
-          int pause = dice.nextBoolean() ? 0 : dice.nextInt(3 * members);
-          for (int i = 0; i < members; i++) {
-            for (int j = 0; j < pause; j++) {
-              world.play();
-            }
-            world.clocks[i] = 0;
-          }
-          for (int i = 0; i < VIEWS; i++) {
-            long before = world.timestamp();
-            world.play();
-            if (i > 2 * members) {
-              assertTrue(world.certified, "a block is refused");
-              assertTrue(
-                  world.timestamp() == before || Math.abs(world.ahead()) <= 2 * SECOND,
-                  "the timestamp is not that of the clocks");
-            }
-          }
-        });
+    forAll((world, dice) -> {
+      int members = world.clocks.length;
+      Arrays.fill(world.clocks, (dice.nextBoolean() ? -1 : 1) * (5 + dice.nextInt(60)) * MINUTE);
+      int pause = dice.nextBoolean() ? 0 : dice.nextInt(3 * members);
+      for (int i = 0; i < members; i++) {
+        for (int j = 0; j < pause; j++) {
+          world.play();
+        }
+        world.clocks[i] = 0;
+      }
+      for (int i = 0; i < VIEWS; i++) {
+        long before = world.timestamp();
+        world.play();
+        if (i > 2 * members) {
+          assertTrue(world.certified, "a block is refused");
+          assertTrue(
+              world.timestamp() == before || Math.abs(world.ahead()) <= 2 * SECOND,
+              "the timestamp is not that of the clocks");
+        }
+      }
+    });
   }
 
   private static PeerClockEstimator firstOfFourMembers() {

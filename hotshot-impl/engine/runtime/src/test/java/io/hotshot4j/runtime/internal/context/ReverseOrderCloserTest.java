@@ -24,18 +24,17 @@ class ReverseOrderCloserTest {
             Runnable::run);
     CompletableFuture<Void> second = new CompletableFuture<>();
     closers.add(() -> events.add("storage"));
-    closers.add(
-        () -> {
-          new Thread(
-                  () -> {
-                    closers.closeAll();
-                    events.add("second call returns");
-                    second.complete(null);
-                  })
-              .start();
-          CompletableFuture.anyOf(secondWaits, second).join();
-          events.add("transport");
-        });
+    closers.add(() -> {
+      new Thread(
+              () -> {
+                closers.closeAll();
+                events.add("second call returns");
+                second.complete(null);
+              })
+          .start();
+      CompletableFuture.anyOf(secondWaits, second).join();
+      events.add("transport");
+    });
     closers.closeAll();
     second.join();
     assertEquals(List.of("transport", "storage", "second call returns"), events);

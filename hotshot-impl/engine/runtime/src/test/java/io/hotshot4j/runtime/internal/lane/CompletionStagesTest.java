@@ -18,10 +18,9 @@ class CompletionStagesTest {
     IllegalStateException thrown = new IllegalStateException("a bug of the host's");
     assertEquals(
         List.of(thrown),
-        outcome(
-            () -> {
-              throw thrown;
-            }));
+        outcome(() -> {
+          throw thrown;
+        }));
   }
 
   @Test

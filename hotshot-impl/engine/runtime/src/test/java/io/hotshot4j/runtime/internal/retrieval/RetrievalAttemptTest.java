@@ -115,9 +115,8 @@ class RetrievalAttemptTest {
     BlockHeader header = header(forged.commitment(), 50);
     for (int first = 0; first + 3 < MEMBERS; first++) {
       List<VidShare> shares = forged.shares().subList(first, first + 4);
-      shares.forEach(
-          share ->
-              assertTrue(CUSTODY.scheme().verify(forged.commitment(), forged.common(), share)));
+      shares.forEach(share ->
+          assertTrue(CUSTODY.scheme().verify(forged.commitment(), forged.common(), share)));
       assertEquals(Optional.of(Payload.EMPTY), restored(header, forged.common(), shares));
     }
   }

@@ -58,12 +58,11 @@ public record Workers(int threads, Executor executor) {
       }
       Executor lane = tasks.isEmpty() ? null : idle.poll();
       if (lane != null) {
-        lane.execute(
-            () -> {
-              Optional.ofNullable(tasks.poll()).ifPresent(Runnable::run);
-              idle.push(lane);
-              dispatch();
-            });
+        lane.execute(() -> {
+          Optional.ofNullable(tasks.poll()).ifPresent(Runnable::run);
+          idle.push(lane);
+          dispatch();
+        });
       }
     }
   }

@@ -106,9 +106,8 @@ class DurableFilesTest {
             .sorted(Comparator.comparing(RecordedEvent::getStartTime))
             .map(event -> Path.of(event.getString("path")))
             .filter(path -> path.startsWith(directory))
-            .map(
-                path ->
-                    path.toString().endsWith(".new") ? "draft" : "/" + directory.relativize(path))
+            .map(path ->
+                path.toString().endsWith(".new") ? "draft" : "/" + directory.relativize(path))
             .toList();
     assertEquals(List.of("/", "/a", "draft", "/a/b", "draft", "/a/b"), synced);
   }

@@ -30,15 +30,14 @@ class WorkersTest {
   @Test
   void aBlockedTaskDelaysNoOtherAndNothingQueuesBehindIt() {
     pool.executor()
-        .execute(
-            () -> {
-              add(1, 2, 3);
-              drain(second);
-              add(4);
-              drain(second);
-              assertEquals(List.of(), List.copyOf(first));
-              done.add(0);
-            });
+        .execute(() -> {
+          add(1, 2, 3);
+          drain(second);
+          add(4);
+          drain(second);
+          assertEquals(List.of(), List.copyOf(first));
+          done.add(0);
+        });
     drain(first);
     assertEquals(List.of(1, 2, 3, 4, 0), done);
   }

@@ -82,13 +82,12 @@ public final class ProviderUrls {
               : "the URL of L1 provider " + (urls.size() + 1);
       urls.add(
           url(text.strip())
-              .orElseThrow(
-                  () ->
-                      new IllegalArgumentException(
-                          name
-                              + " must start with http:// or https:// and name a valid host;"
-                              + " separate URLs with commas, and percent-encode"
-                              + " special characters in a password or key")));
+              .orElseThrow(() ->
+                  new IllegalArgumentException(
+                      name
+                          + " must start with http:// or https:// and name a valid host;"
+                          + " separate URLs with commas, and percent-encode"
+                          + " special characters in a password or key")));
     }
     return List.copyOf(urls);
   }

@@ -54,11 +54,10 @@ public record Contract(Rpc provider, EthereumAddress address) {
   /** Calls a function in the block with this tag, expecting this many 32-byte words. */
   public Bytes read(String block, String function, AbiWriter arguments, int words)
       throws IOException {
-    return provider.fromOne(
-        one ->
-            new Contract(one, address)
-                .readAt(block, function, arguments, words)
-                .orElseThrow(() -> noCode(function)));
+    return provider.fromOne(one ->
+        new Contract(one, address)
+            .readAt(block, function, arguments, words)
+            .orElseThrow(() -> noCode(function)));
   }
 
   /** Calls a function in the block with this tag. Empty if the address has no code there. */

@@ -111,12 +111,11 @@ final class GasBudget {
     long nanos = nanoClock.getAsLong();
     long millis = to.millisClock().getAsLong();
     ByteBuffer entries = ByteBuffer.allocate(ENTRY_BYTES * byNonce.size());
-    byNonce.forEach(
-        (nonce, spent) ->
-            entries
-                .putLong(nonce)
-                .putLong(millis - (nanos - spent.atNanos()) / NANOS_PER_MILLI)
-                .putLong(spent.gas()));
+    byNonce.forEach((nonce, spent) ->
+        entries
+            .putLong(nonce)
+            .putLong(millis - (nanos - spent.atNanos()) / NANOS_PER_MILLI)
+            .putLong(spent.gas()));
     // Clear the interrupt for the write: a closing writer must still record its last transaction.
     boolean isInterrupted = Thread.interrupted();
     try {

@@ -129,11 +129,10 @@ public final class L1Client implements Rpc, L1Connection, AutoCloseable {
     Http http = new Http("hotshot-l1-http", JsonRpc.MAX_RESPONSE_BYTES);
     return new L1Client(
         valid.stream()
-            .map(
-                url ->
-                    new Bounded(
-                        new JsonRpc(http, url, timeout, ACCESS, MAX_ANSWER_BYTES),
-                        new JsonRpc(http, url, timeout, ACCESS)))
+            .map(url ->
+                new Bounded(
+                    new JsonRpc(http, url, timeout, ACCESS, MAX_ANSWER_BYTES),
+                    new JsonRpc(http, url, timeout, ACCESS)))
             .toList(),
         Scheduler.SYSTEM,
         http::close);
@@ -208,29 +207,28 @@ public final class L1Client implements Rpc, L1Connection, AutoCloseable {
 
   /** Like {@link #finalized}, but always asks a provider. */
   public long readFinalized() throws IOException {
-    return fromOne(
-        provider -> {
-          Finality old = finality.get();
-          long began = scheduler.nanoTime();
-          L1Header block = L1Header.read(provider, L1Header.FINALIZED);
-          // Read again if the number went down: a lagging server reports an earlier block.
-          for (int i = 0; i < REREADS && old != null && block.number() < old.number(); i++) {
-            block = L1Header.read(provider, L1Header.FINALIZED);
-          }
-          providers.foundFinalized(inUse(), block.number());
-          long age = scheduler.currentTimeMillis() / 1000 - block.timeSeconds();
-          long seconds =
-              old == null || old.number() != block.number()
-                  ? 0
-                  : Math.min(age / POLLS_UNTIL_FINAL, SLOWEST_PACE.toSeconds());
-          finality.set(
-              new Finality(
-                  inUse(),
-                  block.number(),
-                  began,
-                  Duration.ofSeconds(Math.max(seconds, FASTEST_PACE.toSeconds()))));
-          return block.number();
-        });
+    return fromOne(provider -> {
+      Finality old = finality.get();
+      long began = scheduler.nanoTime();
+      L1Header block = L1Header.read(provider, L1Header.FINALIZED);
+      // Read again if the number went down: a lagging server reports an earlier block.
+      for (int i = 0; i < REREADS && old != null && block.number() < old.number(); i++) {
+        block = L1Header.read(provider, L1Header.FINALIZED);
+      }
+      providers.foundFinalized(inUse(), block.number());
+      long age = scheduler.currentTimeMillis() / 1000 - block.timeSeconds();
+      long seconds =
+          old == null || old.number() != block.number()
+              ? 0
+              : Math.min(age / POLLS_UNTIL_FINAL, SLOWEST_PACE.toSeconds());
+      finality.set(
+          new Finality(
+              inUse(),
+              block.number(),
+              began,
+              Duration.ofSeconds(Math.max(seconds, FASTEST_PACE.toSeconds()))));
+      return block.number();
+    });
   }
 
   /**

@@ -20,10 +20,9 @@ public final class Ed25519Only {
         .map(Member::key)
         .filter(key -> key.encoded().length() != KEY_BYTES)
         .findFirst()
-        .map(
-            key ->
-                "%s supports only Ed25519, but the member %s has another signature scheme"
-                    .formatted(feature, key));
+        .map(key ->
+            "%s supports only Ed25519, but the member %s has another signature scheme"
+                .formatted(feature, key));
   }
 
   /** Throws the exception made by {@code failure} if a member's key is not an Ed25519 key. */

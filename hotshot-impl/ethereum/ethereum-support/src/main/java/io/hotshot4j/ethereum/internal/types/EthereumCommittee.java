@@ -156,12 +156,10 @@ public record EthereumCommittee(SortedMap<EthereumAddress, Long> stakes) {
     try {
       return read(genesis)
           .filter(all -> all.size() == genesis.committee().size())
-          .map(
-              all ->
-                  all.stream()
-                      .map(
-                          it -> it.map(MemberAddress::address).orElse(EthereumAddress.ZERO).bytes())
-                      .toList())
+          .map(all ->
+              all.stream()
+                  .map(it -> it.map(MemberAddress::address).orElse(EthereumAddress.ZERO).bytes())
+                  .toList())
           .filter(all -> equals(ofAddresses(genesis.committee(), all)))
           .isPresent();
     } catch (DecodeException e) {

@@ -130,12 +130,10 @@ public record EthereumTransaction(
 
   private void writeAccessList(RlpWriter writer) {
     for (AccessEntry entry : accessList) {
-      writer.list(
-          one ->
-              one.bytes(entry.address().bytes())
-                  .list(
-                      keys ->
-                          entry.keys().forEach(key -> keys.bytes(Bytes.wrap(key.toByteArray())))));
+      writer.list(one ->
+          one.bytes(entry.address().bytes())
+              .list(
+                  keys -> entry.keys().forEach(key -> keys.bytes(Bytes.wrap(key.toByteArray())))));
     }
   }
 }

@@ -164,19 +164,18 @@ class TransactionProperties {
             receivers,
             data,
             lists)
-        .as(
-            (type, chain, nonce, amount, gas, to, bytes, list) ->
-                new EthereumTransaction(
-                    type,
-                    chain,
-                    nonce,
-                    amount,
-                    amount,
-                    gas,
-                    to,
-                    amount,
-                    bytes,
-                    type == Type.LEGACY ? List.of() : list));
+        .as((type, chain, nonce, amount, gas, to, bytes, list) ->
+            new EthereumTransaction(
+                type,
+                chain,
+                nonce,
+                amount,
+                amount,
+                gas,
+                to,
+                amount,
+                bytes,
+                type == Type.LEGACY ? List.of() : list));
   }
 
   private static List<Hash> keys(int count) {

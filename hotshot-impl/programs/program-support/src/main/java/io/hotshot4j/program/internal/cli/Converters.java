@@ -285,9 +285,8 @@ public final class Converters {
     try {
       return Optional.of(new URI(value.strip()))
           .filter(url -> String.valueOf(url.getScheme()).matches("https?"))
-          .filter(
-              url ->
-                  io.hotshot4j.ethereum.internal.http.Http.hasHost(url) && url.getPort() <= 65_535);
+          .filter(url ->
+              io.hotshot4j.ethereum.internal.http.Http.hasHost(url) && url.getPort() <= 65_535);
     } catch (URISyntaxException e) {
       return Optional.empty();
     }

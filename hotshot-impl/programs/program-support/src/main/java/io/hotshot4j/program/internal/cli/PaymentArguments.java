@@ -73,9 +73,8 @@ public final class PaymentArguments {
     } catch (ProgramException e) {
       return; // The other command cannot have used it either.
     }
-    directory.ifPresent(
-        root ->
-            command.afterSuccess(() -> PaymentJournal.complete(root, transaction, command.time())));
+    directory.ifPresent(root ->
+        command.afterSuccess(() -> PaymentJournal.complete(root, transaction, command.time())));
   }
 
   private boolean isNamed() {

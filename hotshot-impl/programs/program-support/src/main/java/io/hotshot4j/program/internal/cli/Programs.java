@@ -157,23 +157,22 @@ public final class Programs {
    * the jars are overwritten.
    */
   static void handleUncaught() {
-    Thread.setDefaultUncaughtExceptionHandler(
-        (thread, e) -> {
-          boolean isFatal =
-              e instanceof NoClassDefFoundError
-                  || e instanceof ClassFormatError
-                  || thread.getName().equals("main");
-          try {
-            LoggerFactory.getLogger(Programs.class).error("thread {} failed", thread.getName(), e);
-            if (isFatal) {
-              LogOutput.flush();
-            }
-          } finally {
-            if (isFatal) {
-              Runtime.getRuntime().halt(1);
-            }
-          }
-        });
+    Thread.setDefaultUncaughtExceptionHandler((thread, e) -> {
+      boolean isFatal =
+          e instanceof NoClassDefFoundError
+              || e instanceof ClassFormatError
+              || thread.getName().equals("main");
+      try {
+        LoggerFactory.getLogger(Programs.class).error("thread {} failed", thread.getName(), e);
+        if (isFatal) {
+          LogOutput.flush();
+        }
+      } finally {
+        if (isFatal) {
+          Runtime.getRuntime().halt(1);
+        }
+      }
+    });
   }
 
   /** Closes a resource when the JVM shuts down. */
@@ -189,11 +188,10 @@ public final class Programs {
   /** Closes a resource before the process ends, and waits at most 25 s for that. */
   public static void closeInTime(AutoCloseable part) {
     FutureTask<Boolean> closing =
-        new FutureTask<>(
-            () -> {
-              part.close();
-              return true;
-            });
+        new FutureTask<>(() -> {
+          part.close();
+          return true;
+        });
     Thread thread = DaemonThreads.start("closing", closing);
     try {
       closing.get(CLOSE_SECONDS, TimeUnit.SECONDS);
@@ -241,11 +239,10 @@ public final class Programs {
 
   private static boolean names(OptionSpec option, String argument) {
     return Stream.of(option.names())
-        .anyMatch(
-            name ->
-                name.startsWith("--")
-                    ? argument.equals(name) || argument.startsWith(name + "=")
-                    : argument.startsWith(name));
+        .anyMatch(name ->
+            name.startsWith("--")
+                ? argument.equals(name) || argument.startsWith(name + "=")
+                : argument.startsWith(name));
   }
 
   /**
@@ -261,13 +258,12 @@ public final class Programs {
       LogOutput.flush();
     }
     if (!LogOutput.isJsonOnStandardError()) {
-      LogOutput.inTime(
-          () -> {
-            say(commandLine, message);
-            if (isBug) {
-              failure.printStackTrace(commandLine.getErr());
-            }
-          });
+      LogOutput.inTime(() -> {
+        say(commandLine, message);
+        if (isBug) {
+          failure.printStackTrace(commandLine.getErr());
+        }
+      });
     }
     return commandLine.getCommandSpec().exitCodeOnExecutionException();
   }
@@ -291,10 +287,9 @@ public final class Programs {
       UnaryOperator<CommandLine> streams) {
     Optional<CommandLine> named = arguments.stream().findFirst().flatMap(commands);
     CommandLine program =
-        named.orElseGet(
-            () ->
-                commandLine(group, names, Map.of(), environment)
-                    .setUnmatchedOptionsArePositionalParams(true));
+        named.orElseGet(() ->
+            commandLine(group, names, Map.of(), environment)
+                .setUnmatchedOptionsArePositionalParams(true));
     return streams
         .apply(program)
         .execute(arguments.stream().skip(named.isPresent() ? 1 : 0).toArray(String[]::new));

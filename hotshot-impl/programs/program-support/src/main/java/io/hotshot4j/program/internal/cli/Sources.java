@@ -84,13 +84,11 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
   private Optional<UserPaths.Written> written(OptionSpec option) {
     return fromEnvironment(option)
         .map(value -> new UserPaths.Written(value, true, Optional.empty()))
-        .or(
-            () ->
-                fromFile(option)
-                    .map(
-                        line ->
-                            new UserPaths.Written(
-                                line.value(), !line.isQuoted(), Optional.of(line.file()))));
+        .or(() ->
+            fromFile(option)
+                .map(line ->
+                    new UserPaths.Written(
+                        line.value(), !line.isQuoted(), Optional.of(line.file()))));
   }
 
   private static boolean isPath(OptionSpec option) {

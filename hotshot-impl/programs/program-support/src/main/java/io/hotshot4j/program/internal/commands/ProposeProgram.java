@@ -90,11 +90,9 @@ final class ProposeProgram extends StateProgram {
     Genesis genesis = node.genesis();
     Roster current = node.roster(status.members());
     Proposal proposal = new Proposal(genesis, current);
-    removed.forEach(
-        key ->
-            advising(
-                names().command("members status") + " lists the members",
-                () -> proposal.remove(key)));
+    removed.forEach(key ->
+        advising(
+            names().command("members status") + " lists the members", () -> proposal.remove(key)));
     seats.forEach(seat -> advising("use --stake to change a stake", () -> proposal.add(seat)));
     stakes.forEach(stake -> advising("add it with --add", () -> proposal.stake(stake)));
     Roster next = advising("see --add, --remove and --stake", proposal::roster);
@@ -119,9 +117,8 @@ final class ProposeProgram extends StateProgram {
     if (change.isWithdrawal()) {
       tell("The earlier changes stay valid until this cancellation is approved and submitted.");
     } else {
-      pending.ifPresent(
-          number ->
-              tell("warning: this replaces change " + number + ", which has not taken effect"));
+      pending.ifPresent(number ->
+          tell("warning: this replaces change " + number + ", which has not taken effect"));
       tell(
           "Before you submit it, start the nodes of new members, and upgrade the clients that verify"
               + " proofs: releases without epochs cannot follow the chain beyond a change.");

@@ -47,11 +47,10 @@ public final class RestoreProgram extends ChainProgram {
     boolean hadKey = Files.exists(to.resolve("key.pem"));
     Restored[] restored = new Restored[1];
     String chain =
-        timed(
-            () -> {
-              restored[0] = tools(to).restore(from);
-              return restored[0].chain();
-            });
+        timed(() -> {
+          restored[0] = tools(to).restore(from);
+          return restored[0].chain();
+        });
     say("restored " + chain + " to " + to);
     sayEpoch(restored[0]);
     String whose = restored[0].member().map(PublicKey::toString).orElse("this node");

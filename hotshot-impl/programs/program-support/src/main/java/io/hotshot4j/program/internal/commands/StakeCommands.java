@@ -79,10 +79,8 @@ final class StakeCommands {
 
     final String requiredMember() {
       return member()
-          .orElseThrow(
-              () ->
-                  new ProgramException(
-                      "name the stake with --key, --member or a --home with a key"));
+          .orElseThrow(() ->
+              new ProgramException("name the stake with --key, --member or a --home with a key"));
     }
   }
 

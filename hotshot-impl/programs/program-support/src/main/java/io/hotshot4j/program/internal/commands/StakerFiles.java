@@ -70,9 +70,8 @@ final class StakerFiles {
 
   KeyPair requiredKey(StakeCommand command) {
     return key(command)
-        .orElseThrow(
-            () ->
-                new ProgramException("give the member's key with --key, or a --home that has one"));
+        .orElseThrow(() ->
+            new ProgramException("give the member's key with --key, or a --home that has one"));
   }
 
   private Optional<NodeHome> home() {

@@ -228,18 +228,17 @@ public final class Exchange {
   public <T> void after(CompletableFuture<T> result, Consumer<T> last) {
     boolean wasDone = result.isDone();
     var unused =
-        result.whenComplete(
-            (value, failure) -> {
-              Runnable step =
-                  failure == null ? () -> attempt(() -> last.accept(value)) : () -> refuse(failure);
-              if (wasDone) {
-                step.run();
-              } else if (isQuick) {
-                finish(step);
-              } else {
-                threads().execute(() -> finish(step));
-              }
-            });
+        result.whenComplete((value, failure) -> {
+          Runnable step =
+              failure == null ? () -> attempt(() -> last.accept(value)) : () -> refuse(failure);
+          if (wasDone) {
+            step.run();
+          } else if (isQuick) {
+            finish(step);
+          } else {
+            threads().execute(() -> finish(step));
+          }
+        });
   }
 
   private void finish(Runnable step) {

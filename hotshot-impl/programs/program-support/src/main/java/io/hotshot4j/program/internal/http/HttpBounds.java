@@ -132,23 +132,21 @@ public final class HttpBounds {
             BLOCKING.total()
                 + RequestBounds.PROBES.size() * ThreadBounds.OF_PROBE.total()
                 + OTHER_THREADS);
-    config.jetty.modifyServer(
-        jetty -> {
-          jetty.setErrorHandler(new JettyErrors());
-          jetty.setStopTimeout(0);
-          ThreadBounds bounds = new ThreadBounds(BLOCKING, QUEUE_TIME, proxies);
-          bounds.setHandler(new ReaderTimeout(STALL_MILLIS));
-          ProxySafety safety = new ProxySafety();
-          safety.setHandler(bounds);
-          jetty.setHandler(safety);
-          jetty.addEventListener(admit(jetty, proxies, posts, connections(posts, lasting)));
-        });
+    config.jetty.modifyServer(jetty -> {
+      jetty.setErrorHandler(new JettyErrors());
+      jetty.setStopTimeout(0);
+      ThreadBounds bounds = new ThreadBounds(BLOCKING, QUEUE_TIME, proxies);
+      bounds.setHandler(new ReaderTimeout(STALL_MILLIS));
+      ProxySafety safety = new ProxySafety();
+      safety.setHandler(bounds);
+      jetty.setHandler(safety);
+      jetty.addEventListener(admit(jetty, proxies, posts, connections(posts, lasting)));
+    });
     config.jetty.modifyHttpConfiguration(HttpBounds::limit);
-    config.jetty.modifyServletContextHandler(
-        context -> {
-          forgetSessions(context.getSessionHandler());
-          config.jetty.modifyWebSocketServletFactory(factory -> leaveUncompressed(context));
-        });
+    config.jetty.modifyServletContextHandler(context -> {
+      forgetSessions(context.getSessionHandler());
+      config.jetty.modifyWebSocketServletFactory(factory -> leaveUncompressed(context));
+    });
   }
 
   /** Disables HTTP sessions. They are unused, but each WebSocket gets one that never expires. */

@@ -70,13 +70,12 @@ public record PemPair(List<X509Certificate> chain, PrivateKey key) {
         blocks(keys).stream()
             .filter(block -> block.label().endsWith("PRIVATE KEY"))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "--tls-key "
-                            + files.key()
-                            + " contains no private key; expected a PEM file such as certbot's"
-                            + " privkey.pem"));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "--tls-key "
+                        + files.key()
+                        + " contains no private key; expected a PEM file such as certbot's"
+                        + " privkey.pem"));
     if (key.isEncrypted()) {
       throw new IllegalArgumentException(
           "the key in --tls-key "

@@ -148,17 +148,16 @@ public final class SubmitTokens implements AutoCloseable {
   public String require(Exchange exchange) {
     @Nullable String said = exchange.header("Authorization");
     return submitter(said)
-        .orElseThrow(
-            () -> {
-              String fault = said == null ? "" : ", error=\"invalid_token\"";
-              exchange.setHeader("WWW-Authenticate", "Bearer realm=\"submit\"" + fault);
-              return ApiError.of(
-                  401,
-                  "unauthorized",
-                  said == null
-                      ? "this node requires a token; send the header 'Authorization: Bearer TOKEN'"
-                      : "the Authorization header has no valid token; expected 'Bearer TOKEN'");
-            });
+        .orElseThrow(() -> {
+          String fault = said == null ? "" : ", error=\"invalid_token\"";
+          exchange.setHeader("WWW-Authenticate", "Bearer realm=\"submit\"" + fault);
+          return ApiError.of(
+              401,
+              "unauthorized",
+              said == null
+                  ? "this node requires a token; send the header 'Authorization: Bearer TOKEN'"
+                  : "the Authorization header has no valid token; expected 'Bearer TOKEN'");
+        });
   }
 
   private static byte[] hash(String token) {

@@ -40,22 +40,19 @@ public final class WebServer implements AutoCloseable {
   public static WebServer start(
       ApiSettings settings, Guards guards, List<Quota> lasting, Consumer<JavalinConfig> routes) {
     Javalin server =
-        Javalin.create(
-            config -> {
-              HttpBounds.configure(config, settings.trustedProxies(), HttpBounds.POSTS, lasting);
-              settings.host().ifPresent(name -> config.jetty.host = name);
-              config.jetty.port = settings.port();
-              guards
-                  .tls()
-                  .ifPresent(
-                      tls ->
-                          config.jetty.addConnector(
-                              (jetty, http) -> tls.listen(jetty, http, settings)));
-              // Responses are compressed for clients that accept it.
-              config.routes.before(context -> context.header("Vary", "Accept-Encoding"));
-              config.routes.before(settings.pageOrigins()::answer);
-              routes.accept(config);
-            });
+        Javalin.create(config -> {
+          HttpBounds.configure(config, settings.trustedProxies(), HttpBounds.POSTS, lasting);
+          settings.host().ifPresent(name -> config.jetty.host = name);
+          config.jetty.port = settings.port();
+          guards
+              .tls()
+              .ifPresent(tls ->
+                  config.jetty.addConnector((jetty, http) -> tls.listen(jetty, http, settings)));
+          // Responses are compressed for clients that accept it.
+          config.routes.before(context -> context.header("Vary", "Accept-Encoding"));
+          config.routes.before(settings.pageOrigins()::answer);
+          routes.accept(config);
+        });
     answerHead(server.unsafe.internalRouter);
     try {
       server.start();
@@ -106,12 +103,11 @@ public final class WebServer implements AutoCloseable {
   public void bindTo(MeterRegistry registry) {
     guards
         .tls()
-        .ifPresent(
-            tls ->
-                Gauge.builder("hotshot.tls.certificate.expiry", () -> tls.expiry().getEpochSecond())
-                    .description("Unix time at which the certificate of the HTTP API expires.")
-                    .baseUnit("seconds")
-                    .register(registry));
+        .ifPresent(tls ->
+            Gauge.builder("hotshot.tls.certificate.expiry", () -> tls.expiry().getEpochSecond())
+                .description("Unix time at which the certificate of the HTTP API expires.")
+                .baseUnit("seconds")
+                .register(registry));
   }
 
   /** Returns the port on which the server listens. */

@@ -46,12 +46,11 @@ public record MembersStatus(
     /** Returns an entry for each member of a {@link Roster}. */
     public static List<Entry> of(Roster roster) {
       return roster.seats().stream()
-          .map(
-              seat ->
-                  new Entry(
-                      seat.key().toString(),
-                      seat.member().stake(),
-                      seat.ethereum().map(found -> "0x" + found.toHex()).orElse(null)))
+          .map(seat ->
+              new Entry(
+                  seat.key().toString(),
+                  seat.member().stake(),
+                  seat.ethereum().map(found -> "0x" + found.toHex()).orElse(null)))
           .toList();
     }
   }

@@ -91,11 +91,10 @@ record Diagnosis(
       return Advice.of(alone());
     }
     List<String> split =
-        keys(
-            it ->
-                differs(it)
-                    || nodes().stream()
-                        .anyMatch(other -> it.contradicts(other) || other.contradicts(it)));
+        keys(it ->
+            differs(it)
+                || nodes().stream()
+                    .anyMatch(other -> it.contradicts(other) || other.contradicts(it)));
     if (!split.isEmpty()) {
       return Advice.about(Situation.CHAINS_DIFFER, split);
     }
@@ -184,10 +183,8 @@ record Diagnosis(
    */
   List<NodeReport> nodes() {
     Map<String, NodeReport> byKey = new LinkedHashMap<>();
-    answers.forEach(
-        it ->
-            byKey.merge(
-                it.key(), it, BinaryOperator.minBy(Comparator.comparing(NodeReport::safety))));
+    answers.forEach(it ->
+        byKey.merge(it.key(), it, BinaryOperator.minBy(Comparator.comparing(NodeReport::safety))));
     directory.stored().filter(any -> !runs()).ifPresent(it -> byKey.putIfAbsent(it.key(), it));
     return List.copyOf(byKey.values());
   }

@@ -104,11 +104,10 @@ record Directory(
       Safety safety =
           signed
               .votes()
-              .map(
-                  it ->
-                      it.floor().isAfter(it.lock().next())
-                          ? Safety.below(it.floor(), last.view())
-                          : Safety.INTACT)
+              .map(it ->
+                  it.floor().isAfter(it.lock().next())
+                      ? Safety.below(it.floor(), last.view())
+                      : Safety.INTACT)
               .orElse(Safety.LOST);
       // Ignore the key in a stopped node's lost record: a restored backup may be another node's.
       return of(
@@ -125,19 +124,18 @@ record Directory(
     return new Directory(
         condition,
         key.map(PublicKey::toString),
-        key.map(
-            it ->
-                NodeReport.of(
-                    it,
-                    latest,
-                    NodeReport.name(last),
-                    last.view(),
-                    null,
-                    null,
-                    safety,
-                    State.NOT_READY,
-                    null,
-                    "stopped")),
+        key.map(it ->
+            NodeReport.of(
+                it,
+                latest,
+                NodeReport.name(last),
+                last.view(),
+                null,
+                null,
+                safety,
+                State.NOT_READY,
+                null,
+                "stopped")),
         "",
         Set.of());
   }

@@ -62,11 +62,8 @@ public record Reporter(PublicKey key, EpochOptions options, ExternalState extern
   private static Safety safety(NodeStatus status) {
     return status
         .rejoining()
-        .map(
-            it ->
-                it.floor()
-                    .map(floor -> Safety.below(floor, status.decidedView()))
-                    .orElse(Safety.LOST))
+        .map(it ->
+            it.floor().map(floor -> Safety.below(floor, status.decidedView())).orElse(Safety.LOST))
         .orElse(Safety.INTACT);
   }
 

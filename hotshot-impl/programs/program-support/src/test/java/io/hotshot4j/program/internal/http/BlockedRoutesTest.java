@@ -60,20 +60,19 @@ class BlockedRoutesTest {
 
   private int serve(Handler.Wrapper front) {
     Javalin server =
-        Javalin.create(
-            config -> {
-              HttpBounds.configure(config, TrustedProxies.NONE);
-              config.jetty.modifyServer(it -> it.insertHandler(front));
-              config.routes.get("/healthz", context -> context.result("alive"));
-              for (String path : List.of("/read", "/metrics")) {
-                config.routes.get(
-                    path,
-                    context -> {
-                      blocked.release();
-                      context.result(disk.join());
-                    });
-              }
-            });
+        Javalin.create(config -> {
+          HttpBounds.configure(config, TrustedProxies.NONE);
+          config.jetty.modifyServer(it -> it.insertHandler(front));
+          config.routes.get("/healthz", context -> context.result("alive"));
+          for (String path : List.of("/read", "/metrics")) {
+            config.routes.get(
+                path,
+                context -> {
+                  blocked.release();
+                  context.result(disk.join());
+                });
+          }
+        });
     servers.add(server.start("127.0.0.1", 0));
     return server.port();
   }

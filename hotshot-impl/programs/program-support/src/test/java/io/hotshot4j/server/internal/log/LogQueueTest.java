@@ -197,15 +197,14 @@ class LogQueueTest {
     MemoryNetwork network = MemoryNetwork.create();
     List<HotShotNode> nodes =
         keys.stream()
-            .map(
-                key ->
-                    HotShot.node(genesis)
-                        .crypto(counting(Ed25519.suite(key)))
-                        .transport(network.endpoint(key.publicKey().toPeerId()))
-                        .storage(MemoryStorage.create())
-                        .options(NodeOptions.defaults().withStartMode(StartMode.FOUNDING))
-                        .application(new Accepting())
-                        .start())
+            .map(key ->
+                HotShot.node(genesis)
+                    .crypto(counting(Ed25519.suite(key)))
+                    .transport(network.endpoint(key.publicKey().toPeerId()))
+                    .storage(MemoryStorage.create())
+                    .options(NodeOptions.defaults().withStartMode(StartMode.FOUNDING))
+                    .application(new Accepting())
+                    .start())
             .toList();
     try {
       Eventually.until(

@@ -94,10 +94,8 @@ public record MachineTypes(
       entry.set("answer", LooseJson.schema(Codec.ofAnswer(query)));
     }
     result.ifPresent(it -> all.set("result", LooseJson.schema(Codec.of(it))));
-    events.forEach(
-        it ->
-            all.withObjectProperty("events")
-                .set(it.getSimpleName(), LooseJson.schema(Codec.of(it))));
+    events.forEach(it ->
+        all.withObjectProperty("events").set(it.getSimpleName(), LooseJson.schema(Codec.of(it))));
     return all;
   }
 }

@@ -88,15 +88,12 @@ final class QueryRoutes {
       ReadRoutes.answer(
           exchange,
           node.query(admit(exchange, url), state -> limited(answers.encode(query.answer(state))))
-              .thenApply(
-                  it ->
-                      new Found(
-                          it.value().length(),
-                          () ->
-                              new Answer(
-                                  it.height().toString(),
-                                  new RawValue(it.value().utf8()),
-                                  false))));
+              .thenApply(it ->
+                  new Found(
+                      it.value().length(),
+                      () ->
+                          new Answer(
+                              it.height().toString(), new RawValue(it.value().utf8()), false))));
     };
   }
 

@@ -136,13 +136,11 @@ final class ReadRoutes {
     answer(
         exchange,
         node.prove(admit(exchange, query), key, known)
-            .thenApply(
-                proof -> {
-                  Bytes encoded = proof.encoded();
-                  String height = proof.block().height().toString();
-                  return new Found(
-                      encoded.length(), () -> new Proof(height, Responses.hex(encoded)));
-                }));
+            .thenApply(proof -> {
+              Bytes encoded = proof.encoded();
+              String height = proof.block().height().toString();
+              return new Found(encoded.length(), () -> new Proof(height, Responses.hex(encoded)));
+            }));
   }
 
   private static Found value(StateView state, Bytes key, Function<Bytes, Object> form) {
@@ -209,14 +207,13 @@ final class ReadRoutes {
 
   static void answer(Exchange exchange, CompletableFuture<Found> read) {
     exchange.after(
-        read.handle(
-            (found, failure) -> {
-              if (failure != null) {
-                throw Responses.Failure.of(failure).ofRead();
-              }
-              exchange.reserve(EXPANSION * found.bytes());
-              return found.response();
-            }),
+        read.handle((found, failure) -> {
+          if (failure != null) {
+            throw Responses.Failure.of(failure).ofRead();
+          }
+          exchange.reserve(EXPANSION * found.bytes());
+          return found.response();
+        }),
         response -> exchange.send(200, Json.bytes(response.get())));
   }
 }

@@ -93,11 +93,10 @@ record RequestRoutes(ReplicatedState<?> node, MachineTypes types, Optional<Submi
 
   private CompletableFuture<Reply> execute(Exchange exchange, Request request) {
     return node.execute(request)
-        .handle(
-            (applied, failure) ->
-                failure == null
-                    ? done(exchange, applied)
-                    : failed(exchange, Responses.Failure.of(failure)));
+        .handle((applied, failure) ->
+            failure == null
+                ? done(exchange, applied)
+                : failed(exchange, Responses.Failure.of(failure)));
   }
 
   /**

@@ -154,11 +154,10 @@ public final class RollupApi implements AutoCloseable {
         "/metrics", context -> context.contentType(Meters.TYPE).result(served.metrics.scrape()));
     byte[] description = WebServer.resource(RollupApi.class, "openapi.json");
     routes.get("/openapi.json", context -> context.result(description));
-    served.page.ifPresent(
-        files ->
-            routes.get(
-                "/*",
-                new Throttle(FILES).around(new StaticPage(files, settings.pageOrigins())::serve)));
+    served.page.ifPresent(files ->
+        routes.get(
+            "/*",
+            new Throttle(FILES).around(new StaticPage(files, settings.pageOrigins())::serve)));
   }
 
   private void post(RoutesConfig routes, String path, boolean isQuick, Consumer<Exchange> route) {

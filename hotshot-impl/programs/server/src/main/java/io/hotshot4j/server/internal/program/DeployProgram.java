@@ -67,11 +67,10 @@ final class DeployProgram extends Subcommand {
   protected void run() throws IOException, InterruptedException {
     String payer =
         l1.payer(environment())
-            .orElseThrow(
-                () ->
-                    new ProgramException(
-                        "give the secret of the L1 account that pays, with --payer-file or "
-                            + ProviderArguments.PAYER_VARIABLE));
+            .orElseThrow(() ->
+                new ProgramException(
+                    "give the secret of the L1 account that pays, with --payer-file or "
+                        + ProviderArguments.PAYER_VARIABLE));
     Membership first = Membership.of(GenesisFile.read(genesis));
     say(Rollup.deploy(open(l1.providers), payer, first, step, window, payments.options(this)));
   }

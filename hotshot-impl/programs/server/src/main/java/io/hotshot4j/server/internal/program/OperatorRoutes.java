@@ -166,10 +166,9 @@ record OperatorRoutes(Rollup<?> rollup, KeyPair key, String nonce) implements Me
     return rollup
         .members()
         .status()
-        .map(
-            now ->
-                MembersStatus.of(
-                    key.publicKey(), now, rollup.state().engine().epochStatus(), keyProblem));
+        .map(now ->
+            MembersStatus.of(
+                key.publicKey(), now, rollup.state().engine().epochStatus(), keyProblem));
   }
 
   @Override

@@ -97,10 +97,9 @@ final class RollupNode implements AutoCloseable {
       }
       given.epochs.get(given.start).uncertifiedEnd().ifPresent(rollup::allowUncertifiedEnd);
       if (given.operatorPort != 0) {
-        parts.open(
-            () ->
-                new OperatorRoutes(rollup, key, UUID.randomUUID().toString())
-                    .serve(given.operatorPort));
+        parts.open(() ->
+            new OperatorRoutes(rollup, key, UUID.randomUUID().toString())
+                .serve(given.operatorPort));
       }
       serve(definition, given, api, key.publicKey());
     } catch (RuntimeException e) {

@@ -359,10 +359,9 @@ class QuestionsTest {
     assertFails(Reason.THREW, "ask for less", () -> reader.query(new Costly("large")));
     ExecutorService callers = Executors.newCachedThreadPool();
     var slow =
-        Stream.generate(
-                () ->
-                    CompletableFuture.supplyAsync(
-                        () -> get("queries/Costly?args", "{'how':'slow'}"), callers))
+        Stream.generate(() ->
+                CompletableFuture.supplyAsync(
+                    () -> get("queries/Costly?args", "{'how':'slow'}"), callers))
             .limit(100)
             .toList();
     try {

@@ -104,11 +104,8 @@ class RollupApiTest {
             .get("/openapi.json")
             .path("paths")
             .propertyStream()
-            .map(
-                path ->
-                    path.getValue().fieldNames().next().toUpperCase(Locale.ROOT)
-                        + " "
-                        + path.getKey())
+            .map(path ->
+                path.getValue().fieldNames().next().toUpperCase(Locale.ROOT) + " " + path.getKey())
             .collect(Collectors.toSet()));
     JsonNode info = visitor.get("/v0/info");
     assertEquals(cluster.genesis().encoded(), Bytes.ofHex(info.path("genesis").asText()));

@@ -152,10 +152,9 @@ record Visitor(int port) {
               && (fields.isEmpty()
                   || value
                       .propertyStream()
-                      .allMatch(
-                          it ->
-                              fields.has(it.getKey())
-                                  && fits(fields.path(it.getKey()), it.getValue())));
+                      .allMatch(it ->
+                          fields.has(it.getKey())
+                              && fits(fields.path(it.getKey()), it.getValue())));
       case "array" ->
           value.isArray() && value.valueStream().allMatch(item -> fits(schema.path("items"), item));
       case "string" ->

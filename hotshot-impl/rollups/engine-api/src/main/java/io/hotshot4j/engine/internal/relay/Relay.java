@@ -150,21 +150,20 @@ public final class Relay {
   private void submit(
       CompletionStage<SubmitResult> answer, Hash hash, ClientPool.Receiver receiver) {
     var unused =
-        answer.whenComplete(
-            (result, failure) -> {
-              Throwable cause = failure == null ? null : FutureFailures.cause(failure);
-              if (cause instanceof NotAdmittedException && !refused.getAndSet(true)) {
-                LOG.warn(
-                    "transactions stay in the execution client: {}. If this lasts, point wallets at"
-                        + " another node's client, and resend their pending transactions",
-                    cause.getMessage());
-              }
-              if (result == SubmitResult.TOO_LARGE) {
-                thread.execute(() -> receiver.skip(hash, "it is too large for the node's pool"));
-              } else {
-                onSubmitted(hash, failure == null && result != SubmitResult.POOL_FULL);
-              }
-            });
+        answer.whenComplete((result, failure) -> {
+          Throwable cause = failure == null ? null : FutureFailures.cause(failure);
+          if (cause instanceof NotAdmittedException && !refused.getAndSet(true)) {
+            LOG.warn(
+                "transactions stay in the execution client: {}. If this lasts, point wallets at"
+                    + " another node's client, and resend their pending transactions",
+                cause.getMessage());
+          }
+          if (result == SubmitResult.TOO_LARGE) {
+            thread.execute(() -> receiver.skip(hash, "it is too large for the node's pool"));
+          } else {
+            onSubmitted(hash, failure == null && result != SubmitResult.POOL_FULL);
+          }
+        });
   }
 
   private void onSubmitted(Hash hash, boolean taken) {
@@ -242,21 +241,19 @@ public final class Relay {
    */
   private void send() {
     if (!relayQueue.isEmpty() && sending.compareAndSet(false, true)) {
-      thread.execute(
-          () -> {
-            relayQueue.next().ifPresent(this::send);
-            sending.set(false);
-            send();
-          });
+      thread.execute(() -> {
+        relayQueue.next().ifPresent(this::send);
+        sending.set(false);
+        send();
+      });
     }
   }
 
   private void send(RawTransaction entry) {
-    call(
-        () -> {
-          pool.add(entry.raw());
-          relayQueue.onInClient(entry.hash());
-        });
+    call(() -> {
+      pool.add(entry.raw());
+      relayQueue.onInClient(entry.hash());
+    });
     relayQueue.remove(entry.hash());
   }
 

@@ -314,14 +314,13 @@ public final class Backfill {
       }
       change(connection -> Pruning.insertNodes(connection, nodes));
     }
-    change(
-        connection -> {
-          if (number(connection, TREE_FROM) == state.treeFrom()) {
-            Pruning.insertNodes(connection, Pruning.peaks(start));
-            Schema.putSetting(connection, TREE_FROM, Long.toString(start.size()));
-          }
-          return start;
-        });
+    change(connection -> {
+      if (number(connection, TREE_FROM) == state.treeFrom()) {
+        Pruning.insertNodes(connection, Pruning.peaks(start));
+        Schema.putSetting(connection, TREE_FROM, Long.toString(start.size()));
+      }
+      return start;
+    });
     if (start.size() > oldest) {
       LOG.warn(
           "blocks {} to {} are served without block tree proofs and state signatures: the"

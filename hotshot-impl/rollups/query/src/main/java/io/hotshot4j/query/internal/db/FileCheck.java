@@ -136,9 +136,8 @@ public final class FileCheck {
   static Optional<String> structure(Path directory, Connection connection) throws SQLException {
     return Sql.first(connection, "PRAGMA integrity_check(1)", row -> row.getString(1))
         .filter(result -> !result.equals("ok"))
-        .map(
-            result ->
-                directory.resolve(PageSums.DATABASE) + " is damaged: " + result.replace('\n', ' '));
+        .map(result ->
+            directory.resolve(PageSums.DATABASE) + " is damaged: " + result.replace('\n', ' '));
   }
 
   /**

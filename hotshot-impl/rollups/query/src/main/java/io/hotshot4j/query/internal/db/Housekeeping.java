@@ -129,15 +129,14 @@ public final class Housekeeping implements Pruner {
   @Override
   public void logStartsAt(long lowest) {
     PayloadStore.lastInLog(database.reader(), lowest)
-        .ifPresent(
-            last -> {
-              LOG.info(
-                  "pruning the query database up to block {}: the consensus log starts at block {}",
-                  last,
-                  lowest);
-              lostUntil = last + 1;
-              database.run(this::pruneInSteps);
-            });
+        .ifPresent(last -> {
+          LOG.info(
+              "pruning the query database up to block {}: the consensus log starts at block {}",
+              last,
+              lowest);
+          lostUntil = last + 1;
+          database.run(this::pruneInSteps);
+        });
   }
 
   /**
@@ -191,16 +190,15 @@ public final class Housekeeping implements Pruner {
 
   @Override
   public boolean shrink(long usableBytes, boolean isUrgent) {
-    return onWriter(
-        () -> {
-          Optional<Checkpoints> checkpoints = database.file.flatMap(DatabaseFile::checkpoints);
-          try (Connection connection = database.pool.getConnection()) {
-            return checkpoints.isPresent()
-                && compaction.step(connection, checkpoints.get(), usableBytes, isUrgent);
-          } catch (IOException | SQLException e) {
-            throw new QueryException("cannot shrink the query database: " + e.getMessage(), e);
-          }
-        });
+    return onWriter(() -> {
+      Optional<Checkpoints> checkpoints = database.file.flatMap(DatabaseFile::checkpoints);
+      try (Connection connection = database.pool.getConnection()) {
+        return checkpoints.isPresent()
+            && compaction.step(connection, checkpoints.get(), usableBytes, isUrgent);
+      } catch (IOException | SQLException e) {
+        throw new QueryException("cannot shrink the query database: " + e.getMessage(), e);
+      }
+    });
   }
 
   /**

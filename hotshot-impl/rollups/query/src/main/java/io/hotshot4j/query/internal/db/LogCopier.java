@@ -479,11 +479,10 @@ public final class LogCopier implements ArchiveWriter {
             .filter(point -> point.below().size() > stored)
             .or(this::tip)
             .or(this::tipInLog)
-            .orElseThrow(
-                () ->
-                    new QueryException(
-                        "cannot fill the query database: block %s is not in the log"
-                            .formatted(stored + 1)));
+            .orElseThrow(() ->
+                new QueryException(
+                    "cannot fill the query database: block %s is not in the log"
+                        .formatted(stored + 1)));
     database
         .begin(start.block(), start.below(), found -> found == stored)
         .toCompletableFuture()

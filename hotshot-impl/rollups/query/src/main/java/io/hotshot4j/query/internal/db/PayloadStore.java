@@ -216,11 +216,10 @@ final class PayloadStore {
   Optional<Bytes> read(SqlChainReader chain, long height) {
     return chain
         .first(SELECT, Row::read, height)
-        .flatMap(
-            row ->
-                row.content().isEmpty() && row.isHeld()
-                    ? Optional.of(fromLog(height, row.leaf()))
-                    : row.content());
+        .flatMap(row ->
+            row.content().isEmpty() && row.isHeld()
+                ? Optional.of(fromLog(height, row.leaf()))
+                : row.content());
   }
 
   /**
@@ -237,11 +236,10 @@ final class PayloadStore {
    */
   private Bytes fromLog(long height, Hash leaf) {
     return log.flatMap(blocks -> blocks.payload(height, leaf))
-        .orElseThrow(
-            () -> {
-              String why = "the payload of block " + height + " is not in the consensus log";
-              return new QueryException(why, new SQLException(why), log.isPresent());
-            });
+        .orElseThrow(() -> {
+          String why = "the payload of block " + height + " is not in the consensus log";
+          return new QueryException(why, new SQLException(why), log.isPresent());
+        });
   }
 
   /**

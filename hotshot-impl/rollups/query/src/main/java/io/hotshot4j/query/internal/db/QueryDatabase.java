@@ -191,23 +191,22 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
    */
   void renew(long goal) {
     DatabaseFile files = file.orElseThrow();
-    housekeeping.onWriter(
-        () -> {
-          readGate.rebuildTo(goal);
-          height = 0;
-          oldest = 1;
-          payloads.close();
-          try {
-            files.replace();
-            payloads.reopen();
-            prepare(Optional.empty());
-            files.damage.clear();
-            return goal;
-          } catch (IOException | SQLException e) {
-            throw new QueryException(
-                "cannot rebuild the query database in " + place + ": " + e.getMessage(), e);
-          }
-        });
+    housekeeping.onWriter(() -> {
+      readGate.rebuildTo(goal);
+      height = 0;
+      oldest = 1;
+      payloads.close();
+      try {
+        files.replace();
+        payloads.reopen();
+        prepare(Optional.empty());
+        files.damage.clear();
+        return goal;
+      } catch (IOException | SQLException e) {
+        throw new QueryException(
+            "cannot rebuild the query database in " + place + ": " + e.getMessage(), e);
+      }
+    });
   }
 
   /** Reads the range of blocks that the database has now, and updates the cached heights. */
@@ -361,13 +360,11 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
   @Override
   public void expect(long lastDecided) {
     readGate.expect(lastDecided);
-    former.ifPresent(
-        old ->
-            run(
-                () -> {
-                  old.expect(lastDecided);
-                  old.replacedBy(height, reader);
-                }));
+    former.ifPresent(old ->
+        run(() -> {
+          old.expect(lastDecided);
+          old.replacedBy(height, reader);
+        }));
   }
 
   @Override
@@ -390,20 +387,19 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
    * same transaction, passes the test {@code stored}.
    */
   CompletionStage<Void> begin(Block at, BlockTree below, LongPredicate stored) {
-    return run(
-        () -> {
-          // During a rebuild the guard cannot look anything up.
-          if (!readGate.isRebuilding() && !housekeeping.guard().allows(height + 1, height)) {
-            throw new QueryException(
-                "cannot prune the blocks up to " + height + " yet: they are still needed");
-          }
-          readGate.reopen();
-          update(
-              writing(at.height().value()),
-              (connection, there) ->
-                  stored.test(there.height()) ? chain.begin(connection, there, at, below) : there);
-          readGate.reopen(); // Again: a backfill may have looked before the commit.
-        });
+    return run(() -> {
+      // During a rebuild the guard cannot look anything up.
+      if (!readGate.isRebuilding() && !housekeeping.guard().allows(height + 1, height)) {
+        throw new QueryException(
+            "cannot prune the blocks up to " + height + " yet: they are still needed");
+      }
+      readGate.reopen();
+      update(
+          writing(at.height().value()),
+          (connection, there) ->
+              stored.test(there.height()) ? chain.begin(connection, there, at, below) : there);
+      readGate.reopen(); // Again: a backfill may have looked before the commit.
+    });
   }
 
   @Override
@@ -418,30 +414,28 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
 
   @Override
   public CompletionStage<Void> addPayload(long at, Payload payload) {
-    return run(
-        () -> {
-          update(writing(at), (connection, there) -> chain.fill(connection, there, at, payload));
-          arrivals.announce(at, payload);
-          arrivals.tellListeners();
-          former.ifPresent(old -> old.replacedBy(height, reader));
-        });
+    return run(() -> {
+      update(writing(at), (connection, there) -> chain.fill(connection, there, at, payload));
+      arrivals.announce(at, payload);
+      arrivals.tellListeners();
+      former.ifPresent(old -> old.replacedBy(height, reader));
+    });
   }
 
   /** Writes consecutive blocks in one transaction. */
   CompletionStage<Void> write(List<Entry> blocks) {
     long first = blocks.get(0).block().height().value();
-    return run(
-        () -> {
-          update(writing(first), (connection, there) -> chain.write(connection, there, blocks));
-          for (Entry entry : blocks) {
-            entry.payload().ifPresent(it -> arrivals.announce(entry.block().height().value(), it));
-          }
-          arrivals.tellListeners();
-          if ((first - 1) / PRUNE_EVERY != (first - 1 + blocks.size()) / PRUNE_EVERY) {
-            housekeeping.pruneInSteps();
-          }
-          former.ifPresent(old -> old.replacedBy(height, reader));
-        });
+    return run(() -> {
+      update(writing(first), (connection, there) -> chain.write(connection, there, blocks));
+      for (Entry entry : blocks) {
+        entry.payload().ifPresent(it -> arrivals.announce(entry.block().height().value(), it));
+      }
+      arrivals.tellListeners();
+      if ((first - 1) / PRUNE_EVERY != (first - 1 + blocks.size()) / PRUNE_EVERY) {
+        housekeeping.pruneInSteps();
+      }
+      former.ifPresent(old -> old.replacedBy(height, reader));
+    });
   }
 
   private interface Update {
@@ -503,11 +497,10 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
    * while the server is unavailable.
    */
   CompletableFuture<Void> run(Runnable change) {
-    return writer.insist(
-        () -> {
-          change.run();
-          payloads.maintain();
-        });
+    return writer.insist(() -> {
+      change.run();
+      payloads.maintain();
+    });
   }
 
   private static String writing(long at) {

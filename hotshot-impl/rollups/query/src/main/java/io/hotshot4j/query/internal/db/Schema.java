@@ -85,11 +85,10 @@ final class Schema {
       new Step(
           5,
           Stream.of("transactions_journal", "second_journal")
-              .map(
-                  name ->
-                      "CREATE TABLE IF NOT EXISTS "
-                          + name
-                          + " (id INTEGER PRIMARY KEY, entries BLOB NOT NULL)")
+              .map(name ->
+                  "CREATE TABLE IF NOT EXISTS "
+                      + name
+                      + " (id INTEGER PRIMARY KEY, entries BLOB NOT NULL)")
               .toList());
 
   static final String FILE_VERSION = "" + IN_FILES.version();

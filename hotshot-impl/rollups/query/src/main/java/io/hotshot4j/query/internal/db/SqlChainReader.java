@@ -227,10 +227,8 @@ public final class SqlChainReader implements ChainReader {
 
   private Hash node(int level, long index) {
     return with(connection -> ChainWriter.readNode(connection, level, index))
-        .orElseThrow(
-            () ->
-                new QueryException(
-                    "node " + level + "/" + index + " of the block tree is missing"));
+        .orElseThrow(() ->
+            new QueryException("node " + level + "/" + index + " of the block tree is missing"));
   }
 
   @Override
@@ -278,24 +276,23 @@ public final class SqlChainReader implements ChainReader {
 
   private <T> List<T> read(
       String sql, boolean streams, Sql.Row<T> mapping, Predicate<T> more, Object[] parameters) {
-    return with(
-        connection -> {
-          try (PreparedStatement select = connection.prepareStatement(sql)) {
-            if (streams) {
-              dialect.stream(select);
-            }
-            try (ResultSet rows = Sql.bind(select, parameters).executeQuery()) {
-              List<T> found = new ArrayList<>();
-              boolean goesOn = true;
-              while (goesOn && rows.next()) {
-                T each = mapping.read(rows);
-                found.add(each);
-                goesOn = more.test(each);
-              }
-              return found;
-            }
+    return with(connection -> {
+      try (PreparedStatement select = connection.prepareStatement(sql)) {
+        if (streams) {
+          dialect.stream(select);
+        }
+        try (ResultSet rows = Sql.bind(select, parameters).executeQuery()) {
+          List<T> found = new ArrayList<>();
+          boolean goesOn = true;
+          while (goesOn && rows.next()) {
+            T each = mapping.read(rows);
+            found.add(each);
+            goesOn = more.test(each);
           }
-        });
+          return found;
+        }
+      }
+    });
   }
 
   private static Optional<Long> number(ResultSet row) throws SQLException {

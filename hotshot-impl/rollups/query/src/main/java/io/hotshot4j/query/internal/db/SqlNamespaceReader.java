@@ -101,14 +101,13 @@ public final class SqlNamespaceReader implements NamespaceReader {
     return block
         .table()
         .flatMap(table -> table.run(namespace))
-        .map(
-            run ->
-                payload(block.height())
-                    .transactions()
-                    .subList(run.first(), run.first() + run.count())
-                    .stream()
-                    .map(Transaction::detached) // Copy, to free the whole payload.
-                    .toList())
+        .map(run ->
+            payload(block.height())
+                .transactions()
+                .subList(run.first(), run.first() + run.count())
+                .stream()
+                .map(Transaction::detached) // Copy, to free the whole payload.
+                .toList())
         .orElse(List.of());
   }
 

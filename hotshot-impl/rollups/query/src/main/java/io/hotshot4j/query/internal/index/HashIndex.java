@@ -367,11 +367,10 @@ public final class HashIndex implements AutoCloseable {
       hasChanged = true;
     }
     if (isFull) {
-      exclusively(
-          () -> {
-            frozen = active;
-            active = new MemTable();
-          });
+      exclusively(() -> {
+        frozen = active;
+        active = new MemTable();
+      });
       frozenEnd = journalEnd;
     }
     if (frozen.size() > 0 && flush == null && !isPostponed) {
@@ -435,11 +434,10 @@ public final class HashIndex implements AutoCloseable {
       obsolete.add(run);
       throw e;
     }
-    exclusively(
-        () -> {
-          runs = next;
-          frozen = replaced.isEmpty() ? new MemTable() : frozen;
-        });
+    exclusively(() -> {
+      runs = next;
+      frozen = replaced.isEmpty() ? new MemTable() : frozen;
+    });
     obsolete.addAll(replaced);
   }
 

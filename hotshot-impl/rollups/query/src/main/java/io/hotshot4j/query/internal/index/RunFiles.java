@@ -136,15 +136,14 @@ final class RunFiles {
 
     private Job(long id, List<Run> inputs, Source source, long limit, long floor) {
       this.inputs = inputs;
-      background.execute(
-          () -> {
-            try {
-              RunWriter.write(path(id), key, source.open(), limit, floor, () -> isAbandoned);
-              result.complete(Run.open(path(id), id, key));
-            } catch (IOException | RuntimeException | Error e) {
-              result.completeExceptionally(e);
-            }
-          });
+      background.execute(() -> {
+        try {
+          RunWriter.write(path(id), key, source.open(), limit, floor, () -> isAbandoned);
+          result.complete(Run.open(path(id), id, key));
+        } catch (IOException | RuntimeException | Error e) {
+          result.completeExceptionally(e);
+        }
+      });
     }
 
     boolean isDone() {

@@ -132,11 +132,8 @@ class DamagedFilesTest {
     List<Function<ChainReader, ?>> all = new ArrayList<>();
     for (DecidedBlock block : log.blocks.subList(0, BLOCKS)) {
       long height = block.height().value();
-      all.add(
-          chain ->
-              chain
-                  .blockAt(height)
-                  .map(it -> List.of(it.block(), it.encodedProof(), it.payload())));
+      all.add(chain ->
+          chain.blockAt(height).map(it -> List.of(it.block(), it.encodedProof(), it.payload())));
       all.add(chain -> chain.heightOfBlock(block.block().commitment()));
       all.add(chain -> chain.heightOfPayload(block.block().header().payloadCommitment()));
       all.add(chain -> chain.totals(height));
@@ -147,12 +144,10 @@ class DamagedFilesTest {
         all.add(chain -> bySecondHash(chain, each));
       }
     }
-    all.add(
-        chain ->
-            chain
-                .latest()
-                .transactions(
-                    new TransactionPlace(BLOCKS, 9), 100, new LatestReader.OfNamespace(2)));
+    all.add(chain ->
+        chain
+            .latest()
+            .transactions(new TransactionPlace(BLOCKS, 9), 100, new LatestReader.OfNamespace(2)));
     all.add(chain -> chain.transaction(Hash.ZERO));
     all.add(ChainReader::syncState);
     return all;

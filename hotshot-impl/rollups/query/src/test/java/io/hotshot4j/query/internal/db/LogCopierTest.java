@@ -226,14 +226,13 @@ class LogCopierTest {
   void aStepThatTakesTooLongIsOverdueUntilItEnds() {
     RetryPolicy retries = new RetryPolicy(0, () -> nanos);
     long tooLong = RetryPolicy.SILENCE.toNanos() + 1;
-    retries.once(
-        () -> {
-          retries.unwatched(() -> nanos += tooLong);
-          assertFalse(retries.isOverdue());
-          nanos += tooLong;
-          assertTrue(retries.isOverdue());
-          return this;
-        });
+    retries.once(() -> {
+      retries.unwatched(() -> nanos += tooLong);
+      assertFalse(retries.isOverdue());
+      nanos += tooLong;
+      assertTrue(retries.isOverdue());
+      return this;
+    });
     assertFalse(retries.isOverdue());
   }
 }

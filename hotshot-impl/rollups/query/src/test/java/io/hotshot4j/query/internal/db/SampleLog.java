@@ -69,12 +69,11 @@ final class SampleLog implements DecidedLog {
     return height < lowest || height > blocks.size()
         ? Optional.empty()
         : Optional.of(blocks.get((int) height - 1))
-            .map(
-                block ->
-                    new Entry(
-                        block.block(),
-                        block.proof(),
-                        Optional.of(block.payload()).filter(payload -> hasPayloads)));
+            .map(block ->
+                new Entry(
+                    block.block(),
+                    block.proof(),
+                    Optional.of(block.payload()).filter(payload -> hasPayloads)));
   }
 
   @Override

@@ -47,11 +47,10 @@ public final class StoreBenchmark {
   private void inBackground(Runnable task) {
     FileIndex.Tuning.defaults()
         .background()
-        .execute(
-            () -> {
-              task.run();
-              backgroundNanos.addAndGet(cpuNanos());
-            });
+        .execute(() -> {
+          task.run();
+          backgroundNanos.addAndGet(cpuNanos());
+        });
   }
 
   private void run(Path directory, int blocks) {

@@ -109,11 +109,10 @@ public final class ChainGuard implements SigningHold {
   Optional<String> needForLightClient() {
     return run.filter(any -> hasSigned)
         .flatMap(it -> it.file(HomeFileNames.SIGNED_STATES))
-        .map(
-            file ->
-                ("it has signed states for a writer such as an adaptor, so start it with its L1 options (%s and that writer's light client)."
-                        + " If no contract has this chain's states, stop it and delete %s")
-                    .formatted(L1AdviceNames.L1_PROVIDER, file));
+        .map(file ->
+            ("it has signed states for a writer such as an adaptor, so start it with its L1 options (%s and that writer's light client)."
+                    + " If no contract has this chain's states, stop it and delete %s")
+                .formatted(L1AdviceNames.L1_PROVIDER, file));
   }
 
   private NodeException unusable(IOException cause) {

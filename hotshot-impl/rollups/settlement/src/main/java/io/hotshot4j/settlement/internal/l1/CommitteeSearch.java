@@ -72,15 +72,14 @@ public record CommitteeSearch(
     } catch (IOException e) {
       problems.add(FailureText.text(e));
     }
-    return found.orElseThrow(
-        () ->
-            new IOException(
-                ("cannot find the members of the light client's epoch %s on L1; give %s, or wait"
-                        + " until a state of that epoch is posted%s")
-                    .formatted(
-                        newest.epoch(),
-                        newest.epoch() == 1 ? "the genesis" : "the URL of a node",
-                        problems.isEmpty() ? "" : ". " + String.join("; ", problems))));
+    return found.orElseThrow(() ->
+        new IOException(
+            ("cannot find the members of the light client's epoch %s on L1; give %s, or wait"
+                    + " until a state of that epoch is posted%s")
+                .formatted(
+                    newest.epoch(),
+                    newest.epoch() == 1 ? "the genesis" : "the URL of a node",
+                    problems.isEmpty() ? "" : ". " + String.join("; ", problems))));
   }
 
   /** Returns the input of the L1 transaction that posted the light client's newest state. */

@@ -58,10 +58,9 @@ public final class Committees {
       return hashOf(first(membership.genesis()), epoch);
     }
     return EthereumCommittee.nextHash(membership.root().header())
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "the block before epoch " + epoch + " names no Ethereum addresses"));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "the block before epoch " + epoch + " names no Ethereum addresses"));
   }
 
   /** Throws if an epoch's protocol version does not let its members sign states for L1. */
@@ -80,10 +79,9 @@ public final class Committees {
   static EthereumCommittee first(Genesis genesis) {
     try {
       return EthereumCommittee.of(genesis)
-          .orElseThrow(
-              () ->
-                  new IllegalArgumentException(
-                      "the genesis lacks the Ethereum addresses that contracts need"));
+          .orElseThrow(() ->
+              new IllegalArgumentException(
+                  "the genesis lacks the Ethereum addresses that contracts need"));
     } catch (DecodeException e) {
       throw new IllegalArgumentException(
           "the Ethereum addresses in the genesis are not valid: " + e.getMessage(), e);

@@ -103,10 +103,9 @@ public final class Confirmations implements ConfirmCalls {
           state
               .get()
               .formOf(chain.block(state.get().height()))
-              .orElseThrow(
-                  () ->
-                      new IOException(
-                          "a node returned another block than the light client has accepted"));
+              .orElseThrow(() ->
+                  new IOException(
+                      "a node returned another block than the light client has accepted"));
       proof = proof(state.get(), top, next);
       reached = Optional.empty();
     }

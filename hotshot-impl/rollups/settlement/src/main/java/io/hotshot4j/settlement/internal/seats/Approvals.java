@@ -47,11 +47,10 @@ final class Approvals {
     Change known = offered.remove(change.hash());
     offered
         .values()
-        .removeIf(
-            old ->
-                old.number() != change.number()
-                    || !old.epoch().equals(change.epoch())
-                    || !old.expires().equals(change.expires()));
+        .removeIf(old ->
+            old.number() != change.number()
+                || !old.epoch().equals(change.epoch())
+                || !old.expires().equals(change.expires()));
     offered.put(change.hash(), known == null ? change : known);
     if (offered.size() > Readiness.SPREAD_ROUNDS) {
       offered.remove(offered.keySet().iterator().next());

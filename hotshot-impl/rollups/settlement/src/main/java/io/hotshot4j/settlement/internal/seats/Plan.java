@@ -144,11 +144,10 @@ record Plan(Optional<Roster> next, String reason) {
   private static BigInteger price(Map<PublicKey, Long> target, Collection<Seat> seats) {
     BigInteger total = sum(target.values());
     return seats.stream()
-        .map(
-            seat ->
-                big(seat.member().stake())
-                    .multiply(total)
-                    .divide(big(target.getOrDefault(seat.key(), 1L))))
+        .map(seat ->
+            big(seat.member().stake())
+                .multiply(total)
+                .divide(big(target.getOrDefault(seat.key(), 1L))))
         .min(BigInteger::compareTo)
         .orElse(BigInteger.ZERO);
   }
@@ -164,15 +163,14 @@ record Plan(Optional<Roster> next, String reason) {
     Map<PublicKey, Long> stakes = new LinkedHashMap<>(table);
     while (true) {
       BigInteger total = sum(stakes.values());
-      stakes.replaceAll(
-          (key, stake) ->
-              ready.contains(key)
-                  ? stake
-                  : total
-                      .multiply(big(before.getOrDefault(key, 0L)))
-                      .divide(big(now.totalStake()))
-                      .min(big(stake))
-                      .longValueExact());
+      stakes.replaceAll((key, stake) ->
+          ready.contains(key)
+              ? stake
+              : total
+                  .multiply(big(before.getOrDefault(key, 0L)))
+                  .divide(big(now.totalStake()))
+                  .min(big(stake))
+                  .longValueExact());
       if (sum(stakes.values()).equals(total)) {
         return stakes;
       }

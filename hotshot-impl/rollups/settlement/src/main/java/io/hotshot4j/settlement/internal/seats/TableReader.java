@@ -171,18 +171,17 @@ public final class TableReader {
     }
     try {
       result =
-          l1.fromOne(
-              provider -> {
-                StakeTableContract.Terms terms = terms(source, genesis);
-                Optional<String> objection = bridge.flatMap(this::objectionTo);
-                if (terms.isOpen() && bridge.isEmpty() && !exit.equals(Optional.of(Bytes.EMPTY))) {
-                  return failed(MAY_BE_BRIDGE);
-                }
-                if (objection.isPresent() || position.isEmpty()) {
-                  return new Result(Optional.empty(), objection);
-                }
-                return new Result(read(source, terms, position.get().block()), Optional.empty());
-              });
+          l1.fromOne(provider -> {
+            StakeTableContract.Terms terms = terms(source, genesis);
+            Optional<String> objection = bridge.flatMap(this::objectionTo);
+            if (terms.isOpen() && bridge.isEmpty() && !exit.equals(Optional.of(Bytes.EMPTY))) {
+              return failed(MAY_BE_BRIDGE);
+            }
+            if (objection.isPresent() || position.isEmpty()) {
+              return new Result(Optional.empty(), objection);
+            }
+            return new Result(read(source, terms, position.get().block()), Optional.empty());
+          });
     } catch (IOException e) {
       fail(FailureText.text(e));
     }

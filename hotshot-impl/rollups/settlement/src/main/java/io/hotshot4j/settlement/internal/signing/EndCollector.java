@@ -262,9 +262,8 @@ final class EndCollector {
         .committees()
         .apply(end.next())
         .map(next -> FinalizedState.at(membership(end.next()).root(), root, next.hash()))
-        .flatMap(
-            state ->
-                chain.committees().apply(end).map(it -> new StateCertificate(genesis, state, it)));
+        .flatMap(state ->
+            chain.committees().apply(end).map(it -> new StateCertificate(genesis, state, it)));
   }
 
   /**
@@ -524,17 +523,15 @@ final class EndCollector {
     return lackingLatest()
         .map(end -> storedFrom(end).orElse(end))
         .or(this::storedFrom)
-        .flatMap(
-            from ->
-                receipts
-                    .map(all -> all.missing(from))
-                    .orElse(Optional.of("their addresses are not known yet")))
-        .map(
-            missing ->
-                "too few of the current members have stored the signatures that contracts need"
-                    + " ("
-                    + missing
-                    + ")");
+        .flatMap(from ->
+            receipts
+                .map(all -> all.missing(from))
+                .orElse(Optional.of("their addresses are not known yet")))
+        .map(missing ->
+            "too few of the current members have stored the signatures that contracts need"
+                + " ("
+                + missing
+                + ")");
   }
 
   private Membership membership(Epoch epoch) {

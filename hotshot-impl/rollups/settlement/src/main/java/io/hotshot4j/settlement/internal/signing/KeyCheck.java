@@ -114,13 +114,12 @@ public final class KeyCheck {
         unable.put(seat.key(), "member " + seat.key() + " has no Ethereum address");
       }
     }
-    unable.replaceAll(
-        (member, why) ->
-            why
-                + ". Start any member that is down. To go ahead although contracts may then never"
-                + " follow the chain again, allow an uncertified end ("
-                + UNCERTIFIED_END
-                + ") on all current and next members");
+    unable.replaceAll((member, why) ->
+        why
+            + ". Start any member that is down. To go ahead although contracts may then never"
+            + " follow the chain again, allow an uncertified end ("
+            + UNCERTIFIED_END
+            + ") on all current and next members");
     return addressed < roster.committee().quorum() ? Map.of() : unable;
   }
 

@@ -77,11 +77,9 @@ public record OwnChain(
   public EthereumCommittee committee(Epoch epoch) throws IOException {
     return committees
         .apply(epoch)
-        .orElseThrow(
-            () ->
-                new IOException(
-                    "this node does not know the Ethereum addresses of the members of epoch "
-                        + epoch));
+        .orElseThrow(() ->
+            new IOException(
+                "this node does not know the Ethereum addresses of the members of epoch " + epoch));
   }
 
   /** Returns the state that members sign for a decided block. */

@@ -176,11 +176,8 @@ public final class OwnTree {
     reach(decided.height().value() + 1);
     return files
         .entry(decided.height().value())
-        .flatMap(
-            entry ->
-                forms(decided).stream()
-                    .filter(form -> form.commitment().equals(entry))
-                    .findFirst());
+        .flatMap(entry ->
+            forms(decided).stream().filter(form -> form.commitment().equals(entry)).findFirst());
   }
 
   /**

@@ -105,11 +105,9 @@ final class PeerCertificates implements Certificates {
         OwnTree.readable(chain.blocks(), height)
             .flatMap(chain::stateAt)
             .filter(it -> it.epoch() == epoch.value())
-            .orElseThrow(
-                () ->
-                    new IOException(
-                        "this node has no state of epoch %s at height %d"
-                            .formatted(epoch, height)));
+            .orElseThrow(() ->
+                new IOException(
+                    "this node has no state of epoch %s at height %d".formatted(epoch, height)));
     StateCertificate certificate = new StateCertificate(chain.genesis(), state, signers);
     own.filter(key -> signers.stakeOf(key.address()) > 0)
         .ifPresent(key -> certificate.add(key.sign(state.signingHash(chain.genesis()))));

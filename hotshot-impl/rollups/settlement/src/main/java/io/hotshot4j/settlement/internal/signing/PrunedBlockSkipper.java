@@ -151,9 +151,7 @@ final class PrunedBlockSkipper {
     requests.stream()
         .limit(ANSWERS_PER_TICK)
         .filter(it -> OwnTree.readable(tree.log::settled, it.getValue()).isEmpty())
-        .forEach(
-            it ->
-                peers.send(
-                    it.getKey(), new Message.Pruned(epoch, it.getValue(), tree.certified())));
+        .forEach(it ->
+            peers.send(it.getKey(), new Message.Pruned(epoch, it.getValue(), tree.certified())));
   }
 }

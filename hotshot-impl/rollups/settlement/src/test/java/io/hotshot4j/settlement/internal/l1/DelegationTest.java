@@ -170,11 +170,10 @@ class DelegationTest {
   }
 
   private void pay() throws IOException, InterruptedException {
-    wallet.pay(
-        payment ->
-            isDeposit
-                ? payment.enqueue(new MessageQueue(provider, TO), Bytes.EMPTY, WEI, () -> {})
-                : payment.send(TO, Bytes.EMPTY, WEI));
+    wallet.pay(payment ->
+        isDeposit
+            ? payment.enqueue(new MessageQueue(provider, TO), Bytes.EMPTY, WEI, () -> {})
+            : payment.send(TO, Bytes.EMPTY, WEI));
   }
 
   private void assertFails(String text) {

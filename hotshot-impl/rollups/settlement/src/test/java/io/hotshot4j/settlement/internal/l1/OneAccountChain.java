@@ -155,27 +155,26 @@ final class OneAccountChain implements Rpc {
         Json.quantity(baseFee),
         "transactions",
         mined.subList(counts.get(Math.max(0, number - 1)), counts.get(number)).stream()
-            .map(
-                it ->
-                    Map.of(
-                        "from",
-                        account.toString(),
-                        "hash",
-                        it.hash().toString(),
-                        "nonce",
-                        Json.quantity(it.transaction().nonce()),
-                        "to",
-                        it.transaction().to().orElseThrow().toString(),
-                        "input",
-                        "0x" + it.transaction().data().toHex(),
-                        "value",
-                        "0x" + it.transaction().value().toString(16),
-                        "gas",
-                        Json.quantity(it.transaction().gasLimit()),
-                        "maxFeePerGas",
-                        "0x" + it.transaction().maxFee().toString(16),
-                        "maxPriorityFeePerGas",
-                        "0x" + it.transaction().maxPriorityFee().toString(16)))
+            .map(it ->
+                Map.of(
+                    "from",
+                    account.toString(),
+                    "hash",
+                    it.hash().toString(),
+                    "nonce",
+                    Json.quantity(it.transaction().nonce()),
+                    "to",
+                    it.transaction().to().orElseThrow().toString(),
+                    "input",
+                    "0x" + it.transaction().data().toHex(),
+                    "value",
+                    "0x" + it.transaction().value().toString(16),
+                    "gas",
+                    Json.quantity(it.transaction().gasLimit()),
+                    "maxFeePerGas",
+                    "0x" + it.transaction().maxFee().toString(16),
+                    "maxPriorityFeePerGas",
+                    "0x" + it.transaction().maxPriorityFee().toString(16)))
             .toList());
   }
 

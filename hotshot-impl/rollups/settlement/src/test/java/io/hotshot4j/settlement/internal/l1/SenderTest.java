@@ -119,23 +119,22 @@ class SenderTest {
 
   @Test
   void anyFailedRequestIsOutlastedOrResumed() {
-    RequestFailure.eachInTurn(
-        failure -> {
-          int before = l1.paid().size();
-          wallet = wallet(failure.before(l1));
-          try {
-            pay(5);
-          } catch (IOException e) {
-            assertTrue(failure.kind().lasts(), e::toString);
-            if (l1.paid().size() + l1.pool.size() > before) {
-              assertNamesHash(e);
-            }
-            failure.end();
-            time.sleep(PATIENCE);
-            pay(5);
-          }
-          assertEquals(before + 1, l1.paid().size() + l1.pool.size());
-        });
+    RequestFailure.eachInTurn(failure -> {
+      int before = l1.paid().size();
+      wallet = wallet(failure.before(l1));
+      try {
+        pay(5);
+      } catch (IOException e) {
+        assertTrue(failure.kind().lasts(), e::toString);
+        if (l1.paid().size() + l1.pool.size() > before) {
+          assertNamesHash(e);
+        }
+        failure.end();
+        time.sleep(PATIENCE);
+        pay(5);
+      }
+      assertEquals(before + 1, l1.paid().size() + l1.pool.size());
+    });
   }
 
   @Test
@@ -160,11 +159,10 @@ class SenderTest {
         assertThrows(
             IOException.class,
             () ->
-                wallet.pay(
-                    payment -> {
-                      payment.send(TO, Bytes.EMPTY);
-                      throw new IllegalStateException("no node answers");
-                    })));
+                wallet.pay(payment -> {
+                  payment.send(TO, Bytes.EMPTY);
+                  throw new IllegalStateException("no node answers");
+                })));
     l1.afterSend = Thread.currentThread()::interrupt;
     assertNamesHash(assertThrows(InterruptedException.class, () -> pay(5)));
     pay(5);
@@ -348,11 +346,10 @@ class SenderTest {
     PaymentOptions options = PaymentOptions.defaults().withJournal(journal);
     restart(options);
     String busy =
-        wallet.pay(
-            payment -> {
-              restart(options);
-              return failure(5);
-            });
+        wallet.pay(payment -> {
+          restart(options);
+          return failure(5);
+        });
     assertTrue(busy.contains("still uses the journal"), busy);
     Path account;
     try (Stream<Path> accounts = Files.list(journal)) {

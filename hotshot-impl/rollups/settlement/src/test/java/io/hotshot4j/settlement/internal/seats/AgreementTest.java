@@ -312,12 +312,9 @@ class AgreementTest {
     Hash hash = net.change(net.number + 1, seal.expires(), next).hash();
     List<Frame.Ready> statements =
         keys.stream()
-            .map(
-                index ->
-                    new Frame.Ready(
-                        key(index),
-                        net.now,
-                        net.ready(index == 9 ? 3 : index, net.now).signature()))
+            .map(index ->
+                new Frame.Ready(
+                    key(index), net.now, net.ready(index == 9 ? 3 : index, net.now).signature()))
             .sorted(Comparator.comparing(it -> it.key().equals(key(9))))
             .toList();
     net.intercepted.clear();

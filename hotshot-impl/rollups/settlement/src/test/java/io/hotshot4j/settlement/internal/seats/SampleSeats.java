@@ -121,15 +121,14 @@ final class SampleSeats {
   }
 
   void send(int from, int to, Frame frame) {
-    sent.add(
-        () -> {
-          Runner node = nodes.get(to);
-          if (node == null) {
-            intercepted.add(frame);
-          } else {
-            node.mailbox.offer(key(from).toPeerId(), frame.encoded());
-          }
-        });
+    sent.add(() -> {
+      Runner node = nodes.get(to);
+      if (node == null) {
+        intercepted.add(frame);
+      } else {
+        node.mailbox.offer(key(from).toPeerId(), frame.encoded());
+      }
+    });
   }
 
   void run(int rounds) {

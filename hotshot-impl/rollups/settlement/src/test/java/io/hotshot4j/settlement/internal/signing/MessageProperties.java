@@ -27,9 +27,8 @@ import net.jqwik.api.constraints.Size;
 class MessageProperties {
   private static final List<EthereumSignature> SIGNATURES =
       IntStream.range(0, 3)
-          .mapToObj(
-              seed ->
-                  EthereumKey.ofMember(Ed25519.insecureKeyPair(seed)::deriveSecret).sign(Hash.ZERO))
+          .mapToObj(seed ->
+              EthereumKey.ofMember(Ed25519.insecureKeyPair(seed)::deriveSecret).sign(Hash.ZERO))
           .toList();
 
   @Provide

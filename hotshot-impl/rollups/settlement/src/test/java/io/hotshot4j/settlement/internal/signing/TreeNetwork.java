@@ -173,10 +173,9 @@ final class TreeNetwork {
     public void send(PeerId to, Message message) {
       sites.stream()
           .filter(site -> site.id.equals(to) && !to.equals(id))
-          .forEach(
-              site ->
-                  site.inbox.offer(
-                      id, ByteBuffer.wrap(forgery.apply(message).encoded().toByteArray())));
+          .forEach(site ->
+              site.inbox.offer(
+                  id, ByteBuffer.wrap(forgery.apply(message).encoded().toByteArray())));
     }
 
     @Override

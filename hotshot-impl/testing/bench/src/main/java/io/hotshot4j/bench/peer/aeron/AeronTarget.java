@@ -48,9 +48,8 @@ public final class AeronTarget implements Target {
     driver = MediaDriver.launch(settings.driver(settings.clientDriverDirectory()));
     cluster =
         AeronCluster.connect(
-            settings.client(
-                (session, timestamp, buffer, offset, length, header) ->
-                    echoed.addLong(buffer.getLong(offset, java.nio.ByteOrder.BIG_ENDIAN))));
+            settings.client((session, timestamp, buffer, offset, length, header) ->
+                echoed.addLong(buffer.getLong(offset, java.nio.ByteOrder.BIG_ENDIAN))));
     thread.setDaemon(true);
   }
 

@@ -42,12 +42,10 @@ final class KnownSignatures implements Verifier {
           public CompletionStage<Signature> sign(Statement statement) {
             return signer
                 .sign(statement)
-                .thenApply(
-                    made -> {
-                      verdicts.put(
-                          new Signed(publicKey(), statement.encoded(), made.encoded()), true);
-                      return made;
-                    });
+                .thenApply(made -> {
+                  verdicts.put(new Signed(publicKey(), statement.encoded(), made.encoded()), true);
+                  return made;
+                });
           }
         };
     return new CryptoSuite(recording, this, new SignatureList(SIGNATURE_BYTES, this::isValid));

@@ -213,20 +213,17 @@ public final class SimHost {
     process = null;
     program = null;
     Path aside = hosts.file("aside-" + index);
-    SimHosts.unchecked(
-        () -> {
-          ending.releaseFiles(losesPower);
-          DurableFiles.rename(directory, aside);
-        });
-    ending.kill(
-        () -> {
-          SimHosts.unchecked(
-              () -> {
-                FileTrees.delete(directory);
-                DurableFiles.rename(aside, directory);
-              });
-          gone.complete(true);
-        });
+    SimHosts.unchecked(() -> {
+      ending.releaseFiles(losesPower);
+      DurableFiles.rename(directory, aside);
+    });
+    ending.kill(() -> {
+      SimHosts.unchecked(() -> {
+        FileTrees.delete(directory);
+        DurableFiles.rename(aside, directory);
+      });
+      gone.complete(true);
+    });
   }
 
   private void awaitEnd() {

@@ -173,13 +173,12 @@ record BackEnd(ModelL1 l1, long head, long oldestState) {
     fields.put("value", hex(entry.message().wei()));
     entry
         .signed()
-        .ifPresent(
-            it -> {
-              fields.put("nonce", Json.quantity(it.nonce()));
-              fields.put("gas", Json.quantity(it.gasLimit()));
-              fields.put("maxFeePerGas", hex(it.maxFee()));
-              fields.put("maxPriorityFeePerGas", hex(it.maxPriorityFee()));
-            });
+        .ifPresent(it -> {
+          fields.put("nonce", Json.quantity(it.nonce()));
+          fields.put("gas", Json.quantity(it.gasLimit()));
+          fields.put("maxFeePerGas", hex(it.maxFee()));
+          fields.put("maxPriorityFeePerGas", hex(it.maxPriorityFee()));
+        });
     return fields;
   }
 
@@ -203,11 +202,10 @@ record BackEnd(ModelL1 l1, long head, long oldestState) {
     Hash event = filter.field("topics").items().get(0).hash();
     long to = Math.min(head, number(filter.field("toBlock").text()));
     return l1.receipts(number(filter.field("fromBlock").text()), to)
-        .flatMap(
-            receipt ->
-                receipt.logs().stream()
-                    .filter(it -> it.address().equals(address) && topic(it).equals(event))
-                    .map(it -> log(receipt, it)))
+        .flatMap(receipt ->
+            receipt.logs().stream()
+                .filter(it -> it.address().equals(address) && topic(it).equals(event))
+                .map(it -> log(receipt, it)))
         .toList();
   }
 

@@ -142,10 +142,8 @@ final class Audit {
   void checkIsBad(long index) {
     Violation.unless(
         world.l1.latest().messages(world.bridge).stream()
-            .anyMatch(
-                it ->
-                    it.index() == index
-                        && it.data().equals(world.workload.badDeposit().orElseThrow())),
+            .anyMatch(it ->
+                it.index() == index && it.data().equals(world.workload.badDeposit().orElseThrow())),
         "messages",
         () -> "a node asks its operator to fail the good message " + index);
   }

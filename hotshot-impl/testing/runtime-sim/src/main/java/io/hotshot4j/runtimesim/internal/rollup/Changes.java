@@ -77,22 +77,20 @@ final class Changes {
    * @param preparation runs when the leavers are chosen, before anything else
    */
   void changeAny(Event event, World.Script preparation) throws IOException, InterruptedException {
-    exclusively(
-        () -> {
-          Optional<Map<Site, Long>> next =
-              Stream.generate(() -> draw(event == Event.OUTDATED_LEAVERS))
-                  .limit(DRAWS)
-                  .filter(
-                      it ->
-                          it.size() >= (stakers.isPresent() ? 4 : 1)
-                              && !it.equals(current())
-                              && bounds.holdIn(committee(it)))
-                  .findFirst();
-          if (next.isPresent()) {
-            change(next.get(), preparation);
-            world.count(event);
-          }
-        });
+    exclusively(() -> {
+      Optional<Map<Site, Long>> next =
+          Stream.generate(() -> draw(event == Event.OUTDATED_LEAVERS))
+              .limit(DRAWS)
+              .filter(it ->
+                  it.size() >= (stakers.isPresent() ? 4 : 1)
+                      && !it.equals(current())
+                      && bounds.holdIn(committee(it)))
+              .findFirst();
+      if (next.isPresent()) {
+        change(next.get(), preparation);
+        world.count(event);
+      }
+    });
   }
 
   private Map<Site, Long> draw(boolean needsLeavers) {
@@ -113,15 +111,14 @@ final class Changes {
 
   /** Gives a member's stake to a new node, if a machine is left. */
   void replace(Site site) throws IOException, InterruptedException {
-    exclusively(
-        () -> {
-          Map<Site, Long> next = current();
-          Long stake = next.remove(site);
-          if (stake != null && !world.spares().isEmpty()) {
-            next.put(world.spares().get(0), stake);
-            change(next, () -> {});
-          }
-        });
+    exclusively(() -> {
+      Map<Site, Long> next = current();
+      Long stake = next.remove(site);
+      if (stake != null && !world.spares().isEmpty()) {
+        next.put(world.spares().get(0), stake);
+        change(next, () -> {});
+      }
+    });
   }
 
   void change(Map<Site, Long> next, World.Script preparation)

@@ -125,11 +125,10 @@ final class Liar implements NodeExtension, L1Source {
       Committee claimed = dice.pick(List.of(committee, world.genesis.committee()));
       world.sites.stream()
           .filter(it -> it.equals(world.suspect) || !it.isIn(committee))
-          .forEach(
-              it ->
-                  claimed
-                      .indexOf(it.key())
-                      .ifPresent(index -> signatures.put(index, sign(it, statement))));
+          .forEach(it ->
+              claimed
+                  .indexOf(it.key())
+                  .ifPresent(index -> signatures.put(index, sign(it, statement))));
     }
     world.count(Event.LYING_MEMBER);
     return new L1Entry(

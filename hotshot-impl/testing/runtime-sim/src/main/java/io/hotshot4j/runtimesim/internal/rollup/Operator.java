@@ -90,12 +90,11 @@ final class Operator {
     }
     if (site.isLeaving
         && (node.state().engine().epochStatus().mayLeave() || node.reasonToStay().isEmpty())) {
-      return Optional.of(
-          () -> {
-            Violation.unless(
-                !site.isMember(), "early leave", () -> site + " may stop, but is a member");
-            retire(site);
-          });
+      return Optional.of(() -> {
+        Violation.unless(
+            !site.isMember(), "early leave", () -> site + " may stop, but is a member");
+        retire(site);
+      });
     }
     NodeReadiness readiness = node.state().readiness();
     if (readiness.reason() == NodeReadiness.Reason.VERSION_UNKNOWN) {
@@ -105,12 +104,11 @@ final class Operator {
       world.universe.found("failed node", site + " has stopped: " + readiness.detail(), null);
     }
     if (site.isForced && readiness.isReady()) {
-      return Optional.of(
-          () -> {
-            site.isForced = false;
-            site.mode = StartMode.EXISTING;
-            world.count("forced rejoins");
-          });
+      return Optional.of(() -> {
+        site.isForced = false;
+        site.mode = StartMode.EXISTING;
+        world.count("forced rejoins");
+      });
     }
     return Optional.empty();
   }
@@ -164,10 +162,9 @@ final class Operator {
   private boolean needsForce(Site site) {
     return !site.isForced
         && site.restoredBlock.isEmpty()
-        && site.shows(
-            it ->
-                site.isInEveryQuorum(membership(it).committee())
-                    && it.state().engine().status().rejoining().isPresent())
+        && site.shows(it ->
+            site.isInEveryQuorum(membership(it).committee())
+                && it.state().engine().status().rejoining().isPresent())
         && world.members().stream()
             .allMatch(it -> it.node().isPresent() && it.height() <= site.height());
   }
@@ -218,12 +215,10 @@ final class Operator {
     return runningMembers()
         .map(it -> it.state().engine().status())
         .max(Comparator.comparingLong(it -> it.decidedHeight().value()))
-        .filter(
-            it ->
-                it.decidedHeight().value() > above
-                    && runningMembers()
-                        .anyMatch(
-                            node -> IN_VAIN.matcher(node.state().readiness().detail()).find()));
+        .filter(it ->
+            it.decidedHeight().value() > above
+                && runningMembers()
+                    .anyMatch(node -> IN_VAIN.matcher(node.state().readiness().detail()).find()));
   }
 
   /** Restarts all members with their last decided block, until the lost ones are ready. */

@@ -166,16 +166,14 @@ final class Site {
     StateBuilder<?> state = boot.node(world.workload.machine(version)).genesis(world.genesis);
     state.options(it -> it.withStartMode(mode));
     if (prunes) {
-      state.options(
-          it ->
-              it.withSnapshotEvery(world.retainedBlocks).withRetainedBlocks(world.retainedBlocks));
+      state.options(it ->
+          it.withSnapshotEvery(world.retainedBlocks).withRetainedBlocks(world.retainedBlocks));
     }
     state.engine(it -> it.forceRejoin(isForced).changePatience(CHANGE_PATIENCE));
     state.engine(it -> it.commitVotes(world.plan.hasCommitVotes()));
     state.engine(recovery);
-    restoredBlock.ifPresent(
-        last ->
-            state.engine(it -> it.recoverFromBackups(last.height(), last.commitment(), List.of())));
+    restoredBlock.ifPresent(last ->
+        state.engine(it -> it.recoverFromBackups(last.height(), last.commitment(), List.of())));
     checkpoint
         .map(Membership::root)
         .ifPresent(root -> state.engine(it -> it.checkpoint(root.height(), root.commitment())));
@@ -220,10 +218,8 @@ final class Site {
         + epoch.neededFor().filter(any -> isLeaving).map(why -> ", stays: " + why).orElse("")
         + epoch
             .change()
-            .map(
-                it ->
-                    ", a change waits for "
-                        + it.missing().stream().map(PublicKey::toPeerId).toList())
+            .map(it ->
+                ", a change waits for " + it.missing().stream().map(PublicKey::toPeerId).toList())
             .orElse("")
         + rollup.status().stakes().map(it -> ", stakes: " + it.detail()).orElse("");
   }

@@ -61,12 +61,11 @@ final class Stakers {
         Optional<StakeTable.Sealed> seal =
             reader
                 .lastSeal()
-                .filter(
-                    it ->
-                        it.members().stream()
-                            .map(Member::key)
-                            .collect(Collectors.toSet())
-                            .equals(wanted));
+                .filter(it ->
+                    it.members().stream()
+                        .map(Member::key)
+                        .collect(Collectors.toSet())
+                        .equals(wanted));
         if (seal.isPresent() && seal.get().l1Block() <= world.l1.finalized()) {
           return;
         }

@@ -87,14 +87,13 @@ final class Story {
     long last = first + world.dice.pick(List.of(3, 30, 120));
     for (Event event : world.plan.events()) {
       events.add(
-          world.spawn(
-              () -> {
-                world.sleep(first, last);
-                awaitAwkwardMoment(event);
-                world.log("begins: " + event);
-                script(event).run();
-                world.log("ends: " + event);
-              }));
+          world.spawn(() -> {
+            world.sleep(first, last);
+            awaitAwkwardMoment(event);
+            world.log("begins: " + event);
+            script(event).run();
+            world.log("ends: " + event);
+          }));
     }
     List<Future<?>> acting = new ArrayList<>();
     users.forEach(it -> acting.add(world.spawn(() -> it.act(() -> areDone(events)))));
@@ -162,11 +161,10 @@ final class Story {
           };
       case ALL_DISKS_LOST ->
           () ->
-              changes.exclusively(
-                  () -> {
-                    changes.awaitLeavers();
-                    disks.loseAll();
-                  });
+              changes.exclusively(() -> {
+                changes.awaitLeavers();
+                disks.loseAll();
+              });
       case JOIN -> this::join;
       case UPGRADE -> upgrades::upgrade;
       case CHANGE -> () -> changes.changeAny(event, () -> {});

@@ -50,10 +50,9 @@ record Upgrades(World world, Operator operator, Changes changes) {
       int version = next;
       BooleanSupplier isDone =
           () ->
-              world.anyShows(
-                  it ->
-                      it.state().summary().machineVersion() >= version
-                          && !it.state().summary().isMigrating());
+              world.anyShows(it ->
+                  it.state().summary().machineVersion() >= version
+                      && !it.state().summary().isMigrating());
       BooleanSupplier lacksMember = () -> world.members().size() < world.audit.committee().size();
       world.await("version " + version, () -> isDone.getAsBoolean() || lacksMember.getAsBoolean());
       operator.atMembers(

@@ -96,14 +96,13 @@ class LeavingTest {
         var state =
             hosts
                 .get(index)
-                .start(
-                    boot ->
-                        boot.node(new Counter(version))
-                            .genesis(GENESIS)
-                            .with(members)
-                            .with(settlement)
-                            .engine(it -> it.changePatience(ofSeconds(20)))
-                            .start());
+                .start(boot ->
+                    boot.node(new Counter(version))
+                        .genesis(GENESIS)
+                        .with(members)
+                        .with(settlement)
+                        .engine(it -> it.changePatience(ofSeconds(20)))
+                        .start());
         nodes.put(index, new Node(state.orElseThrow(), members, settlement));
         assertFalse(node(index).status().mayLeave());
       }
@@ -139,10 +138,9 @@ class LeavingTest {
                   Duration.ofDays(1),
                   next ->
                       IntStream.of(leavers)
-                          .forEach(
-                              it ->
-                                  next.remove(KEYS.get(it).publicKey())
-                                      .add(Seat.of(KEYS.get(it + 2)))));
+                          .forEach(it ->
+                              next.remove(KEYS.get(it).publicKey())
+                                  .add(Seat.of(KEYS.get(it + 2)))));
       for (KeyPair key : KEYS.subList(0, 3)) {
         change = change.approvedBy(Ed25519.signer(key));
       }
@@ -172,83 +170,78 @@ class LeavingTest {
 
   @Test
   void leaversWithTheOldMachineStayUntilTheirEndIsStored() {
-    play(
-        net -> {
-          net.start(1, List.of(2, 3));
-          net.start(2, List.of(0, 1, 4, 5));
-          net.replace(2, 3);
-          assertEquals(Optional.of("it is a member"), net.node(2).settlement().reasonToStay());
-          net.await(60, () -> net.node(2).status().mayLeave() || net.node(2).isOutdated());
-          // Members 0 and 1 may have declared before the end, but the switch needs all four.
-          assertTrue(
-              net.node(2).status().mayLeave()
-                  || (net.node(4).hasCertificate() && net.node(5).hasCertificate()));
-          net.await(60, () -> net.node(2).status().mayLeave());
-          assertTrue(
-              IntStream.of(0, 1, 4, 5).filter(it -> net.node(it).hasCertificate()).count() > 2);
-          net.await(120, () -> net.node(3).isOutdated() && net.node(3).status().mayLeave());
-        });
+    play(net -> {
+      net.start(1, List.of(2, 3));
+      net.start(2, List.of(0, 1, 4, 5));
+      net.replace(2, 3);
+      assertEquals(Optional.of("it is a member"), net.node(2).settlement().reasonToStay());
+      net.await(60, () -> net.node(2).status().mayLeave() || net.node(2).isOutdated());
+      // Members 0 and 1 may have declared before the end, but the switch needs all four.
+      assertTrue(
+          net.node(2).status().mayLeave()
+              || (net.node(4).hasCertificate() && net.node(5).hasCertificate()));
+      net.await(60, () -> net.node(2).status().mayLeave());
+      assertTrue(IntStream.of(0, 1, 4, 5).filter(it -> net.node(it).hasCertificate()).count() > 2);
+      net.await(120, () -> net.node(3).isOutdated() && net.node(3).status().mayLeave());
+    });
   }
 
   @Test
   void anOutdatedNodeSignsAnEndThatWasAllowedWithoutIt() {
-    play(
-        net -> {
-          net.wrong.add(1);
-          net.start(1, List.of(3));
-          net.start(2, List.of(0, 1, 2, 5));
-          net.count(3);
-          IntStream.range(0, 3).forEach(it -> net.node(it).state().approveUpgrade(2));
-          net.await(120, net.node(3)::isOutdated);
-          net.count(0);
-          net.hosts.get(3).kill();
-          net.replace(3);
-          net.assertHeldBack("the current");
-          IntStream.of(0, 1, 2, 5)
-              .forEach(it -> net.node(it).settlement().allowUncertifiedEnd(Epoch.FIRST));
-          net.await(60, () -> net.node(0).status().membership().epoch().value() == 2);
-          net.count(5);
-          assertFalse(net.node(5).hasCertificate());
+    play(net -> {
+      net.wrong.add(1);
+      net.start(1, List.of(3));
+      net.start(2, List.of(0, 1, 2, 5));
+      net.count(3);
+      IntStream.range(0, 3).forEach(it -> net.node(it).state().approveUpgrade(2));
+      net.await(120, net.node(3)::isOutdated);
+      net.count(0);
+      net.hosts.get(3).kill();
+      net.replace(3);
+      net.assertHeldBack("the current");
+      IntStream.of(0, 1, 2, 5)
+          .forEach(it -> net.node(it).settlement().allowUncertifiedEnd(Epoch.FIRST));
+      net.await(60, () -> net.node(0).status().membership().epoch().value() == 2);
+      net.count(5);
+      assertFalse(net.node(5).hasCertificate());
 
-          net.start(1, List.of(3));
-          assertTrue(net.node(3).isOutdated());
-          net.await(60, () -> net.node(3).status().mayLeave());
-          assertTrue(net.node(5).hasCertificate());
-          net.start(2, List.of(3));
-          net.await(60, () -> net.node(3).state().summary().equals(net.node(0).state().summary()));
-        });
+      net.start(1, List.of(3));
+      assertTrue(net.node(3).isOutdated());
+      net.await(60, () -> net.node(3).status().mayLeave());
+      assertTrue(net.node(5).hasCertificate());
+      net.start(2, List.of(3));
+      net.await(60, () -> net.node(3).state().summary().equals(net.node(0).state().summary()));
+    });
   }
 
   @Test
   void oneWrongKeyIsReportedAndDelaysNoChange() {
-    play(
-        net -> {
-          net.wrong.add(1);
-          net.start(1, List.of(1));
-          assertTrue(net.node(1).settlement().keyProblem().orElseThrow().startsWith("this node"));
-          net.start(1, List.of(0, 2, 3, 5));
-          net.replace(3);
-          net.await(15, net.node(5)::hasCertificate);
-          net.await(15, () -> net.node(0).settlement().keyProblem().isPresent());
-          net.wrong.clear();
-          net.start(1, List.of(1));
-          net.await(15, () -> net.node(0).settlement().keyProblem().isEmpty());
-        });
+    play(net -> {
+      net.wrong.add(1);
+      net.start(1, List.of(1));
+      assertTrue(net.node(1).settlement().keyProblem().orElseThrow().startsWith("this node"));
+      net.start(1, List.of(0, 2, 3, 5));
+      net.replace(3);
+      net.await(15, net.node(5)::hasCertificate);
+      net.await(15, () -> net.node(0).settlement().keyProblem().isPresent());
+      net.wrong.clear();
+      net.start(1, List.of(1));
+      net.await(15, () -> net.node(0).settlement().keyProblem().isEmpty());
+    });
   }
 
   @Test
   void newcomersWithWrongKeysWaitUntilTheirCommitteeCouldSign() {
-    play(
-        net -> {
-          net.wrong.addAll(List.of(4, 5));
-          net.start(1, List.of(0, 1, 2, 3, 4, 5));
-          assertEquals(Optional.empty(), net.node(4).settlement().keyProblem());
-          net.replace(2, 3);
-          net.assertHeldBack("the next");
-          assertTrue(net.node(4).settlement().keyProblem().orElseThrow().startsWith("this node"));
-          net.wrong.remove(4);
-          net.start(1, List.of(4));
-          net.await(120, () -> net.node(3).status().mayLeave());
-        });
+    play(net -> {
+      net.wrong.addAll(List.of(4, 5));
+      net.start(1, List.of(0, 1, 2, 3, 4, 5));
+      assertEquals(Optional.empty(), net.node(4).settlement().keyProblem());
+      net.replace(2, 3);
+      net.assertHeldBack("the next");
+      assertTrue(net.node(4).settlement().keyProblem().orElseThrow().startsWith("this node"));
+      net.wrong.remove(4);
+      net.start(1, List.of(4));
+      net.await(120, () -> net.node(3).status().mayLeave());
+    });
   }
 }

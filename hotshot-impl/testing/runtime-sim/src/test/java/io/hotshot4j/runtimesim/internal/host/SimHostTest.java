@@ -80,17 +80,14 @@ class SimHostTest {
     void start(int index) {
       hosts
           .get(index)
-          .start(
-              boot -> {
-                var builder =
-                    Rollup.builder(
-                        boot.node(COUNTER).genesis(genesis),
-                        bridge,
-                        boot.connect(List.of(l1.provider("node" + index, index))));
-                return (index == 0 ? builder.payer(PAYER) : builder)
-                    .interval(ofSeconds(30))
-                    .start();
-              })
+          .start(boot -> {
+            var builder =
+                Rollup.builder(
+                    boot.node(COUNTER).genesis(genesis),
+                    bridge,
+                    boot.connect(List.of(l1.provider("node" + index, index))));
+            return (index == 0 ? builder.payer(PAYER) : builder).interval(ofSeconds(30)).start();
+          })
           .ifPresent(node -> nodes.put(index, node));
     }
 
@@ -204,16 +201,15 @@ class SimHostTest {
           time.after(ofSeconds(1), host::kill);
           assertEquals(
               Optional.empty(),
-              host.start(
-                  boot -> {
-                    boot.node(COUNTER);
-                    assertTrue(host.home().isInUse());
-                    try {
-                      return boot.scheduler().join(new CompletableFuture<AutoCloseable>());
-                    } finally {
-                      SimHosts.unchecked(() -> Files.delete(host.home().keyFile()));
-                    }
-                  }));
+              host.start(boot -> {
+                boot.node(COUNTER);
+                assertTrue(host.home().isInUse());
+                try {
+                  return boot.scheduler().join(new CompletableFuture<AutoCloseable>());
+                } finally {
+                  SimHosts.unchecked(() -> Files.delete(host.home().keyFile()));
+                }
+              }));
           assertFalse(host.home().isInUse());
           assertTrue(Files.exists(host.home().keyFile()));
         });

@@ -238,9 +238,8 @@ final class ScriptedNode implements NodeExtension, Rpc, AutoCloseable {
         .blocks()
         .apply(height)
         .filter(any -> height >= lowestBlock)
-        .map(
-            block ->
-                new DecidedBlock(block, model.chain.payloads().apply(height).orElseThrow(), proof));
+        .map(block ->
+            new DecidedBlock(block, model.chain.payloads().apply(height).orElseThrow(), proof));
   }
 
   private boolean deliver() {

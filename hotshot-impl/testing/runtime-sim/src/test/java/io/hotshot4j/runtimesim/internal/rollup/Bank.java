@@ -48,11 +48,10 @@ class Bank implements Workload {
     @Override
     public boolean migrate(Store state, BlockInfo block) {
       var next = state.scan((state.machineVersion() - 1) + "/").findFirst();
-      next.ifPresent(
-          it -> {
-            state.delete(it.getKey());
-            state.put(state.machineVersion() + it.getKey().utf8().substring(1), it.getValue());
-          });
+      next.ifPresent(it -> {
+        state.delete(it.getKey());
+        state.put(state.machineVersion() + it.getKey().utf8().substring(1), it.getValue());
+      });
       return next.isEmpty();
     }
   }

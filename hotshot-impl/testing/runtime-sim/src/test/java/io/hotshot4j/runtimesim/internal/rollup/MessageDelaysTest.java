@@ -131,14 +131,13 @@ class MessageDelaysTest {
           DecidedBlock last = entries.get(entries.size() - 1);
           long faulty =
               LongStream.range(first.view().value(), last.view().value())
-                  .filter(
-                      view ->
-                          world
-                              .audit
-                              .membership()
-                              .leader(new View(view))
-                              .key()
-                              .equals(world.suspect.key()))
+                  .filter(view ->
+                      world
+                          .audit
+                          .membership()
+                          .leader(new View(view))
+                          .key()
+                          .equals(world.suspect.key()))
                   .count();
           long blocks = last.height().value() - first.height().value() + 1;
           assertTrue(entries.size() <= 31, entries.size() + " entries");

@@ -177,10 +177,9 @@ final class FairnessRun {
     highestView = view;
     enteredNanos = time.nowNanos();
     int leader = leader(view);
-    log.note(
-        () ->
-            "view %d, led by %s member %d"
-                .formatted(view, plan.seating.isFaulty(leader) ? "faulty" : "honest", leader));
+    log.note(() ->
+        "view %d, led by %s member %d"
+            .formatted(view, plan.seating.isFaulty(leader) ? "faulty" : "honest", leader));
     if (view > 2L * nodes.size()) {
       heal();
     }
@@ -201,10 +200,9 @@ final class FairnessRun {
     agreement.onDecided(member, block);
     Contents.Content content = contents.of(block);
     if (first) {
-      log.note(
-          () ->
-              "decided the block of view %s, which takes %d ms to validate"
-                  .formatted(block.view(), content.validationNanos() / VirtualTime.MILLI));
+      log.note(() ->
+          "decided the block of view %s, which takes %d ms to validate"
+              .formatted(block.view(), content.validationNanos() / VirtualTime.MILLI));
       checker.onDecided(block.view().value());
       coalition.onDecided(content.transactions());
     }

@@ -258,17 +258,16 @@ final class Node implements Effect.Visitor {
     Block block = effect.block();
     long nanos =
         run.plan.application.validationNanos(index, run.contents.of(block).validationNanos());
-    callApplication(
-        () -> {
-          // Like the runtime, it skips a proposal whose view has ended without a certificate.
-          if (effect.checkClock()
-              && block.view().value() < view
-              && !record().highQc().view().equals(block.view())) {
-            finishAfter(0, () -> step(new Input.Validated(block.commitment(), false)));
-          } else {
-            finishAfter(faulty ? 0 : nanos, () -> onAccepted(block));
-          }
-        });
+    callApplication(() -> {
+      // Like the runtime, it skips a proposal whose view has ended without a certificate.
+      if (effect.checkClock()
+          && block.view().value() < view
+          && !record().highQc().view().equals(block.view())) {
+        finishAfter(0, () -> step(new Input.Validated(block.commitment(), false)));
+      } else {
+        finishAfter(faulty ? 0 : nanos, () -> onAccepted(block));
+      }
+    });
   }
 
   private void onAccepted(Block block) {

@@ -59,11 +59,10 @@ public final class Search {
   }
 
   private void print(long seconds) {
-    closest.forEach(
-        (bound, report) ->
-            System.out.printf(
-                "%s: at most %.0f%% of the bound (seed %d)%n",
-                bound, 100 * used(report, bound), report.seed()));
+    closest.forEach((bound, report) ->
+        System.out.printf(
+            "%s: at most %.0f%% of the bound (seed %d)%n",
+            bound, 100 * used(report, bound), report.seed()));
     System.out.println(commitDecisions + " decisions by commit certificate");
     int failed = failures.values().stream().mapToInt(Integer::intValue).sum();
     System.out.printf(

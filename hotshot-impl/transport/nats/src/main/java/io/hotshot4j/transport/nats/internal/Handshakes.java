@@ -121,11 +121,8 @@ final class Handshakes {
     }
     SessionCertificate certificate = arrival.greeting().certificate();
     Optional.ofNullable(known(arrival))
-        .or(
-            () ->
-                isGenuine.test(certificate)
-                    ? localSessionKeys.contact(certificate)
-                    : Optional.empty())
+        .or(() ->
+            isGenuine.test(certificate) ? localSessionKeys.contact(certificate) : Optional.empty())
         .ifPresent(contact -> verified(arrival, contact));
     return true;
   }

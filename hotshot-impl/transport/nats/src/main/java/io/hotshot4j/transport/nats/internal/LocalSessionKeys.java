@@ -47,16 +47,12 @@ final class LocalSessionKeys {
             new Signature(Bytes.EMPTY));
     return signer
         .sign(unsigned.statement(domain))
-        .thenApply(
-            signature ->
-                new LocalSessionKeys(
-                    exchangeSecret,
-                    broadcastSecret,
-                    new SessionCertificate(
-                        unsigned.key(),
-                        unsigned.exchangeKey(),
-                        unsigned.broadcastKey(),
-                        signature)));
+        .thenApply(signature ->
+            new LocalSessionKeys(
+                exchangeSecret,
+                broadcastSecret,
+                new SessionCertificate(
+                    unsigned.key(), unsigned.exchangeKey(), unsigned.broadcastKey(), signature)));
   }
 
   SessionCertificate certificate() {

@@ -77,13 +77,11 @@ final class NatsThreadPools {
 
   /** Returns a view of the pool that reports the end of each task. */
   ExecutorService watched(Runnable onEnd) {
-    return new Service(
-        task ->
-            pool.execute(
-                () -> {
-                  task.run();
-                  onEnd.run();
-                }));
+    return new Service(task ->
+        pool.execute(() -> {
+          task.run();
+          onEnd.run();
+        }));
   }
 
   void shutDown() {

@@ -262,11 +262,10 @@ final class PeerSessionTable {
     findMaxMessage();
     entries
         .entrySet()
-        .removeIf(
-            each ->
-                each.getValue().session == null
-                    && !changed.contains(each.getKey())
-                    && !isRecent(each.getValue().openedAt));
+        .removeIf(each ->
+            each.getValue().session == null
+                && !changed.contains(each.getKey())
+                && !isRecent(each.getValue().openedAt));
   }
 
   /**

@@ -97,10 +97,9 @@ final class PermissionProbe {
     unknown = PENDING;
     boolean wasDenied = denial.isPresent();
     denial =
-        complaint.map(
-            text ->
-                "%s denies it a member's access (%s); give it a member's NATS credentials"
-                    .formatted(server, text));
+        complaint.map(text ->
+            "%s denies it a member's access (%s); give it a member's NATS credentials"
+                .formatted(server, text));
     if (!wasDenied) {
       denial.ifPresent(why -> LOG.warn("This node cannot become a member: {}", why));
     }

@@ -467,12 +467,11 @@ final class PublishingChannel {
 
   private Set<String> subjects(Map<String, Subjects.Route> routes) {
     Set<String> subjects = new HashSet<>(isApart ? Set.of(owner.heartbeats()) : Set.of());
-    routes.forEach(
-        (subject, route) -> {
-          if (route.lane() == lane) {
-            subjects.add(subject);
-          }
-        });
+    routes.forEach((subject, route) -> {
+      if (route.lane() == lane) {
+        subjects.add(subject);
+      }
+    });
     return subjects;
   }
 

@@ -61,18 +61,17 @@ final class ServerHeartbeatSurvey {
   void start(boolean isClustered) {
     var targets = dialer.cluster.sample(MAX_SERVERS);
     for (ClusterServerList.Target target : targets) {
-      spawn(
-          () -> {
-            var addresses = dialer.resolve(target).stream().limit(MAX_ADDRESSES).toList();
-            for (InetAddress address : addresses) {
-              boolean isHome = target.equals(home.target()) && address.equals(home.address());
-              boolean isOnly = targets.size() == 1 && addresses.size() == 1;
-              int dials = isHome && !isClustered ? 0 : isOnly ? DIALS_OF_ONE_ADDRESS : 1;
-              for (int i = 0; i < dials; i++) {
-                spawn(() -> listen(target, address));
-              }
-            }
-          });
+      spawn(() -> {
+        var addresses = dialer.resolve(target).stream().limit(MAX_ADDRESSES).toList();
+        for (InetAddress address : addresses) {
+          boolean isHome = target.equals(home.target()) && address.equals(home.address());
+          boolean isOnly = targets.size() == 1 && addresses.size() == 1;
+          int dials = isHome && !isClustered ? 0 : isOnly ? DIALS_OF_ONE_ADDRESS : 1;
+          for (int i = 0; i < dials; i++) {
+            spawn(() -> listen(target, address));
+          }
+        }
+      });
     }
   }
 

@@ -102,13 +102,12 @@ public final class Dialer {
                 new AdaptiveRecvByteBufAllocator(1 << 10, 16 << 10, 256 << 10))
             .handler(initializer(handlers))
             .connect(address);
-    connecting.addListener(
-        done -> {
-          if (!done.isSuccess()) {
-            String why = failures + "; " + describe(address) + ": " + reason(done.cause());
-            dial(addresses, index + 1, why, handlers, failed);
-          }
-        });
+    connecting.addListener(done -> {
+      if (!done.isSuccess()) {
+        String why = failures + "; " + describe(address) + ": " + reason(done.cause());
+        dial(addresses, index + 1, why, handlers, failed);
+      }
+    });
   }
 
   private static ChannelInitializer<Channel> initializer(

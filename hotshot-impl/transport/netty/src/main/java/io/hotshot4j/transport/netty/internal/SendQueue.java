@@ -138,11 +138,10 @@ public final class SendQueue {
         || nanoClock.getAsLong() - lastOfferNanos < BURST_NANOS) {
       return false;
     }
-    return directWriter.tryWrite(
-        out -> {
-          frame.writeHeader(out);
-          out.writeBytes(payload);
-        });
+    return directWriter.tryWrite(out -> {
+      frame.writeHeader(out);
+      out.writeBytes(payload);
+    });
   }
 
   private boolean enqueue(Frame frame) {

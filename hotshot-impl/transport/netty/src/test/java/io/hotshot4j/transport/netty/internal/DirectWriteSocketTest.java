@@ -74,11 +74,10 @@ class DirectWriteSocketTest {
     CountDownLatch go = new CountDownLatch(1);
     socket
         .eventLoop()
-        .submit(
-            () -> {
-              held.countDown();
-              return go.await(30, TimeUnit.SECONDS);
-            });
+        .submit(() -> {
+          held.countDown();
+          return go.await(30, TimeUnit.SECONDS);
+        });
     held.await();
     return go;
   }

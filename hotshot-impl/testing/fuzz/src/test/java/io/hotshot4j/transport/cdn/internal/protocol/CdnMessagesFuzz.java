@@ -74,11 +74,10 @@ public final class CdnMessagesFuzz {
           canonical(body, 64, EpochMessages.Resume::decode, EpochMessages.Resume::encoded);
       case CdnWireFormat.CLOSE ->
           Laws.stable(body, 64, ControlMessages.Close::decode, ControlMessages.Close::encoded)
-              .ifPresent(
-                  close ->
-                      require(
-                          close.text().chars().noneMatch(Character::isISOControl),
-                          "a control character on its way into a log"));
+              .ifPresent(close ->
+                  require(
+                      close.text().chars().noneMatch(Character::isISOControl),
+                      "a control character on its way into a log"));
       case CdnWireFormat.DIRECT, CdnWireFormat.BROADCAST -> relayed(data[0], body);
       default -> {}
     }

@@ -31,9 +31,8 @@ final class ClientHandshake {
         .sign(
             ControlMessages.Hello.statement(
                 version, challenge.nonce(), options.chainId(), key, lane, session, nonce))
-        .thenApply(
-            signature ->
-                new ControlMessages.Hello(
-                    version, options.chainId(), key, lane, session, nonce, signature));
+        .thenApply(signature ->
+            new ControlMessages.Hello(
+                version, options.chainId(), key, lane, session, nonce, signature));
   }
 }

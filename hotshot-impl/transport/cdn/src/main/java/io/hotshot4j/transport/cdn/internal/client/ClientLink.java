@@ -166,17 +166,16 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
     }
     version = ClientHandshake.version(challenge);
     ClientHandshake.answer(options, challenge, lane, session)
-        .whenComplete(
-            (hello, failure) -> {
-              if (failure == null) {
-                send(CdnWireFormat.HELLO, hello.encoded());
-              } else {
-                String why = "the signer failed: " + failure.getMessage();
-                channel
-                    .eventLoop()
-                    .execute(() -> close(new ConnectionRefusal(CloseReason.SHUTDOWN, why)));
-              }
-            });
+        .whenComplete((hello, failure) -> {
+          if (failure == null) {
+            send(CdnWireFormat.HELLO, hello.encoded());
+          } else {
+            String why = "the signer failed: " + failure.getMessage();
+            channel
+                .eventLoop()
+                .execute(() -> close(new ConnectionRefusal(CloseReason.SHUTDOWN, why)));
+          }
+        });
   }
 
   @Override

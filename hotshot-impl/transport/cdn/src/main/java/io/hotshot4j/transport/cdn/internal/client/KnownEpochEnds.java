@@ -43,10 +43,9 @@ final class KnownEpochEnds {
   /** Returns the announcement of the latest epoch for the server, or empty in the first epoch. */
   Optional<EpochMessages.Latest> latest() {
     return Optional.ofNullable(last)
-        .map(
-            end ->
-                new EpochMessages.Latest(
-                    end.epoch().next(), end.block().commitment(), end.next().committee().size()));
+        .map(end ->
+            new EpochMessages.Latest(
+                end.epoch().next(), end.block().commitment(), end.next().committee().size()));
   }
 
   EpochMessages.Ends answer(EpochMessages.EndsRequest request) throws DecodeException {

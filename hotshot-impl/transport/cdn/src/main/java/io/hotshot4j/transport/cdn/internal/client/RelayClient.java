@@ -166,12 +166,11 @@ public final class RelayClient implements AutoCloseable {
    * server.
    */
   void onEpochEnd(EpochEnd end, Bytes encoded) {
-    onLoop(
-        () -> {
-          if (ends.add(end, encoded) && control != null) {
-            announceEpoch(control);
-          }
-        });
+    onLoop(() -> {
+      if (ends.add(end, encoded) && control != null) {
+        announceEpoch(control);
+      }
+    });
   }
 
   private void onLoop(Runnable task) {

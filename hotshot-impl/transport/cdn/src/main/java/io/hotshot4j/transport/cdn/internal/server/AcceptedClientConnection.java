@@ -369,13 +369,12 @@ final class AcceptedClientConnection extends ChannelInboundHandlerAdapter
 
   /** Closes the connection unless the client sends something within the timeout. Thread-safe. */
   void question(Duration timeout) {
-    onLoop(
-        () -> {
-          ChannelHandlerContext context = channel.pipeline().context(Heartbeat.class);
-          if (context != null) {
-            ((Heartbeat) context.handler()).question(context, timeout.toNanos());
-          }
-        });
+    onLoop(() -> {
+      ChannelHandlerContext context = channel.pipeline().context(Heartbeat.class);
+      if (context != null) {
+        ((Heartbeat) context.handler()).question(context, timeout.toNanos());
+      }
+    });
   }
 
   /** Sends the refusal to the client and closes the connection. Thread-safe. */
@@ -422,14 +421,13 @@ final class AcceptedClientConnection extends ChannelInboundHandlerAdapter
 
   /** Sends a shutdown notice and closes the connection. */
   void sayGoodbye() {
-    onLoop(
-        () -> {
-          state = State.CLOSING;
-          channel
-              .writeAndFlush(
-                  closing(new ConnectionRefusal(CloseReason.SHUTDOWN, "the server is closing")))
-              .addListener(ChannelFutureListener.CLOSE);
-        });
+    onLoop(() -> {
+      state = State.CLOSING;
+      channel
+          .writeAndFlush(
+              closing(new ConnectionRefusal(CloseReason.SHUTDOWN, "the server is closing")))
+          .addListener(ChannelFutureListener.CLOSE);
+    });
   }
 
   private void onLoop(Runnable task) {

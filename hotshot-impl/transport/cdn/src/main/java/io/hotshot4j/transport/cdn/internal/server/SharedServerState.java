@@ -214,11 +214,10 @@ final class SharedServerState {
     Optional<ConnectionRefusal> objection =
         bootstrap
             .objection(registrant)
-            .or(
-                () ->
-                    chainSelector.names(registrant.key())
-                        ? Optional.empty()
-                        : admission.objection(session));
+            .or(() ->
+                chainSelector.names(registrant.key())
+                    ? Optional.empty()
+                    : admission.objection(session));
     if (objection.isPresent() && mayWait) {
       return false;
     }

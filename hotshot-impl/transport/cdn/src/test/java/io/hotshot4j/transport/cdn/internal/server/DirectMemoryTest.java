@@ -100,12 +100,10 @@ class DirectMemoryTest {
     List<Future<?>> sending = new ArrayList<>();
     for (RawPeer member : members) {
       sending.add(
-          lines.submit(
-              () -> {
-                member.relay(
-                    CdnWireFormat.BROADCAST, member.peer(), TOPIC, CdnWireFormat.MAX_PAYLOAD);
-                return null;
-              }));
+          lines.submit(() -> {
+            member.relay(CdnWireFormat.BROADCAST, member.peer(), TOPIC, CdnWireFormat.MAX_PAYLOAD);
+            return null;
+          }));
     }
     Set<Bytes> senders = new HashSet<>();
     for (int i = 0; i < members.size(); i++) {

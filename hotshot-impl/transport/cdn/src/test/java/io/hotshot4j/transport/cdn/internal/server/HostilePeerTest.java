@@ -336,19 +336,18 @@ class HostilePeerTest {
     RelayServer strict = TestServer.start(QUICK, Duration.ofSeconds(5));
     try (RawPeer peer = new RawPeer(strict.port(), 1)) {
       Thread dribble =
-          new Thread(
-              () -> {
-                try {
-                  peer.sendRaw(new byte[] {0, 0, 1, 0});
-                  while (!peer.socket.isOutputShutdown()) {
-                    peer.sendRaw(new byte[] {0});
-                    Thread.onSpinWait();
-                    java.util.concurrent.locks.LockSupport.parkNanos(20_000_000);
-                  }
-                } catch (IOException e) {
-                  // The server has closed.
-                }
-              });
+          new Thread(() -> {
+            try {
+              peer.sendRaw(new byte[] {0, 0, 1, 0});
+              while (!peer.socket.isOutputShutdown()) {
+                peer.sendRaw(new byte[] {0});
+                Thread.onSpinWait();
+                java.util.concurrent.locks.LockSupport.parkNanos(20_000_000);
+              }
+            } catch (IOException e) {
+              // The server has closed.
+            }
+          });
       dribble.start();
       expect(CloseReason.TIMEOUT, "handshake did not complete within 600 ms", peer);
       peer.socket.close();

@@ -215,23 +215,22 @@ public final class FallbackTransportRouter {
   public void tick() {
     long now = nanoTime.getAsLong();
     announcer.tick(now, !direct.isEmpty());
-    direct.forEach(
-        (peer, route) -> {
-          if (route.hasGreeted && route.roundTrips.isProbeDue(now)) {
-            first.send(
-                peer,
-                FallbackTransportFrame.of(
-                    FallbackTransportFrame.PROBE, ByteBuffer.allocate(Long.BYTES).putLong(0, now)));
-          }
-          ReentrantLock lock = lockOf(peer);
-          if (lock.tryLock()) {
-            try {
-              route.duplicates.expire(now);
-            } finally {
-              lock.unlock();
-            }
-          }
-        });
+    direct.forEach((peer, route) -> {
+      if (route.hasGreeted && route.roundTrips.isProbeDue(now)) {
+        first.send(
+            peer,
+            FallbackTransportFrame.of(
+                FallbackTransportFrame.PROBE, ByteBuffer.allocate(Long.BYTES).putLong(0, now)));
+      }
+      ReentrantLock lock = lockOf(peer);
+      if (lock.tryLock()) {
+        try {
+          route.duplicates.expire(now);
+        } finally {
+          lock.unlock();
+        }
+      }
+    });
   }
 
   public SendResult send(PeerId to, ByteBuffer frame) {

@@ -67,9 +67,8 @@ final class AddressExchange {
     boolean admitsObservers = settings.observers() > 0;
     Optional<AddressRecord> known = book.get(meshAuthenticator.self);
     if (known
-        .filter(
-            last ->
-                last.endpoints().equals(advertised) && last.admitsObservers() == admitsObservers)
+        .filter(last ->
+            last.endpoints().equals(advertised) && last.admitsObservers() == admitsObservers)
         .isPresent()) {
       own = known.get();
       return CompletableFuture.completedStage(null);
@@ -82,11 +81,10 @@ final class AddressExchange {
     return meshAuthenticator
         .record(sequence, admitsObservers, advertised)
         .whenCompleteAsync((record, failure) -> isSigning = false, loop)
-        .thenAccept(
-            record -> {
-              book.add(record);
-              own = record;
-            });
+        .thenAccept(record -> {
+          book.add(record);
+          own = record;
+        });
   }
 
   /** Returns this node's record once it is signed. Any thread. */

@@ -65,12 +65,11 @@ record DetectedLocalAddresses(List<InetAddress> local, List<String> unreached) {
     hosts.forEach(host -> lookups.put(host, lookUp(settings, host)));
     List<InetAddress> local = new ArrayList<>();
     List<String> unreached = new ArrayList<>();
-    lookups.forEach(
-        (host, lookup) ->
-            await(lookup, nanosLeft.getAsLong()).stream()
-                .flatMap(address -> toLocal.apply(address).stream())
-                .findFirst()
-                .ifPresentOrElse(local::add, () -> unreached.add(host)));
+    lookups.forEach((host, lookup) ->
+        await(lookup, nanosLeft.getAsLong()).stream()
+            .flatMap(address -> toLocal.apply(address).stream())
+            .findFirst()
+            .ifPresentOrElse(local::add, () -> unreached.add(host)));
     local.sort(Comparator.comparing(InetAddress::isLoopbackAddress));
     return new DetectedLocalAddresses(local, unreached);
   }
@@ -82,16 +81,13 @@ record DetectedLocalAddresses(List<InetAddress> local, List<String> unreached) {
   private static CompletableFuture<List<InetAddress>> lookUp(
       MeshTransportSettings settings, String host) {
     return literal(host)
-        .or(
-            () ->
-                Optional.of(InetAddress.getLoopbackAddress())
-                    .filter(any -> host.equals("localhost")))
+        .or(() ->
+            Optional.of(InetAddress.getLoopbackAddress()).filter(any -> host.equals("localhost")))
         .map(address -> CompletableFuture.completedFuture(List.of(address)))
-        .orElseGet(
-            () ->
-                CompletableFuture.supplyAsync(
-                    () -> resolve(settings, host),
-                    task -> DaemonThreads.start("hotshot-mesh-resolver", task)));
+        .orElseGet(() ->
+            CompletableFuture.supplyAsync(
+                () -> resolve(settings, host),
+                task -> DaemonThreads.start("hotshot-mesh-resolver", task)));
   }
 
   private static List<InetAddress> resolve(MeshTransportSettings settings, String host) {
@@ -149,10 +145,8 @@ record DetectedLocalAddresses(List<InetAddress> local, List<String> unreached) {
   Optional<InetAddress> insteadOf(InetAddress current, List<InetAddress> own) {
     boolean mayMove = unreached.isEmpty() || current.isLoopbackAddress() || !own.contains(current);
     return best()
-        .filter(
-            best ->
-                !local.contains(current)
-                    || current.isLoopbackAddress() && !best.isLoopbackAddress())
+        .filter(best ->
+            !local.contains(current) || current.isLoopbackAddress() && !best.isLoopbackAddress())
         .filter(best -> mayMove);
   }
 }

@@ -197,17 +197,15 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
                         .announce()
                         .thenRunAsync(() -> begin(credentials, handler), this::onLoop),
                 this::onLoop)
-            .whenComplete(
-                (nothing, failure) -> {
-                  if (failure == null) {
-                    started.complete(null);
-                  } else {
-                    Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
-                    started.completeExceptionally(
-                        new TransportException(
-                            "cannot start the mesh: " + cause.getMessage(), cause));
-                  }
-                });
+            .whenComplete((nothing, failure) -> {
+              if (failure == null) {
+                started.complete(null);
+              } else {
+                Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
+                started.completeExceptionally(
+                    new TransportException("cannot start the mesh: " + cause.getMessage(), cause));
+              }
+            });
     return started.minimalCompletionStage();
   }
 
@@ -235,19 +233,17 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
       throw new IllegalArgumentException(tooMany(wanted));
     }
     Set<Topic> copy = Set.copyOf(wanted);
-    onLoop(
-        () -> {
-          topics = copy;
-          ifStarted(running -> running.setTopics(copy));
-        });
+    onLoop(() -> {
+      topics = copy;
+      ifStarted(running -> running.setTopics(copy));
+    });
   }
 
   public void addPeer(Endpoint address) {
-    onLoop(
-        () -> {
-          configured.add(address);
-          ifStarted(running -> running.dial(address));
-        });
+    onLoop(() -> {
+      configured.add(address);
+      ifStarted(running -> running.dial(address));
+    });
   }
 
   @Override
@@ -286,15 +282,14 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
   }
 
   private void changeRoster(UnaryOperator<MeshMembership> change) {
-    onLoop(
-        () -> {
-          MeshMembership next = change.apply(meshMembers);
-          if (!next.equals(meshMembers)) {
-            meshMembers = next;
-            ifStarted(running -> running.setRoster(next));
-            generation++;
-          }
-        });
+    onLoop(() -> {
+      MeshMembership next = change.apply(meshMembers);
+      if (!next.equals(meshMembers)) {
+        meshMembers = next;
+        ifStarted(running -> running.setRoster(next));
+        generation++;
+      }
+    });
   }
 
   @Override

@@ -154,11 +154,10 @@ final class PeerDialer {
   static List<Endpoint> worthDialing(List<Endpoint> announced) {
     List<Endpoint> others =
         announced.stream()
-            .filter(
-                at ->
-                    DetectedLocalAddresses.literal(at.host())
-                        .filter(InetAddress::isLoopbackAddress)
-                        .isEmpty())
+            .filter(at ->
+                DetectedLocalAddresses.literal(at.host())
+                    .filter(InetAddress::isLoopbackAddress)
+                    .isEmpty())
             .toList();
     return others.isEmpty() ? announced : others;
   }

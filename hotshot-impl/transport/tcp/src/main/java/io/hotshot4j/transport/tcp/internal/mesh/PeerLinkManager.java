@@ -431,20 +431,18 @@ final class PeerLinkManager implements MeshLink.Owner, MeshRelayAdapter.Owner {
   @Override
   public void onPaths(Map<PeerId, RelayedPeerSession> paths) {
     Map<PeerId, RelayedPeerSession> before = parts.outbox().setPaths(paths);
-    paths.forEach(
-        (member, path) -> {
-          if (!before.containsKey(member)) {
-            if (logBudget.allowsLine()) {
-              LOG.get()
-                  .info(
-                      "reaching member {} through member {}; if this lasts, check the direct"
-                          + " link",
-                      member,
-                      path.relay());
-            }
-            reportPresence(member);
-          }
-        });
+    paths.forEach((member, path) -> {
+      if (!before.containsKey(member)) {
+        if (logBudget.allowsLine()) {
+          LOG.get()
+              .info(
+                  "reaching member {} through member {}; if this lasts, check the direct" + " link",
+                  member,
+                  path.relay());
+        }
+        reportPresence(member);
+      }
+    });
     before.keySet().stream().filter(key -> !paths.containsKey(key)).forEach(this::reportPresence);
   }
 
@@ -468,11 +466,10 @@ final class PeerLinkManager implements MeshLink.Owner, MeshRelayAdapter.Owner {
     failures = peerDialer.failures();
     String why = failures.isEmpty() ? TOO_FEW : String.join("; ", failures);
     boolean hasQuorum =
-        meshMembers.isQuorum(
-            key ->
-                key.equals(parts.identity().self)
-                    || parts.members().isConnected(key)
-                    || parts.outbox().isRelayed(key));
+        meshMembers.isQuorum(key ->
+            key.equals(parts.identity().self)
+                || parts.members().isConnected(key)
+                || parts.outbox().isRelayed(key));
     parts.problem().set(Optional.of(why).filter(any -> !hasQuorum));
     checkRights();
   }

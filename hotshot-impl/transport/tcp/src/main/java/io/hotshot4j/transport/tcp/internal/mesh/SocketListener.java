@@ -264,26 +264,25 @@ final class SocketListener {
    */
   private void moveTo(InetAddress host, Runnable then) {
     ChannelFuture binding = bind(host, bound.getPort());
-    binding.addListener(
-        done -> {
-          if (done.isSuccess()) {
-            channel.close();
-            channel = binding.channel();
-            channel.config().setAutoRead(true);
-            bound = new InetSocketAddress(host, bound.getPort());
-            LOG.get().info("the mesh listens on {} now, which reaches the other nodes", endpoint());
-          } else if (!host.equals(unavailable) && !loop.isShuttingDown()) {
-            unavailable = host;
-            LOG.get()
-                .warn(
-                    "the mesh cannot move to the interface that reaches the other nodes:"
-                        + " {}: {}. The node tries again; free the port, or set {} and {}",
-                    endpoint(host),
-                    done.cause().getMessage(),
-                    MeshAdviceNames.PEER_HOST,
-                    MeshAdviceNames.PEER_PORT);
-          }
-          then.run();
-        });
+    binding.addListener(done -> {
+      if (done.isSuccess()) {
+        channel.close();
+        channel = binding.channel();
+        channel.config().setAutoRead(true);
+        bound = new InetSocketAddress(host, bound.getPort());
+        LOG.get().info("the mesh listens on {} now, which reaches the other nodes", endpoint());
+      } else if (!host.equals(unavailable) && !loop.isShuttingDown()) {
+        unavailable = host;
+        LOG.get()
+            .warn(
+                "the mesh cannot move to the interface that reaches the other nodes:"
+                    + " {}: {}. The node tries again; free the port, or set {} and {}",
+                endpoint(host),
+                done.cause().getMessage(),
+                MeshAdviceNames.PEER_HOST,
+                MeshAdviceNames.PEER_PORT);
+      }
+      then.run();
+    });
   }
 }

@@ -31,11 +31,10 @@ public final class AsyncErasureCoder {
       waiting.decrementAndGet();
       return false;
     }
-    thread.execute(
-        () -> {
-          waiting.decrementAndGet();
-          work.accept(codeFor(recipients));
-        });
+    thread.execute(() -> {
+      waiting.decrementAndGet();
+      work.accept(codeFor(recipients));
+    });
     return true;
   }
 

@@ -126,15 +126,14 @@ public final class BroadcastAssembler {
   public void tick(long nanos) {
     now = nanos;
     senders.values().removeIf(sender -> now - sender.heardNanos > LIFETIME_NANOS);
-    senders.forEach(
-        (origin, sender) -> {
-          for (Assembly assembly : sender.assemblies) {
-            if (assembly.isStalled(now)) {
-              assembly.mayAsk = false;
-              askForWhole(origin, assembly.manifest);
-            }
-          }
-        });
+    senders.forEach((origin, sender) -> {
+      for (Assembly assembly : sender.assemblies) {
+        if (assembly.isStalled(now)) {
+          assembly.mayAsk = false;
+          askForWhole(origin, assembly.manifest);
+        }
+      }
+    });
   }
 
   private Sender heardFrom(PeerId member) {
@@ -155,15 +154,14 @@ public final class BroadcastAssembler {
       assembly.stop();
       askForWhole(origin, manifest);
     }
-    senders.forEach(
-        (from, sender) -> {
-          for (ErasureCodedPiece piece : List.copyOf(sender.early)) {
-            if (piece.origin().equals(origin) && piece.id() == manifest.id()) {
-              sender.early.remove(piece);
-              take(assembly, from, piece);
-            }
-          }
-        });
+    senders.forEach((from, sender) -> {
+      for (ErasureCodedPiece piece : List.copyOf(sender.early)) {
+        if (piece.origin().equals(origin) && piece.id() == manifest.id()) {
+          sender.early.remove(piece);
+          take(assembly, from, piece);
+        }
+      }
+    });
   }
 
   /**

@@ -61,11 +61,10 @@ public final class RelayPathManager {
     relayPaths.keySet().removeIf(member -> !mesh.isMember(member));
     List<PeerId> relays = relayPaths.isEmpty() ? List.of() : mesh.relays();
     Map<PeerId, RelayedPeerSession> chosen = new HashMap<>();
-    relayPaths.forEach(
-        (member, detour) -> {
-          detour.tick(missing.contains(member), relays, now);
-          detour.current().ifPresent(path -> chosen.put(member, path));
-        });
+    relayPaths.forEach((member, detour) -> {
+      detour.tick(missing.contains(member), relays, now);
+      detour.current().ifPresent(path -> chosen.put(member, path));
+    });
     relayPaths.values().removeIf(RelayFailoverSelector::isIdle);
     if (now % SWEEP_TICKS == 0) {
       secretCache.retain(mesh::isMember);

@@ -294,11 +294,10 @@ public final class RelayQueues {
     ownBudgets.values().removeIf(ControlRateLimiter::isUnused);
     accounts.values().forEach(account -> account.budget.tick());
     accounts.values().removeIf(account -> account.bytes == 0 && account.budget.isUnused());
-    exits.forEach(
-        (hop, exit) -> {
-          exit.spentBytes = Math.max(0, exit.spentBytes - exit.bytesPerTick);
-          schedule(hop, exit);
-        });
+    exits.forEach((hop, exit) -> {
+      exit.spentBytes = Math.max(0, exit.spentBytes - exit.bytesPerTick);
+      schedule(hop, exit);
+    });
     exits.values().removeIf(it -> it.backlogs.isEmpty() && it.aheadBytes + it.spentBytes == 0);
   }
 }

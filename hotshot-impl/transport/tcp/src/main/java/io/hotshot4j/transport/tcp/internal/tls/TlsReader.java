@@ -176,22 +176,20 @@ public final class TlsReader extends ChannelInboundHandlerAdapter {
 
   private void compute(ChannelHandlerContext context, Step step) {
     isComputing = true;
-    handshakes.execute(
-        () -> {
-          try {
-            if (socket.isActive()) {
-              step.run();
-              context.executor().execute(() -> resume(context));
-            }
-          } catch (RejectedExecutionException e) {
-            // Abandon the handshake: the transport is closing.
-          } catch (SSLException | RuntimeException e) {
-            // Failure policy: any exception that a peer's bytes cause in the TLS engine closes only
-            // this connection.
-            context.fireExceptionCaught(
-                new SSLException("the handshake failed: " + e.getMessage(), e));
-          }
-        });
+    handshakes.execute(() -> {
+      try {
+        if (socket.isActive()) {
+          step.run();
+          context.executor().execute(() -> resume(context));
+        }
+      } catch (RejectedExecutionException e) {
+        // Abandon the handshake: the transport is closing.
+      } catch (SSLException | RuntimeException e) {
+        // Failure policy: any exception that a peer's bytes cause in the TLS engine closes only
+        // this connection.
+        context.fireExceptionCaught(new SSLException("the handshake failed: " + e.getMessage(), e));
+      }
+    });
   }
 
   private void resume(ChannelHandlerContext context) {

@@ -48,10 +48,8 @@ class PiecesTest {
   private int wholeFrames;
 
   PiecesTest() {
-    RECIPIENTS.forEach(
-        id ->
-            assemblers.put(
-                id, new BroadcastAssembler(id, members(id), coder, Runnable::run, LONGEST)));
+    RECIPIENTS.forEach(id ->
+        assemblers.put(id, new BroadcastAssembler(id, members(id), coder, Runnable::run, LONGEST)));
     splitter.send(frame.toFrame(), RECIPIENTS);
   }
 
@@ -133,10 +131,9 @@ class PiecesTest {
     byte[] block = new byte[Genesis.MOST_BLOCK_BYTES];
     new Random(0).nextBytes(block);
     underWay.clear();
-    RECIPIENTS.forEach(
-        id ->
-            assemblers.put(
-                id, new BroadcastAssembler(id, members(id), coder, Runnable::run, 20 << 20)));
+    RECIPIENTS.forEach(id ->
+        assemblers.put(
+            id, new BroadcastAssembler(id, members(id), coder, Runnable::run, 20 << 20)));
     splitter.send(ByteBuffer.wrap(block), RECIPIENTS);
     carry(sent -> sent.from().equals(ORIGIN) || sent.to().equals(LAST));
     assertEquals(0, wholeFrames);

@@ -201,9 +201,8 @@ public final class VirtualMesh {
           Passed leaving = new Passed(number(body.peer()), self, number(to), body.envelope());
           passed.add(leaving);
           if (!drops.test(leaving)) {
-            tasks.add(
-                () ->
-                    node(number(to)).relayPaths.onEnvelope(id(self), body.peer(), body.envelope()));
+            tasks.add(() ->
+                node(number(to)).relayPaths.onEnvelope(id(self), body.peer(), body.envelope()));
           }
         }
       } catch (DecodeException e) {
