@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { bytesToHex, concat, hexToBytes, size, stringToHex } from "viem";
 import { decodeClaim } from "./bridge.js";
 import { hash, uint } from "./bytes.js";
