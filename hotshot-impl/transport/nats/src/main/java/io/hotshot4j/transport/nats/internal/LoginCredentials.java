@@ -3,7 +3,6 @@ package io.hotshot4j.transport.nats.internal;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.nats.client.Nats;
 import io.nats.client.Options;
-import io.nats.client.support.Encoding;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -40,8 +39,7 @@ public final class LoginCredentials {
     if (token.isEmpty()) {
       throw new IllegalArgumentException("the NATS token must not be empty");
     }
-    // jnats escapes a user and a password for its CONNECT line, but not a token.
-    return new LoginCredentials(options -> options.token(Encoding.jsonEncode(token).toCharArray()));
+    return new LoginCredentials(options -> options.token(token.toCharArray()));
   }
 
   /** Returns a login by a file, which is checked now and read again for each connection. */

@@ -100,7 +100,8 @@ final class ServerLink {
             .maxPingsOut(3)
             .maxControlLine(16 << 10)
             .discardMessagesWhenOutgoingQueueFull()
-            .executor(threads.watched(this::onTaskEnd))
+            .executor(threads.pool)
+            .readerExecutor(threads.watched(this::onReaderEnd))
             .connectExecutor(threads.pool)
             .scheduledExecutor(threads.timer)
             .callbackExecutor(threads.direct)
@@ -141,10 +142,10 @@ final class ServerLink {
   }
 
   /**
-   * Fails a login in progress when a jnats task ends, and interrupts the dialing thread. If its
-   * reader ends during the login, jnats would otherwise wait for the whole timeout.
+   * Fails a login in progress when the reader of jnats ends, and interrupts the dialing thread.
+   * jnats would otherwise wait for the whole timeout.
    */
-  private synchronized void onTaskEnd() {
+  private synchronized void onReaderEnd() {
     if (dialing != null) {
       String hint = underTls == null ? "" : "; it may want another client certificate";
       fail("it closed the connection" + hint, false);
