@@ -35,9 +35,8 @@ public interface StateView {
    * order. The stream is lazy, so {@code limit} bounds its cost. A transaction may write while it
    * scans; the scan then sees the writes to keys that it has not reached yet.
    *
-   * <p>Each entry that the stream pulls is {@linkplain WorkLimits charged}. Use loops in place of
-   * nested {@code flatMap}s that end early, because releases of the JDK differ in how much those
-   * pull.
+   * <p>Each entry that the stream pulls is {@linkplain WorkLimits charged}. Use loops in place of a
+   * {@code flatMap} that ends early, because releases of the JDK differ in how much it pulls.
    */
   Stream<Map.Entry<Bytes, Bytes>> scan(Bytes prefix, Bytes from);
 
