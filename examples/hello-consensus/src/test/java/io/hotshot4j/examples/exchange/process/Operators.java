@@ -34,6 +34,13 @@ import java.util.stream.Stream;
 
 /** Operators who use only the program's commands, each as a process. */
 final class Operators implements AutoCloseable {
+  /**
+   * The time limit of one poll, which must be far below that of the whole wait. A request can get
+   * no answer when a starting node replaces its temporary HTTP server, because the JDK loses a
+   * socket that is accepted while the accepting thread is interrupted.
+   */
+  private static final Duration POLL_TIMEOUT = Duration.ofSeconds(10);
+
   static final int NODES = 5;
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -163,9 +170,7 @@ final class Operators implements AutoCloseable {
   /** Returns the machine's version in force, or 0 if the node does not answer. */
   long version(int node) {
     try {
-      return http.getJson(url(node), "/v0/info", Eventually.LIMIT)
-          .field("machine_version")
-          .integer();
+      return http.getJson(url(node), "/v0/info", POLL_TIMEOUT).field("machine_version").integer();
     } catch (IOException e) {
       return 0;
     }
@@ -177,7 +182,7 @@ final class Operators implements AutoCloseable {
 
   private Optional<Json> get(int node, String path, Consumer<IOException> onFailure) {
     try {
-      return Optional.of(http.getJson(url(node), path, Eventually.LIMIT));
+      return Optional.of(http.getJson(url(node), path, POLL_TIMEOUT));
     } catch (IOException e) {
       onFailure.accept(e);
       return Optional.empty();
