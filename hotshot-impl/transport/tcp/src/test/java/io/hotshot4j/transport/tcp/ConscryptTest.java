@@ -69,10 +69,17 @@ class ConscryptTest {
 
         MeshTransport dialed = network.open(network.options(1));
         Inbox ofDialed = Inbox.of(dialed);
-        first.addPeer(dialed.address());
-        inbox.awaitPeers(1);
         MeshTransport dialing = network.open(network.options(2));
         Inbox ofDialing = Inbox.of(dialing);
+        if (arguments[0].equals("some")) {
+          // The JDK's TLS cannot generate its keys behind Conscrypt. Started nodes keep their
+          // provider.
+          Security.removeProvider("Conscrypt");
+          Security.addProvider(Conscrypt.newProvider());
+        }
+
+        first.addPeer(dialed.address());
+        inbox.awaitPeers(1);
         dialing.addPeer(first.address());
         inbox.awaitPeers(1, 2);
         ofDialed.awaitPeers(0, 2);
