@@ -18,16 +18,16 @@ class StepGuardTest {
   /** For what the compiler leaves out in one case and not in the other. */
   private static final long SLACK = 1_024;
 
-  /** What a step allocates in the interpreter of JDK 17 ({@code -Xint}), and up to a fifth more. */
+  /** What a step allocates in the interpreter of JDK 25 ({@code -Xint}), and up to a fifth more. */
   private static final Map<StepKind, Long> LIMITS =
       Map.ofEntries(
-          Map.entry(StepKind.PROPOSAL, 2_800L),
+          Map.entry(StepKind.PROPOSAL, 3_056L),
           Map.entry(StepKind.VOTE, 1_300L),
           Map.entry(StepKind.LAST_VOTE, 5_700L),
           Map.entry(StepKind.PAYLOAD, 1_500L),
           Map.entry(StepKind.VALIDATED, 2_500L),
           Map.entry(StepKind.BUILT, 3_000L),
-          Map.entry(StepKind.OWN_PROPOSAL, 3_000L),
+          Map.entry(StepKind.OWN_PROPOSAL, 3_256L),
           Map.entry(StepKind.OWN_VOTE, 1_900L),
           Map.entry(StepKind.TIMER, 1_600L),
           Map.entry(StepKind.TIMEOUT, 2_000L),
