@@ -67,7 +67,6 @@ class ReachTest {
         "http:seat.example",
         "ftp://seat.example",
         "http://seat.example:65536",
-        "http://[::1.2.3.99999999999]",
         "http://user@seat.example",
         "http://seat.example/?",
         "http://seat.example/#",

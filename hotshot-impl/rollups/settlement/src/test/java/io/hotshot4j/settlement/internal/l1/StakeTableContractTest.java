@@ -131,6 +131,7 @@ class StakeTableContractTest {
             "http://node.example:65536",
             "http://node.example:0",
             "http:///path",
+            "http://[::1.2.3.99999999999]",
             "http://[")) {
       assertEquals("", urlOf(bad), bad);
     }
