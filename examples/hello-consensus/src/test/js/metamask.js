@@ -3,10 +3,10 @@
 import { createFetchMiddleware, createWalletMiddleware } from "@metamask/eth-json-rpc-middleware";
 import { signTypedData } from "@metamask/eth-sig-util";
 import {
-  JsonRpcEngine,
-  createAsyncMiddleware,
+  JsonRpcServer,
+  createOriginMiddleware,
   createScaffoldMiddleware,
-} from "@metamask/json-rpc-engine";
+} from "@metamask/json-rpc-engine/v2";
 import { providerErrors, rpcErrors } from "@metamask/rpc-errors";
 import { createWalletClient, http, toHex } from "viem";
 
@@ -18,7 +18,7 @@ export class MetaMask {
   #chainId = "0x1";
   #urls = new Map([["0x1", null]]);
   #isConnected = false;
-  #engine = new JsonRpcEngine();
+  #server;
   #account;
   #page;
 
@@ -26,11 +26,13 @@ export class MetaMask {
     [this.#page, this.#account] = [page, account];
     const getAccounts = async () =>
       this.#isConnected ? [this.#account.address.toLowerCase()] : [];
-    const method = (answer) =>
-      createAsyncMiddleware(async ({ params }, response) => {
-        response.result = (await answer(params?.[0])) ?? null;
-      });
-    this.#engine.push(
+    const method =
+      (answer) =>
+      async ({ request }) =>
+        (await answer(request.params?.[0])) ?? null;
+    const middleware = [
+      createOriginMiddleware("http://127.0.0.1"),
+      ({ context, next }) => (context.set("scope", `eip155:${Number(this.#chainId)}`), next()),
       createScaffoldMiddleware({
         eth_chainId: method(() => this.#chainId),
         eth_requestAccounts: method(() => ((this.#isConnected = true), getAccounts())),
@@ -39,11 +41,9 @@ export class MetaMask {
         ),
         wallet_switchEthereumChain: method(({ chainId }) => this.switchChain(chainId)),
       }),
-    );
-    this.#engine.push(
       createWalletMiddleware({
         getAccounts,
-        processTypedMessageV4: async ({ data }, _, version) =>
+        processTypedMessageV4: async ({ data }, _request, _context, version) =>
           signTypedData({
             privateKey: Buffer.from(this.#account.getHdKey().privateKey),
             data: JSON.parse(data),
@@ -57,10 +57,9 @@ export class MetaMask {
           );
         },
       }),
-    );
-    this.#engine.push(
       createFetchMiddleware({ rpcService: { request: (call) => this.#forward(call) } }),
-    );
+    ];
+    this.#server = new JsonRpcServer({ middleware });
   }
 
   async #forward(call) {
@@ -115,7 +114,7 @@ export class MetaMask {
       "askWallet",
       (call) =>
         this.scripted[call.method] ??
-        this.#engine.handle({ jsonrpc: "2.0", id: ++this.requests, ...call }),
+        this.#server.handle({ jsonrpc: "2.0", id: ++this.requests, ...call }),
     );
     await this.#page.addInitScript(() => {
       const own = {
