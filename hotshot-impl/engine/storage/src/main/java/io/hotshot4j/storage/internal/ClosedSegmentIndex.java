@@ -36,6 +36,14 @@ final class ClosedSegmentIndex {
     }
   }
 
+  /** The number of segments that an index file covers, and which of them may hold a leaf. */
+  private record Candidates(int covers, List<Integer> distances) {
+    static Candidates of(IndexFile file, Hash leaf) throws IOException {
+      int covers = file.head().covers();
+      return new Candidates(covers, covers == 1 ? List.of(0) : file.distances(leaf));
+    }
+  }
+
   private interface IndexLookup<T> {
     @Nullable T ask(IndexFile file) throws IOException;
   }
@@ -156,30 +164,21 @@ final class ClosedSegmentIndex {
   private @Nullable BlockIndexEntry block(Hash leaf, long below) throws IOException {
     Closed[] all = segments;
     for (int i = below(all, below) - 1; i >= 0; ) {
-      int covers = covered(all[i]);
-      if (covers == 1) {
-        BlockIndexEntry entry = ask(all[i], file -> file.block(leaf));
+      // One query gives both values, because a rebuild replaces the file with one that covers less.
+      Candidates found = ask(all[i], file -> Candidates.of(file, leaf));
+      if (found == null) {
+        return null;
+      }
+      for (int distance : found.distances()) {
+        BlockIndexEntry entry =
+            distance > i ? null : ask(all[i - distance], file -> file.block(leaf));
         if (entry != null) {
           return entry;
         }
-      } else {
-        List<Integer> distances = ask(all[i], file -> file.distances(leaf));
-        for (int distance : distances == null ? List.<Integer>of() : distances) {
-          BlockIndexEntry entry =
-              distance > i ? null : ask(all[i - distance], file -> file.block(leaf));
-          if (entry != null) {
-            return entry;
-          }
-        }
       }
-      i -= covers;
+      i -= found.covers();
     }
     return null;
-  }
-
-  private int covered(Closed closed) throws IOException {
-    Integer covers = ask(closed, file -> file.head().covers());
-    return covers == null ? 1 : covers;
   }
 
   /** How many of the segments have a lower number. */

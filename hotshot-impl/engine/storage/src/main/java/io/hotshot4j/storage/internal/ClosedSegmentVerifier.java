@@ -90,6 +90,7 @@ public final class ClosedSegmentVerifier {
         position = end;
         sequence++;
       }
+      segment.requireComplete(disk, sequence, position);
     }
   }
 

@@ -319,7 +319,7 @@ public final class DiskStorage implements ConsensusStorage {
   private void readUndecided(List<Bytes> undecided) throws IOException {
     for (BlockIndexEntry entry : index.undecidedByView()) {
       try {
-        undecided.add(Bytes.wrap(records.read(entry.block())));
+        undecided.add(Bytes.wrap(records.read(entry, entry.block())));
       } catch (IOException e) {
         throw LogRecovery.withRemedy(e, "");
       }
@@ -337,7 +337,7 @@ public final class DiskStorage implements ConsensusStorage {
 
   private Optional<Bytes> read(BlockIndexEntry entry, RecordLocation location) throws IOException {
     try {
-      return Optional.of(Bytes.wrap(records.read(location)));
+      return Optional.of(Bytes.wrap(records.read(entry, location)));
     } catch (IOException e) {
       BlockIndexEntry now = index.block(entry.leaf());
       if (now == null) {

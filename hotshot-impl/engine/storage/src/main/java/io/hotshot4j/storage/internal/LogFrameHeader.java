@@ -64,13 +64,6 @@ record LogFrameHeader(
     return head.getInt(headBytes(record + 1) - 8);
   }
 
-  /**
-   * Returns the CRC-32C of the data of the record with the given index in an encoded frame head.
-   */
-  static int dataCrc(ByteBuffer head, int record) {
-    return head.getInt(headBytes(record + 1) - 4);
-  }
-
   long dataBytes() {
     return heads.stream().mapToLong(PendingLogRecord.Head::length).sum();
   }
@@ -111,8 +104,8 @@ record LogFrameHeader(
     List<PendingLogRecord.Head> heads = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       PendingLogRecord.Head head = PendingLogRecord.Head.read(whole);
-      if (head.length() < 0) {
-        return null; // A negative data length would point backwards in the segment.
+      if (!head.isValid()) {
+        return null;
       }
       heads.add(head);
     }

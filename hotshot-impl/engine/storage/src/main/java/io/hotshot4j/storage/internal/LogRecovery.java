@@ -1,5 +1,6 @@
 package io.hotshot4j.storage.internal;
 
+import io.hotshot4j.api.types.View;
 import io.hotshot4j.support.internal.text.SettingName;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.io.IOException;
@@ -443,6 +444,9 @@ final class LogRecovery {
     }
     byte[] bytes = RecordReader.read(disk, name, data);
     PruneMark mark = PruneMark.read(head.number(), bytes);
+    if (mark.lastDecided() > View.MAX_VALUE) {
+      throw damaged(name, position, "a prune mark has the invalid height " + mark.lastDecided());
+    }
     index.prune(mark);
     index.keepFrom(mark.keptFrom());
   }

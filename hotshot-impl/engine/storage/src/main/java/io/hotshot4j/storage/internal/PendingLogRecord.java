@@ -3,6 +3,7 @@ package io.hotshot4j.storage.internal;
 import io.hotshot4j.api.storage.WriteBatch;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.View;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.zip.CRC32C;
@@ -59,6 +60,14 @@ record PendingLogRecord(byte type, Hash leaf, long number, List<Bytes> parts) {
    */
   record Head(byte type, Hash leaf, long number, int length, int crc) {
     static final int BYTES = 1 + Hash.LENGTH + 8 + 4 + 4;
+
+    /**
+     * Returns whether the length, and the view or height of a block, are in range. A negative
+     * length would point backwards, and an index file tells heights from views by the sign.
+     */
+    boolean isValid() {
+      return length >= 0 && (type == PRUNED || (number >= 0 && number <= View.MAX_VALUE));
+    }
 
     void write(ByteBuffer target) {
       byte[] hash = leaf.toByteArray();

@@ -21,27 +21,35 @@ final class RecordReader {
     this.disk = disk;
   }
 
-  byte[] read(RecordLocation location) throws IOException {
+  /** Reads the block or the proof of an index entry, given the location of one of them. */
+  byte[] read(BlockIndexEntry entry, RecordLocation location) throws IOException {
     RecordLocation.Data data = location.data();
     String name = Segment.name(location.segment());
-    return read(disk, name, data.equals(RecordLocation.Data.UNKNOWN) ? find(location, name) : data);
+    return read(
+        disk, name, data.equals(RecordLocation.Data.UNKNOWN) ? find(entry, location, name) : data);
   }
 
-  private RecordLocation.Data find(RecordLocation location, String name) throws IOException {
+  private RecordLocation.Data find(BlockIndexEntry entry, RecordLocation location, String name)
+      throws IOException {
     int salt = segment(location.segment(), name).salt();
     byte[] bytes = disk.read(name, location.frame(), LogFrameHeader.headBytes(location.records()));
     ByteBuffer head = ByteBuffer.wrap(bytes);
     if (!LogFrameHeader.isHead(head, salt)) {
       throw damaged(disk, name, location.frame(), DAMAGED_BATCH);
     }
+    // Checksums do not cover a frame's position, so a misdirected write can leave another intact
+    // frame here.
+    PendingLogRecord.Head found =
+        PendingLogRecord.Head.read(head.position(LogFrameHeader.headBytes(location.record())));
+    byte type = location.equals(entry.block()) ? PendingLogRecord.BLOCK : PendingLogRecord.DECIDED;
+    if (found.type() != type || !found.leaf().equals(entry.leaf())) {
+      throw damaged(disk, name, location.frame(), DAMAGED_BATCH);
+    }
     long position = location.frame() + bytes.length;
     for (int i = 0; i < location.record(); i++) {
       position += LogFrameHeader.dataLength(head, i);
     }
-    return new RecordLocation.Data(
-        position,
-        LogFrameHeader.dataLength(head, location.record()),
-        LogFrameHeader.dataCrc(head, location.record()));
+    return new RecordLocation.Data(position, found.length(), found.crc());
   }
 
   static byte[] read(Disk disk, String name, RecordLocation.Data data) throws IOException {

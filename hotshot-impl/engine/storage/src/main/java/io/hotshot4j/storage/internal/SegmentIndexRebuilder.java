@@ -34,14 +34,17 @@ final class SegmentIndexRebuilder {
       }
       segment = header;
       long position = Segment.HEADER_BYTES;
+      long sequence = header.firstSequence();
       while (position < end) {
         LogFrameHeader frame = LogFrameHeader.read(reader, position, header.salt());
-        if (frame == null) {
+        if (frame == null || frame.sequence() != sequence) {
           throw RecordReader.damaged(disk, name, position, RecordReader.DAMAGED_BATCH);
         }
         apply(frame, number, position);
         position += frame.headBytes() + frame.dataBytes();
+        sequence++;
       }
+      header.requireComplete(disk, sequence, end);
     }
   }
 

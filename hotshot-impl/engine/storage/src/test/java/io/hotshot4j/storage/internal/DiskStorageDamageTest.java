@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -23,6 +24,9 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Damage that is no torn write is never repaired in silence. */
 class DiskStorageDamageTest {
@@ -388,29 +392,87 @@ class DiskStorageDamageTest {
   }
 
   /** No storage writes such a frame: whoever did knows how to make the checksums right. */
+  @ParameterizedTest
+  @CsvSource({"1, -70000", "-2, 0", "9223372036854775807, 0"})
+  void aFrameWithAHeightOrLengthOutOfRangeIsNone(long height, int length) throws IOException {
+    var head =
+        new PendingLogRecord.Head(PendingLogRecord.DECIDED, Batches.leaf(1), height, length, 0);
+    int added = forgeFrame(head, Bytes.EMPTY);
+    try (DiskStorage storage = open(disk)) {
+      String note = storage.recover().notes().get(0);
+      assertTrue(
+          note.startsWith("truncated " + added + " bytes after the last complete batch"), note);
+    }
+    assertEquals(OptionalLong.of(VOTES - 1), recoverAndReadAll(disk));
+  }
+
   @Test
-  void aFrameWithDataOfNegativeLengthIsNone() throws IOException {
+  void aPruneMarkWithAHeightOutOfRangeIsRefused() throws IOException {
+    PruneMark mark = new PruneMark(0, 0, Long.MAX_VALUE, 0);
+    forgeFrame(PendingLogRecord.of(mark).head(), mark.data());
+    assertRefused("simulated/" + lastSegment() + " is damaged");
+  }
+
+  @Test
+  void aClosedSegmentThatIsTruncatedBetweenFramesIsNoticed() throws IOException {
+    String name = Segment.name(1);
+    byte[] whole = disk.content(name);
+    for (int size : frameBounds(name)) {
+      SimulatedDisk copy = disk.copy();
+      copy.overwrite(name, Arrays.copyOf(whole, size));
+      copy.remove(IndexFile.name(1));
+      assertEquals(size == whole.length, recoverAndReadAll(copy.copy()).isPresent(), "" + size);
+      if (size < whole.length) {
+        try (DiskStorage storage = open(copy)) {
+          storage.recover();
+          var verifier = new ClosedSegmentVerifier(copy);
+          Exception e = assertThrows(IOException.class, () -> verifier.check(storage, _ -> {}));
+          assertTrue(message(e).contains("offset " + size + ": it is truncated"), message(e));
+        }
+      }
+    }
+  }
+
+  /** A misdirected write puts an intact frame, with valid checksums, in the place of another. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void aFrameInThePlaceOfAnotherIsNoticed(int segment) throws IOException {
+    String name = Segment.name(segment);
+    List<Integer> bounds = frameBounds(name);
+    assertTrue(bounds.size() > 3, "several frames");
+    for (int source = 0; source < bounds.size() - 1; source++) {
+      for (int target : bounds.subList(0, bounds.size() - 1)) {
+        SimulatedDisk copy = disk.copy();
+        byte[] content = copy.content(name);
+        int from = bounds.get(source);
+        int length = Math.min(bounds.get(source + 1) - from, content.length - target);
+        System.arraycopy(content, from, content, target, length);
+        copy.overwrite(name, content);
+        if (from != target) {
+          assertThrows(
+              DamageException.class,
+              () -> new SegmentIndexRebuilder(copy, segment, (_, _) -> null));
+        }
+        assertEquals(from == target, recoverAndReadAll(copy).isPresent(), from + " to " + target);
+      }
+    }
+  }
+
+  /** Appends a frame with one record and a valid checksum, and returns the frame's length. */
+  private int forgeFrame(PendingLogRecord.Head head, Bytes data) throws IOException {
     String name = lastSegment();
     LogFrameHeader last =
         Objects.requireNonNull(
             LogFrameHeader.read(new SegmentReader(disk.open(name)), lastFrame(), SALT));
-    PendingLogRecord.Head head =
-        new PendingLogRecord.Head(last.heads().get(0).type(), Batches.leaf(1), 1, -70_000, 0);
     LogFrameHeader forged =
         new LogFrameHeader(
             last.sequence() + 1, last.durableSequence(), last.safetySequence(), List.of(head));
     byte[] whole = disk.content(name);
-    byte[] added = forged.encoded(SALT).array();
-    byte[] longer = Arrays.copyOf(whole, whole.length + added.length);
-    System.arraycopy(added, 0, longer, whole.length, added.length);
-    disk.overwrite(name, longer);
-    try (DiskStorage storage = open(disk)) {
-      String note = storage.recover().notes().get(0);
-      assertTrue(
-          note.startsWith("truncated " + added.length + " bytes after the last complete batch"),
-          note);
-    }
-    assertEquals(OptionalLong.of(VOTES - 1), recoverAndReadAll(disk));
+    int added = forged.headBytes() + data.length();
+    ByteBuffer longer = ByteBuffer.allocate(whole.length + added);
+    disk.overwrite(
+        name, longer.put(whole).put(forged.encoded(SALT)).put(data.toByteArray()).array());
+    return added;
   }
 
   private void assertRefused(String start) {
@@ -454,14 +516,20 @@ class DiskStorageDamageTest {
   }
 
   private long lastFrame() throws IOException {
-    String name = lastSegment();
+    List<Integer> bounds = frameBounds(lastSegment());
+    return bounds.get(bounds.size() - 2);
+  }
+
+  /** Returns the offset of each frame of a segment, and then the segment's size. */
+  private List<Integer> frameBounds(String name) throws IOException {
     SegmentReader reader = new SegmentReader(disk.open(name));
-    long last = -1;
+    List<Integer> bounds = new ArrayList<>();
     int magic = LogFrameHeader.magic(SALT);
     for (long at = reader.next(magic, 0); at >= 0; at = reader.next(magic, at + 1)) {
-      last = at;
+      bounds.add((int) at);
     }
-    return last;
+    bounds.add((int) reader.size());
+    return bounds;
   }
 
   private static DiskStorage open(SimulatedDisk disk) {

@@ -93,6 +93,24 @@ class SegmentIndexTest {
     assertEquals(Optional.empty(), storage.decided(new BlockHeight(HEIGHT + 1)), context);
   }
 
+  /** A rebuilt index covers only its own segment, so the search must go on in the older ones. */
+  @Test
+  void theSearchThatFindsAnIndexDamagedStillFindsItsBlock() throws IOException {
+    for (String name : indexes(disk)) {
+      for (int at = 0; at < disk.content(name).length; at += IndexPages.BYTES) {
+        SimulatedDisk copy = disk.copy();
+        byte[] content = copy.content(name);
+        content[at] ^= 1;
+        copy.overwrite(name, content);
+        try (DiskStorage storage = open(copy)) {
+          storage.recover();
+          assertEquals(
+              Optional.of(Batches.blockBytes(1)), storage.block(Batches.leaf(1)), name + ", " + at);
+        }
+      }
+    }
+  }
+
   @Test
   void aRepairSurvivesRestartsLostIndexesAndPruning() throws IOException {
     int repaired = 12;

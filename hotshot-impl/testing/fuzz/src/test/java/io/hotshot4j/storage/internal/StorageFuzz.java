@@ -180,8 +180,8 @@ public final class StorageFuzz {
     try {
       Optional<StoredBlock> block = storage.decided(new BlockHeight(height));
       require(
-          forged || block.isEmpty() || block.get().block().equals(block(height)),
-          "a block that was never written at height " + height);
+          forged || block.map(StoredBlock::block).equals(Optional.of(block(height))),
+          "the block at height " + height + " is missing without an error, or was never written");
     } catch (UncheckedIOException e) {
       // Earlier segments are checked when they are read, and say so.
       Laws.requireReason(e);
