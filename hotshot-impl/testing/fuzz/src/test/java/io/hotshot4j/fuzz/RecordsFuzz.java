@@ -3,6 +3,8 @@ package io.hotshot4j.fuzz;
 import static io.hotshot4j.fuzz.Laws.canonical;
 import static io.hotshot4j.fuzz.Laws.stable;
 
+import io.hotshot4j.api.app.DurableState;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
@@ -72,6 +74,11 @@ public final class RecordsFuzz {
     seeds.put(
         "safety-observer",
         Samples.selected(0, new StoredSafety(Samples.hash(1), key, Optional.empty()).encoded()));
+    var database = new DurableState(new BlockHeight(9), Samples.hash(5));
+    var doubt = new StoredSafety.Doubt(database, Optional.of(Samples.safetyRecord()));
+    seeds.put(
+        "safety-in-doubt",
+        Samples.selected(0, new StoredSafety(Samples.hash(1), key, doubt).encoded()));
     seeds.put("safety-record", Samples.selected(1, Samples.safetyRecord().encoded()));
     seeds.put(
         "block",

@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.View;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.ethereum.internal.http.JsonRpc;
 import io.hotshot4j.ethereum.internal.http.Rpc;
@@ -107,7 +108,7 @@ public final class BridgeArguments {
   public static final class ToEpoch implements ITypeConverter<Epoch> {
     @Override
     public Epoch convert(String value) {
-      return new Epoch(Converters.number(value, 1, Long.MAX_VALUE));
+      return new Epoch(Converters.number(value, 1, View.MAX_VALUE));
     }
   }
 

@@ -113,7 +113,7 @@ final class MembersSnapshotCodec {
         throw new DecodeException("the snapshot has bytes that its block does not commit to");
       }
       return state;
-    } catch (ChangeException e) {
+    } catch (ChangeException | IllegalArgumentException e) {
       throw new DecodeException("the members in the snapshot are not valid: " + e.getMessage());
     }
   }

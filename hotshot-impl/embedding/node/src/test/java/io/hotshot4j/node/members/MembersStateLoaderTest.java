@@ -9,8 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.node.NodeException;
@@ -222,6 +224,22 @@ class MembersStateLoaderTest {
     var parts = MembersSnapshotCodec.split(bare.format, bare.tip(), snapshot, bare.epochs);
     assertEquals(Bytes.EMPTY, parts.own());
     assertTrue(parts.state().due().isPresent());
+  }
+
+  @Test
+  void aSnapshotWhoseBlockEndsAnotherEpochIsRefused() throws DecodeException {
+    SampleNode any = new SampleNode(genesis(0, 4), ChainFormat.GENERAL);
+    any.carry(approved(any.membership(), 1, roster(0, 5)));
+    Block before = any.tip();
+    any.end();
+    Block end = any.tip();
+    Block forged = Block.extending(before.leaf(), end.view(), new Epoch(0), end.header());
+    Bytes rest = MembersSnapshotCodec.of(Bytes.EMPTY, any.application.stateAt(end));
+    DecodeException refusal =
+        assertThrows(
+            DecodeException.class,
+            () -> MembersSnapshotCodec.readRest(any.format, forged, rest, any.epochs));
+    assertTrue(String.valueOf(refusal.getMessage()).endsWith("does not end epoch 1"));
   }
 
   private static void assertNoSnapshot(SampleNode of) {

@@ -195,7 +195,11 @@ final class ReceiptCodec {
   private static List<Event> events(CanonicalReader reader) throws DecodeException {
     List<Event> events = new ArrayList<>();
     for (int left = reader.count(reader.remaining(), "number of events"); left > 0; left--) {
-      events.add(new Event(bytes(reader).utf8(), Bytes.wrap(bytes(reader).toByteArray())));
+      try {
+        events.add(new Event(bytes(reader).utf8(), Bytes.wrap(bytes(reader).toByteArray())));
+      } catch (IllegalArgumentException e) {
+        throw new DecodeException(String.valueOf(e.getMessage()));
+      }
     }
     return List.copyOf(events);
   }

@@ -58,7 +58,11 @@ record BackendHeadRecord(
               .formatted(format, FORMAT));
     }
     Hash genesis = reader.hash();
-    PublicKey owner = new PublicKey(reader.bytes(PeerId.MAX_LENGTH, "length of a key"));
+    Bytes key = reader.bytes(PeerId.MAX_LENGTH, "length of a key");
+    if (key.isEmpty()) {
+      throw new DecodeException("its key is empty");
+    }
+    PublicKey owner = new PublicKey(key);
     long revision = reader.i64();
     StateVersion version = StateVersion.read(reader, nodes);
     return new BackendHeadRecord(

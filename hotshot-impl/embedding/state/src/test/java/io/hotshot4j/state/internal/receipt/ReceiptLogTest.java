@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.internal.app.TestBackend;
@@ -55,6 +57,15 @@ class ReceiptLogTest {
 
   private static ReceiptReader from(long height) {
     return new ReceiptReader(new BlockHeight(height), new ReentrantLock());
+  }
+
+  @Test
+  void anEventWhoseTypeIsTooLongIsDamage() {
+    Bytes encoded =
+        new CanonicalWriter(96).i64(0).i32(1).bytes(Bytes.ofUtf8("x".repeat(65))).i32(0).toBytes();
+    DecodeException refusal =
+        assertThrows(DecodeException.class, () -> ReceiptCodec.decode(new BlockHeight(1), encoded));
+    assertEquals("the type of an event may have at most 64 bytes, not 65", refusal.getMessage());
   }
 
   /** Decides a block whose one call has about this length and begins with the block's height. */

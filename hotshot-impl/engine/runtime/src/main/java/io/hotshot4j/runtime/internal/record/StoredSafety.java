@@ -110,7 +110,7 @@ public record StoredSafety(
   }
 
   private static Doubt readDoubt(CanonicalReader reader) throws DecodeException {
-    long height = reader.i64();
+    long height = reader.counter("a database's height");
     Hash commitment = reader.hash();
     if (height < 1 || commitment.equals(Hash.ZERO)) {
       throw new DecodeException(
