@@ -55,9 +55,15 @@ class FuzzTest {
 
   private static void judge(String title, Fuzzer.Run run) {
     System.out.println(run.summary(title));
-    assertEquals(0, run.exitCode(), () -> tail(run.log()));
+    assertEquals(0, run.exitCode(), () -> finding(run.log()));
     // How many there are depends on the machine; none at all is a fuzzer that does not work.
     assertTrue(run.executions() > 0, () -> "did not run: " + tail(run.log()));
+  }
+
+  /** Returns the log from the exception on, because CI shows only a failure's first lines. */
+  private static String finding(String log) {
+    int exception = log.indexOf("== Java Exception");
+    return exception < 0 ? tail(log) : log.substring(exception);
   }
 
   private static String tail(String log) {
