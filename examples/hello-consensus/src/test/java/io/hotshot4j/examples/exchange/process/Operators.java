@@ -9,6 +9,7 @@ import io.hotshot4j.examples.exchange.AuditedExchange;
 import io.hotshot4j.examples.process.PackagedJar;
 import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.NodeApi;
 import io.hotshot4j.harness.ProcessNetwork;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.harness.ScenarioException;
@@ -34,13 +35,6 @@ import java.util.stream.Stream;
 
 /** Operators who use only the program's commands, each as a process. */
 final class Operators implements AutoCloseable {
-  /**
-   * The time limit of one poll, which must be far below that of the whole wait. A request can get
-   * no answer when a starting node replaces its temporary HTTP server, because the JDK loses a
-   * socket that is accepted while the accepting thread is interrupted.
-   */
-  private static final Duration POLL_TIMEOUT = Duration.ofSeconds(10);
-
   static final int NODES = 5;
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -170,7 +164,9 @@ final class Operators implements AutoCloseable {
   /** Returns the machine's version in force, or 0 if the node does not answer. */
   long version(int node) {
     try {
-      return http.getJson(url(node), "/v0/info", POLL_TIMEOUT).field("machine_version").integer();
+      return http.getJson(url(node), "/v0/info", NodeApi.TIMEOUT)
+          .field("machine_version")
+          .integer();
     } catch (IOException e) {
       return 0;
     }
@@ -182,7 +178,7 @@ final class Operators implements AutoCloseable {
 
   private Optional<Json> get(int node, String path, Consumer<IOException> onFailure) {
     try {
-      return Optional.of(http.getJson(url(node), path, POLL_TIMEOUT));
+      return Optional.of(http.getJson(url(node), path, NodeApi.TIMEOUT));
     } catch (IOException e) {
       onFailure.accept(e);
       return Optional.empty();

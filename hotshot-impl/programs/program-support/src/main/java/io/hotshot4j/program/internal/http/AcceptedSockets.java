@@ -1,10 +1,13 @@
 package io.hotshot4j.program.internal.http;
 
+import java.io.IOException;
 import java.nio.channels.SelectableChannel;
+import java.nio.channels.ServerSocketChannel;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import org.eclipse.jetty.io.SelectorManager;
+import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.util.IO;
 import org.eclipse.jetty.util.component.LifeCycle;
 
@@ -44,8 +47,25 @@ final class AcceptedSockets implements SelectorManager.AcceptListener, LifeCycle
     open.remove(socket);
   }
 
+  /**
+   * Ends the pending {@code accept} before Jetty interrupts its thread. If the interrupt comes just
+   * after a client has connected, the JDK neither returns that socket nor closes it.
+   */
   @Override
-  public void lifeCycleStopped(LifeCycle selectors) {
+  public void lifeCycleStopping(LifeCycle stopping) {
+    if (stopping instanceof ServerConnector connector
+        && connector.getTransport() instanceof ServerSocketChannel listening) {
+      IO.close(listening);
+      try {
+        listening.accept(); // Waits for the pending call, because both take the channel's lock.
+      } catch (IOException expected) {
+        // The channel is closed.
+      }
+    }
+  }
+
+  @Override
+  public void lifeCycleStopped(LifeCycle stopped) {
     isStopped = true;
     open.forEach(IO::close);
   }

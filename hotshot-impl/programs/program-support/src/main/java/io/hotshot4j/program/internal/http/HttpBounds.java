@@ -191,7 +191,8 @@ public final class HttpBounds {
           if (connector instanceof ServerConnector listening) {
             // Clients may open all of their connections at once.
             listening.setAcceptQueueSize(connections.total());
-            listening.getSelectorManager().addEventListener(new AcceptedSockets(files.forServer()));
+            // The connector passes its listeners on to its selectors.
+            listening.addEventListener(new AcceptedSockets(files.forServer()));
           }
         }
       }
