@@ -53,13 +53,10 @@ class JdbcDrillTest {
 
   private static Process start(String url, String task) throws IOException {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    // Give H2 a collector that moves large arrays. H2 grows one to 77 MiB during the removal, and
-    // the G1 of JDK 17 may find no contiguous space for it (JDK-8191565).
-    String collector = url.startsWith("jdbc:h2:") ? "-XX:+UseSerialGC" : "-XX:+UseG1GC";
     return new ProcessBuilder(
             java,
             "-Xmx256m",
-            collector,
+            "-XX:+UseG1GC",
             "-XX:TieredStopAtLevel=1",
             "-cp",
             System.getProperty("java.class.path"),
