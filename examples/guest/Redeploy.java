@@ -45,7 +45,7 @@ final class Redeploy {
     Set<Thread> threads = Thread.getAllStackTraces().keySet();
     WeakReference<ClassLoader> first = deploy(paths);
     Set<String> sockets = sockets(); // The JDK opens one of its own at the first use.
-    deploy(paths); // JDK 17 keeps the latest class loader in a cache of its own.
+    deploy(paths); // The JDK may keep the latest class loader in a cache of its own.
     requireNoNew("threads", threads, Thread.getAllStackTraces().keySet());
     requireNoNew("sockets", sockets, sockets());
     for (int i = 0; i < 30 && !first.refersTo(null); i++) {

@@ -72,8 +72,8 @@ public final class Machine {
 
   /** The launchers keep state beside themselves, so each machine has a copy of them. */
   private void install(Path source) throws IOException {
-    mkdir(path("/var/lib"));
-    mkdir(directory.resolve("examples/bin"));
+    Files.createDirectories(path("/var/lib"));
+    Files.createDirectories(directory.resolve("examples/bin"));
     try (Stream<Path> launchers = Files.list(source.resolve("examples/bin"))) {
       for (Path file :
           Stream.concat(launchers, Stream.of(source.resolve("examples/demo"))).toList()) {
@@ -83,10 +83,6 @@ public final class Machine {
     for (String built : List.of("examples/sequencer", "hotshot-impl")) {
       Files.createSymbolicLink(directory.resolve(built), source.resolve(built));
     }
-  }
-
-  private static void mkdir(Path directory) throws IOException {
-    Files.createDirectories(directory);
   }
 
   /** Returns where a path of this machine is. A relative one is in the working directory. */
@@ -133,7 +129,7 @@ public final class Machine {
   /** Writes a file, and creates its directory. */
   public void write(String path, String text) {
     try {
-      mkdir(path(path).resolveSibling(""));
+      Files.createDirectories(path(path).resolveSibling(""));
       Files.writeString(path(path), text);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
