@@ -14,14 +14,11 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.runtime.internal.event.StepTimer;
 import io.hotshot4j.runtime.internal.pool.SuspectTransactions.Group;
-import io.hotshot4j.support.internal.text.CallbackFailureTagger;
 import io.hotshot4j.support.internal.text.FailureStackLog;
-import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +27,6 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -46,7 +42,6 @@ public final class TransactionPool {
   /** The maximum number of transactions in one forwarding message. */
   public static final int MAX_FORWARDED = ForwardQueue.BUDGET_BYTES / 4;
 
-  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(TransactionPool.class);
   private static final int RECENT_PER_TRANSACTION = 2;
 
   /**
@@ -76,12 +71,10 @@ public final class TransactionPool {
   /** The pending transactions that a leader has had and left out. */
   private final Map<Hash, PendingTransaction> passedOver = new LinkedHashMap<>();
 
-  /** The transactions of this node's clients that have been blamed, oldest first. */
-  private final Set<PendingTransaction> evictable = new LinkedHashSet<>();
-
   private final UndecidedBlockTransactions undecided = new UndecidedBlockTransactions();
   private final RecentlyDecidedHashes recent;
   private final TransactionPoolPartition own;
+  private final EvictionCandidates evictable;
   private final ForwardQuotas forwarding;
   private final ForwardQueue forwards;
   private Supplier<StepTimer.Span> spans = () -> StepTimer.Span.NONE;
@@ -121,6 +114,7 @@ public final class TransactionPool {
     window = new AdaptivePayloadLimit(genesis.maxBlockBytes());
     suspects = new SuspectTransactions(nanoTime);
     own = new TransactionPoolPartition(limits.transactions(), limits.bytes(), false);
+    evictable = new EvictionCandidates(own, suspects);
     forwards = new ForwardQueue(limits, Membership.of(genesis), seesPayloads, nanoTime);
     this.seesPayloads = seesPayloads;
     forwarding = new ForwardQuotas(limits, memberPeers);
@@ -262,16 +256,8 @@ public final class TransactionPool {
         || waiting() == 0 && !suspects.isEmpty() && own.isInReserve(length);
   }
 
-  /**
-   * Returns the oldest blamed transaction, if the pool is full or it counts against this sender.
-   */
   private synchronized Optional<PendingTransaction> evictableFor(long sender, int length) {
-    return evictable.isEmpty()
-        ? Optional.empty()
-        : evictable.stream()
-            .filter(each -> each.inBlocks == 0 && suspects.isBlamed(each.transaction.hash()))
-            .findFirst()
-            .filter(each -> each.sender == sender || !own.hasRoom(length));
+    return evictable.oldestFor(sender, length);
   }
 
   /** Evicts blamed transactions until a new one fits, and returns them. */
@@ -305,16 +291,13 @@ public final class TransactionPool {
     PendingTransaction owned = known != null ? known : add(transaction, own, sender);
     owned.span = spans.get();
     forwards.onOwned(owned);
-    if (!suspects.isEmpty() && suspects.isBlamed(hash)) {
-      evictable.add(owned);
-    }
+    evictable.addIfBlamed(owned);
     return SubmitResult.ACCEPTED;
   }
 
   /** Adds a peer's forwarded transactions, within the peer's quota. */
   public void addForwarded(PeerId from, List<Transaction> transactions) {
-    Predicate<Transaction> check = each -> objections.apply(each).isEmpty();
-    addWanted(from, passing(check, unknown(transactions)));
+    addWanted(from, ForwardAdmission.withoutObjection(objections, unknown(transactions)));
   }
 
   /**
@@ -329,40 +312,10 @@ public final class TransactionPool {
         lane,
         this::quotaOf,
         (from, forward) -> {
-          addWanted(from, admitted(screening, unknown(forward.transactions())));
+          List<Transaction> unknown = unknown(forward.transactions());
+          addWanted(from, ForwardAdmission.admitted(screening, stacks, unknown));
           onChanged.run();
         });
-  }
-
-  private List<Transaction> admitted(Screening screening, List<Transaction> forwarded) {
-    try {
-      return List.copyOf(CallbackFailureTagger.contain(() -> screening.admitted(forwarded)));
-    } catch (RuntimeException e) {
-      // Failure policy: check the transactions one by one, so that one on which the application
-      // throws does not keep out the others.
-      return passing(
-          each -> !stacks.call("admitted", each, () -> screening.admitted(List.of(each))).isEmpty(),
-          forwarded);
-    }
-  }
-
-  private static List<Transaction> passing(
-      Predicate<Transaction> check, List<Transaction> forwarded) {
-    return forwarded.stream().filter(each -> passes(check, each)).toList();
-  }
-
-  /**
-   * Returns whether a transaction passes a check; false if the check throws, so that a forwarded
-   * transaction cannot stop this node.
-   */
-  private static boolean passes(Predicate<Transaction> check, Transaction transaction) {
-    try {
-      return CallbackFailureTagger.contain(() -> check.test(transaction));
-    } catch (RuntimeException e) {
-      // Failure policy: an application that fails on a transaction does not want it.
-      LOG.get().debug("The application failed on transaction {}", transaction, e);
-      return false;
-    }
   }
 
   /**
