@@ -79,7 +79,9 @@ public final class Replay {
     try (CloseableStack files = new CloseableStack(e -> {})) {
       ReplaySource chain = ReplaySource.open(source, settings, files);
       Application application = Objects.requireNonNull(scratch.apply(chain.genesis()));
-      return new ReplayRun(chain, application, settings, members).run(to);
+      try (var replay = new ReplayRun(chain, application, settings, members)) {
+        return replay.run(to);
+      }
     } catch (BlockPrunedException e) {
       throw new NodeException(e.getMessage() + ", or replay a backup", e);
     } catch (IOException e) {

@@ -36,7 +36,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /** Makes the calls of one {@link Replay}, in the order in which a starting node makes them. */
-final class ReplayRun {
+final class ReplayRun implements AutoCloseable {
   private static final WarmUpAwareLog LOG = new WarmUpAwareLog(ReplayRun.class);
 
   /** The number of latest leaves among which the epoch history finds a block's parent. */
@@ -47,6 +47,7 @@ final class ReplayRun {
   private final ChainToolSettings settings;
   private final Optional<Members> members;
   private final Map<Long, Leaf> leaves = new ConcurrentHashMap<>();
+  private final Parallel workers = new Parallel("hotshot-replay");
   private Optional<Screening> screening = Optional.empty();
 
   /** The block that the application is working on. */
@@ -90,6 +91,11 @@ final class ReplayRun {
       settings.progress.at("blocks replayed", height - start, last - start);
     }
     return new DefaultChainReport(start + 1, last, bytes);
+  }
+
+  @Override
+  public void close() {
+    workers.close();
   }
 
   /** Starts the application, restores the snapshot if one is needed, and returns the height. */
@@ -189,7 +195,7 @@ final class ReplayRun {
     try {
       List<Runnable> tasks = screening.map(it -> it.prepare(payload)).orElse(List.of());
       if (tasks.size() > 1) {
-        var unused = Parallel.map("hotshot-replay", tasks, run);
+        var unused = workers.map(tasks, run);
       } else {
         tasks.forEach(Runnable::run);
       }

@@ -11,16 +11,27 @@ import java.util.function.Function;
  * Maps a list in parallel on a private thread pool. A parallel stream would use the common pool,
  * which the host application shares.
  */
-public final class Parallel {
-  private Parallel() {}
+public final class Parallel implements AutoCloseable {
+  private final ExecutorService pool;
+
+  /** Creates a pool for several lists. Its threads start on demand, up to one per processor. */
+  public Parallel(String threadName) {
+    int count = Runtime.getRuntime().availableProcessors();
+    pool = Executors.newFixedThreadPool(count, DaemonThreads.named(threadName));
+  }
+
+  /** Calls {@link #map(List, Function)} on a new pool, and closes the pool. */
+  public static <T, R> List<R> map(String threadName, List<T> items, Function<T, R> function) {
+    try (var parallel = new Parallel(threadName)) {
+      return parallel.map(items, function);
+    }
+  }
 
   /**
    * Applies a function to all items in parallel and returns the results in order. If any call
    * fails, throws the failure of the earliest such item.
    */
-  public static <T, R> List<R> map(String threadName, List<T> items, Function<T, R> function) {
-    int count = Runtime.getRuntime().availableProcessors();
-    ExecutorService pool = Executors.newFixedThreadPool(count, DaemonThreads.named(threadName));
+  public <T, R> List<R> map(List<T> items, Function<T, R> function) {
     try {
       List<CompletableFuture<R>> results =
           items.stream()
@@ -35,8 +46,12 @@ public final class Parallel {
         throw error;
       }
       throw e.getCause() instanceof RuntimeException cause ? cause : e;
-    } finally {
-      pool.shutdown();
     }
+  }
+
+  /** Lets the threads end, without waiting for them. */
+  @Override
+  public void close() {
+    pool.shutdown();
   }
 }
