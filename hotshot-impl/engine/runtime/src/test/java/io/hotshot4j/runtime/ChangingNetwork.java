@@ -106,9 +106,9 @@ final class ChangingNetwork implements AutoCloseable {
               new VoteBroadcastPolicy(keys.size(), true),
               forcesRejoin,
               settings,
-              Optional.empty(),
-              Optional.empty(),
-              Optional.empty());
+              /* recovery= */ Optional.empty(),
+              /* history= */ Optional.empty(),
+              /* intactStorage= */ Optional.empty());
       starting.put(
           index,
           CompletableFuture.supplyAsync(

@@ -69,12 +69,12 @@ final class ReplicaUnderTest implements LocalCluster.Replica {
                     OPTIONS,
                     new BareCustody(genesis, key),
                     VoteBroadcastPolicy.DEFAULT,
-                    false,
+                    /* forcesRejoin= */ false,
                     EpochSettings.defaults(),
                     BlockPacing.NONE,
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty()),
+                    /* recovery= */ Optional.empty(),
+                    /* history= */ Optional.empty(),
+                    /* intactStorage= */ Optional.empty()),
                 new SystemScheduling(key.toPeerId().toString(), settings.spinWait(), 0))
             : HotShot.node(genesis)
                 .crypto(parts.crypto())

@@ -111,11 +111,11 @@ final class WanRun {
               new Recorder(i),
               NodeOptions.defaults().withStartMode(StartMode.FOUNDING),
               new VoteBroadcastPolicy(settings.voteBroadcastLimit, settings.commitVotes),
-              false,
+              /* forcesRejoin= */ false,
               EpochSettings.defaults(),
-              Optional.empty(),
-              Optional.empty(),
-              Optional.empty());
+              /* recovery= */ Optional.empty(),
+              /* history= */ Optional.empty(),
+              /* intactStorage= */ Optional.empty());
       nodes.start(parts, UnaryOperator.identity());
     }
   }

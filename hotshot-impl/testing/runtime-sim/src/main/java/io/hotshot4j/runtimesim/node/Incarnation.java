@@ -121,11 +121,11 @@ public final class Incarnation
                 world.mutant().application(application),
                 host.options(),
                 new VoteBroadcastPolicy(VoteBroadcastPolicy.DEFAULT.broadcastLimit(), commitVotes),
-                false,
+                /* forcesRejoin= */ false,
                 host.settings(),
-                Optional.empty(),
-                Optional.empty(),
-                host.statement())
+                /* recovery= */ Optional.empty(),
+                /* history= */ Optional.empty(),
+                /* intactStorage= */ host.statement())
             .withPacing(host.pacing().spacing(host.index), host.pacing().trails(host.index));
     scheduling.onHostThread("start-" + host.index, () -> start(parts));
   }

@@ -113,11 +113,11 @@ public record NodeComponents(
         application,
         options,
         VoteBroadcastPolicy.DEFAULT,
-        false,
+        /* forcesRejoin= */ false,
         EpochSettings.defaults(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
+        /* recovery= */ Optional.empty(),
+        /* history= */ Optional.empty(),
+        /* intactStorage= */ Optional.empty());
   }
 
   /** Returns a copy with this application. */
