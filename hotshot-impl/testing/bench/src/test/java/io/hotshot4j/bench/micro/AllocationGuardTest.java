@@ -12,8 +12,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What the operations of the JMH benchmarks may allocate: what they do in the interpreter of JDK 17
- * ({@code -Xint}), which leaves nothing out, and a fifth more.
+ * Limits the bytes that the operations of the JMH benchmarks allocate. Most limits are about a
+ * fifth above the allocation in the interpreter of JDK 25 ({@code -Xint}), which optimizes no
+ * allocation away.
  */
 class AllocationGuardTest {
   private record Limit(String name, long bytes, int operations, Operation operation) {

@@ -27,12 +27,12 @@ class ReplicaThreadGuardTest {
 
   /**
    * A transaction is a view of the frame that brought it, and its hash: the replica thread reads
-   * payloads, and the core never sees a transaction. 349 bytes in the interpreter of JDK 17, which
-   * leaves nothing out. Of these, 49 are the temporary arrays for hashing in batches.
+   * payloads, and the core never sees a transaction. 349 bytes in the interpreter of JDK 25, which
+   * leaves nothing out. These include the temporary arrays for hashing in batches.
    */
   private static final long MAX_PER_TRANSACTION = 355;
 
-  /** 40,500 bytes there, a good part of it the wire's. */
+  /** 41,200 bytes there, a good part of it the wire's. */
   private static final long MAX_PER_VIEW = 47_400;
 
   private static final class Meter implements VirtualNetwork.Probe {

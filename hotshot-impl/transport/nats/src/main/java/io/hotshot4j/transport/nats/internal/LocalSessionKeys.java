@@ -12,7 +12,7 @@ import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
 /**
  * The secret session keys of this process, and its certificate. The curves are BouncyCastle's,
- * which are several times as fast as those of JDK 17.
+ * because it signs and derives shared keys faster than JDK 25.
  */
 final class LocalSessionKeys {
   private final byte[] exchangeSecret;
