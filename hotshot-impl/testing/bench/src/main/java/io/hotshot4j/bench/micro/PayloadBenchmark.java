@@ -24,12 +24,14 @@ public class PayloadBenchmark extends Microbenchmark {
   public int transactions;
 
   private List<Transaction> list;
+  private List<Hash> hashes;
   private Payload payload;
 
   /** Makes the payload. */
   @Setup
   public void prepare() {
     list = IntStream.range(0, transactions).mapToObj(PayloadBenchmark::transaction).toList();
+    hashes = list.stream().map(Transaction::hash).toList();
     payload = Payload.of(list);
   }
 
@@ -62,9 +64,9 @@ public class PayloadBenchmark extends Microbenchmark {
     return MerkleTree.root(decode().transactions().stream().map(Transaction::hash).toList());
   }
 
-  /** The Merkle root over the hashes. */
+  /** The Merkle root over the hashes. A payload would return its cached root. */
   @Benchmark
   public Hash merkleRoot() {
-    return payload.merkleRoot();
+    return MerkleTree.root(hashes);
   }
 }
