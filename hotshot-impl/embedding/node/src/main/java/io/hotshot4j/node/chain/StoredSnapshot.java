@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.EpochHistory;
+import io.hotshot4j.api.types.View;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.internal.CertifiedSettlementTree;
 import io.hotshot4j.runtime.StoredRecords;
@@ -30,6 +31,9 @@ record StoredSnapshot(Bytes encoded, Block block, Optional<StoredRecords.Streame
     try {
       Optional<StoredRecords.Streamed> file = StoredRecords.streamed(encoded);
       Block block = file.isPresent() ? file.get().block() : StoredRecords.snapshot(encoded).block();
+      if (block.height().value() == View.MAX_VALUE) {
+        throw new DecodeException("no block can follow its height, " + block.height());
+      }
       return new StoredSnapshot(encoded, block, file);
     } catch (DecodeException e) {
       throw unreadable(e);

@@ -105,7 +105,7 @@ record Directory(
           signed
               .votes()
               .map(it ->
-                  it.floor().isAfter(it.lock().next())
+                  it.floor().value() > it.lock().value() + 1
                       ? Safety.below(it.floor(), last.view())
                       : Safety.INTACT)
               .orElse(Safety.LOST);
