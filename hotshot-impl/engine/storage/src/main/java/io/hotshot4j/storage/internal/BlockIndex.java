@@ -8,8 +8,10 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class BlockIndex {
   private final ClosedSegmentIndex closed;
   private final Map<Hash, BlockIndexEntry> byLeaf = new ConcurrentHashMap<>();
-  private final Map<Long, BlockIndexEntry> byHeight = new ConcurrentHashMap<>();
+  private final NavigableMap<Long, BlockIndexEntry> byHeight = new ConcurrentSkipListMap<>();
   private final Map<Hash, BlockIndexEntry> undecided = new ConcurrentHashMap<>();
 
   /**
@@ -38,9 +40,6 @@ final class BlockIndex {
    * still lists them.
    */
   private volatile long lowestDecided = Long.MAX_VALUE;
-
-  /** A lower bound on the decided heights in the in-memory maps. */
-  private long lowestInHeap = Long.MAX_VALUE;
 
   private long lastView = WriteBatchValidator.NONE;
   private long keptFrom;
@@ -218,7 +217,6 @@ final class BlockIndex {
   boolean prune(PruneMark mark) {
     boolean any = false;
     prunedHeight = Math.max(prunedHeight, mark.height());
-    long highest = lastDecided;
     lastDecided = Math.max(lastDecided, mark.lastDecided());
     for (BlockIndexEntry entry : List.copyOf(undecided.values())) {
       if (entry.view() < mark.view()) {
@@ -230,16 +228,11 @@ final class BlockIndex {
     }
     long lowest = Math.min(prunedHeight, lastDecided + 1);
     if (lowestDecided < lowest) {
-      long first = Math.max(lowestDecided, lowestInHeap);
       lowestDecided = lowest;
-      // Stop at the previous last decided height: after a skip to a snapshot (beginAnew), the
-      // pruned height may be far above it, with no entries in between.
-      for (long height = first; height < lowest && height <= highest; height++) {
-        BlockIndexEntry entry = byHeight.remove(height);
-        if (entry != null) {
-          byLeaf.remove(entry.leaf());
-        }
-      }
+      Map<Long, BlockIndexEntry> pruned = byHeight.headMap(lowest, false);
+      List<BlockIndexEntry> entries = List.copyOf(pruned.values());
+      pruned.clear();
+      entries.forEach(entry -> byLeaf.remove(entry.leaf()));
       any = true;
     }
     return any;
@@ -285,7 +278,6 @@ final class BlockIndex {
         lacksBlocks() ? null : checkpoint);
     byHeight.clear();
     byLeaf.keySet().retainAll(undecided.keySet());
-    lowestInHeap = Long.MAX_VALUE;
   }
 
   /**
@@ -376,7 +368,6 @@ final class BlockIndex {
   private void keepDecided(BlockIndexEntry entry) {
     byLeaf.put(entry.leaf(), entry);
     byHeight.put(entry.height(), entry);
-    lowestInHeap = Math.min(lowestInHeap, entry.height());
   }
 
   private SegmentLiveRecords use(RecordLocation location) {

@@ -271,14 +271,14 @@ final class ClosedSegmentIndex {
       try {
         return question.ask(file(closed));
       } catch (IOException e) {
-        if (!Arrays.asList(segments).contains(closed)) {
+        if (isDropped(closed)) {
           return null;
         }
         if (attempt == 2 * ATTEMPTS) {
           throw e;
         }
         if (attempt == ATTEMPTS) {
-          makeAgain(closed.summary.number(), e);
+          makeAgain(closed, e);
           closed.file = null;
           pages.forget(closed.summary.number());
         }
@@ -286,7 +286,13 @@ final class ClosedSegmentIndex {
     }
   }
 
-  private void makeAgain(long segment, IOException why) throws IOException {
+  private boolean isDropped(Closed closed) {
+    return !Arrays.asList(segments).contains(closed);
+  }
+
+  /** Rebuilds a segment's index file, unless the segment is pruned while it is being read. */
+  private void makeAgain(Closed closed, IOException why) throws IOException {
+    long segment = closed.summary.number();
     long lastView = lastView(segment);
     SegmentIndexRebuilder scan;
     try {
@@ -294,7 +300,13 @@ final class ClosedSegmentIndex {
           new SegmentIndexRebuilder(
               disk, segment, (leaf, view) -> view <= lastView ? block(leaf, segment) : null);
     } catch (IOException e) {
+      if (isDropped(closed)) {
+        return;
+      }
       throw LogRecovery.withRemedy(e, "");
+    }
+    if (isDropped(closed)) {
+      return;
     }
     BlockIndexEntry[] entries = scan.entries();
     IndexWriter.sort(entries);

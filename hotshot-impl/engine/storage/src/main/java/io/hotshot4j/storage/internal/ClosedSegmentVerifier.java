@@ -3,7 +3,6 @@ package io.hotshot4j.storage.internal;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.LongConsumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Verifies the checksums of a log's closed segments by reading every byte. Recovery skips these
@@ -72,25 +71,11 @@ public final class ClosedSegmentVerifier {
   private void check(String name, BlockIndex index, LongConsumer done) throws IOException {
     try (StorageFile file = disk.open(name)) {
       SegmentReader reader = new SegmentReader(file);
-      Segment segment = Segment.read(reader);
-      if (segment == null || segment.number() != Segment.number(name)) {
-        throw RecordReader.damaged(disk, name, 0, "the segment header is invalid");
-      }
-      long position = Segment.HEADER_BYTES;
-      long sequence = segment.firstSequence();
-      while (position < reader.size()) {
-        @Nullable LogFrameHeader frame = LogFrameHeader.read(reader, position, segment.salt());
-        if (frame == null
-            || frame.sequence() != sequence
-            || frame.dataBytes() > reader.size() - position - frame.headBytes()) {
-          throw RecordReader.damaged(disk, name, position, RecordReader.DAMAGED_BATCH);
-        }
-        long end = check(name, index, reader, frame, position);
-        done.accept(end - position);
-        position = end;
-        sequence++;
-      }
-      segment.requireComplete(disk, sequence, position);
+      ClosedSegmentWalker.walk(
+          disk,
+          Segment.number(name),
+          reader,
+          (frame, position) -> done.accept(check(name, index, reader, frame, position) - position));
     }
   }
 
@@ -98,6 +83,9 @@ public final class ClosedSegmentVerifier {
       String name, BlockIndex index, SegmentReader reader, LogFrameHeader frame, long from)
       throws IOException {
     long position = from + frame.headBytes();
+    if (frame.dataBytes() > reader.size() - position) {
+      throw RecordReader.damaged(disk, name, from, RecordReader.DAMAGED_BATCH);
+    }
     for (PendingLogRecord.Head head : frame.heads()) {
       if (reader.checksum(position, head.length()) != head.crc()
           && !index.isObsolete(head, Segment.number(name), from)) {

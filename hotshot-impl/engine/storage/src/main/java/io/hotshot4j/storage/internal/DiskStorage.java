@@ -114,7 +114,7 @@ public final class DiskStorage implements ConsensusStorage {
                 safety.requireAtLeast(record);
                 readUndecided(undecided);
               });
-      safety.renew();
+      safety.renew(log.durableSequence());
       return start(safety, undecided, notes);
     } finally {
       if (closed) {
@@ -319,7 +319,7 @@ public final class DiskStorage implements ConsensusStorage {
   private void readUndecided(List<Bytes> undecided) throws IOException {
     for (BlockIndexEntry entry : index.undecidedByView()) {
       try {
-        undecided.add(Bytes.wrap(records.read(entry, entry.block())));
+        undecided.add(Bytes.wrap(records.block(entry)));
       } catch (IOException e) {
         throw LogRecovery.withRemedy(e, "");
       }
@@ -336,15 +336,16 @@ public final class DiskStorage implements ConsensusStorage {
   }
 
   private Optional<Bytes> read(BlockIndexEntry entry, RecordLocation location) throws IOException {
+    boolean isBlock = location.equals(entry.block());
     try {
-      return Optional.of(Bytes.wrap(records.read(entry, location)));
+      return Optional.of(Bytes.wrap(isBlock ? records.block(entry) : records.proof(entry)));
     } catch (IOException e) {
       BlockIndexEntry now = index.block(entry.leaf());
       if (now == null) {
         // The block was pruned after the lookup, and its segment deleted.
         return Optional.empty();
       }
-      if (location.equals(entry.block()) && !location.equals(now.block())) {
+      if (isBlock && !location.equals(now.block())) {
         // The record was superseded after the lookup, and its segment deleted.
         return read(now, now.block());
       }

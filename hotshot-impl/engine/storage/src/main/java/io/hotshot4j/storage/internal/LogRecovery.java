@@ -79,8 +79,8 @@ final class LogRecovery {
   /**
    * Reads the log, repairs its tail if all checks pass, and resumes {@code log} at its end.
    *
-   * @param durable the sequence number of the last frame that was durable when the safety record
-   *     was written
+   * @param durable the sequence number of the last frame that was durable when the safety file was
+   *     last written
    * @param beforeRepair an additional check that may reject the storage before the repair
    * @return the sequence number of the safety record that was durable when the last frame was
    *     written

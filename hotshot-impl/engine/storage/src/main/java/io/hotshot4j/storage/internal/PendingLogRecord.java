@@ -69,6 +69,10 @@ record PendingLogRecord(byte type, Hash leaf, long number, List<Bytes> parts) {
       return length >= 0 && (type == PRUNED || (number >= 0 && number <= View.MAX_VALUE));
     }
 
+    boolean isOfKnownType() {
+      return type == BLOCK || type == DECIDED || type == PRUNED;
+    }
+
     void write(ByteBuffer target) {
       byte[] hash = leaf.toByteArray();
       target.put(type).put(hash).putLong(number).putInt(length).putInt(crc);

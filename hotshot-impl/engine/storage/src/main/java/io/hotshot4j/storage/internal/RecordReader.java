@@ -1,5 +1,6 @@
 package io.hotshot4j.storage.internal;
 
+import io.hotshot4j.api.types.Hash;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
@@ -21,15 +22,22 @@ final class RecordReader {
     this.disk = disk;
   }
 
-  /** Reads the block or the proof of an index entry, given the location of one of them. */
-  byte[] read(BlockIndexEntry entry, RecordLocation location) throws IOException {
-    RecordLocation.Data data = location.data();
-    String name = Segment.name(location.segment());
-    return read(
-        disk, name, data.equals(RecordLocation.Data.UNKNOWN) ? find(entry, location, name) : data);
+  byte[] block(BlockIndexEntry entry) throws IOException {
+    return read(PendingLogRecord.BLOCK, entry.leaf(), entry.block());
   }
 
-  private RecordLocation.Data find(BlockIndexEntry entry, RecordLocation location, String name)
+  byte[] proof(BlockIndexEntry entry) throws IOException {
+    return read(PendingLogRecord.DECIDED, entry.leaf(), entry.proof());
+  }
+
+  private byte[] read(byte type, Hash leaf, RecordLocation location) throws IOException {
+    RecordLocation.Data data = location.data();
+    String name = Segment.name(location.segment());
+    boolean isKnown = !data.equals(RecordLocation.Data.UNKNOWN);
+    return read(disk, name, isKnown ? data : find(type, leaf, location, name));
+  }
+
+  private RecordLocation.Data find(byte type, Hash leaf, RecordLocation location, String name)
       throws IOException {
     int salt = segment(location.segment(), name).salt();
     byte[] bytes = disk.read(name, location.frame(), LogFrameHeader.headBytes(location.records()));
@@ -41,8 +49,7 @@ final class RecordReader {
     // frame here.
     PendingLogRecord.Head found =
         PendingLogRecord.Head.read(head.position(LogFrameHeader.headBytes(location.record())));
-    byte type = location.equals(entry.block()) ? PendingLogRecord.BLOCK : PendingLogRecord.DECIDED;
-    if (found.type() != type || !found.leaf().equals(entry.leaf())) {
+    if (found.type() != type || !found.leaf().equals(leaf)) {
       throw damaged(disk, name, location.frame(), DAMAGED_BATCH);
     }
     long position = location.frame() + bytes.length;

@@ -108,9 +108,14 @@ final class SafetyFile implements Closeable {
    * before anything relies on the record, because the old file may have been in the page cache
    * only; see {@link RecoveredBytesRewriter}. Rewriting it in place could lose both slots in a
    * power loss.
+   *
+   * @param logSequence the last recovered frame, which must be durable. Recording it keeps a later
+   *     start from taking damage in a recovered frame for a torn write
    */
-  void renew() throws IOException {
-    replace(current);
+  void renew(long logSequence) throws IOException {
+    Slot renewed = new Slot(current.sequence(), logSequence, current.record());
+    replace(renewed);
+    current = renewed;
   }
 
   /**

@@ -77,22 +77,6 @@ record Segment(long number, long firstSequence, int salt) {
     return file.size() < HEADER_BYTES ? null : read(file.read(0, HEADER_BYTES));
   }
 
-  /**
-   * Throws if the next segment exists and does not begin with {@code nextSequence}, the number that
-   * follows this one's last frame. Nothing else shows that a segment was truncated between frames.
-   */
-  void requireComplete(Disk disk, long nextSequence, long size) throws IOException {
-    if (!disk.list().contains(name(number + 1))) {
-      return;
-    }
-    try (StorageFile file = disk.open(name(number + 1))) {
-      Segment next = read(new SegmentReader(file));
-      if (next != null && next.number == number + 1 && next.firstSequence != nextSequence) {
-        throw RecordReader.damaged(disk, name(), size, "it is truncated");
-      }
-    }
-  }
-
   /** Returns the checksum that distinguishes this segment from any other, in any storage. */
   int identity() {
     return header().getInt(HEADER_BYTES - 4);

@@ -24,27 +24,11 @@ final class SegmentIndexRebuilder {
 
   SegmentIndexRebuilder(Disk disk, long number, Earlier earlier) throws IOException {
     this.earlier = earlier;
-    String name = Segment.name(number);
-    try (StorageFile file = disk.open(name)) {
+    try (StorageFile file = disk.open(Segment.name(number))) {
       SegmentReader reader = new SegmentReader(file);
       end = reader.size();
-      Segment header = Segment.read(reader);
-      if (header == null || header.number() != number) {
-        throw RecordReader.damaged(disk, name, 0, "the segment header is invalid");
-      }
-      segment = header;
-      long position = Segment.HEADER_BYTES;
-      long sequence = header.firstSequence();
-      while (position < end) {
-        LogFrameHeader frame = LogFrameHeader.read(reader, position, header.salt());
-        if (frame == null || frame.sequence() != sequence) {
-          throw RecordReader.damaged(disk, name, position, RecordReader.DAMAGED_BATCH);
-        }
-        apply(frame, number, position);
-        position += frame.headBytes() + frame.dataBytes();
-        sequence++;
-      }
-      header.requireComplete(disk, sequence, end);
+      segment =
+          ClosedSegmentWalker.walk(disk, number, reader, (frame, at) -> apply(frame, number, at));
     }
   }
 

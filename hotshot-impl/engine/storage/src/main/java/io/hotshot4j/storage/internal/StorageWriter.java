@@ -321,7 +321,7 @@ final class StorageWriter {
       return false;
     }
     try {
-      new RecordReader(disk).read(entry, entry.proof());
+      new RecordReader(disk).proof(entry);
       return false;
     } catch (IOException e) {
       return true;

@@ -24,6 +24,7 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -101,6 +102,41 @@ class DiskStorageDamageTest {
       assertTrue(state.notes().get(0).contains("is damaged at offset " + offset), state::toString);
       assertThrows(UncheckedIOException.class, () -> storage.decided(new BlockHeight(2)));
       assertTrue(storage.decided(new BlockHeight(3)).isPresent());
+    }
+  }
+
+  /** Recovery truncates the torn frame, whose head alone shows that the damaged one was durable. */
+  @Test
+  void damageBeforeATornFrameIsReportedAtEveryStart() throws IOException {
+    disk = new SimulatedDisk();
+    try (DiskStorage storage = DiskStorage.open(disk, 1 << 20, () -> SALT)) {
+      storage.recover();
+      append(storage, Batches.vote(1));
+      append(storage, Batches.decision(1, 1));
+      append(storage, WriteBatch.ofBlock(Batches.block(2)));
+    }
+    String name = Segment.name(1);
+    disk = flipped(name, (int) lastFrame() - 1);
+    disk.overwrite(name, Arrays.copyOf(disk.content(name), disk.content(name).length - 1));
+    for (int start = 1; start <= 2; start++) {
+      try (DiskStorage storage = open(disk)) {
+        RecoveredState state = storage.recover();
+        assertEquals(Optional.of(new BlockHeight(1)), state.lastDecided(), "start " + start);
+        assertTrue(state.notes().get(0).contains("is damaged at offset"), state::toString);
+      }
+    }
+  }
+
+  /** The previous segment becomes the last one again, and all of it was durable. */
+  @Test
+  void damageBeforeAnUnfinishedSegmentIsNeverTakenForATornWrite() throws IOException {
+    String name = lastSegment();
+    disk = flipped(name, disk.content(name).length - 1);
+    disk.create(Segment.name(Segment.number(name) + 1)).close();
+    for (int start = 1; start <= 2; start++) {
+      try (DiskStorage storage = open(disk)) {
+        assertEquals(Optional.of(new BlockHeight(VOTES - 1)), storage.recover().lastDecided());
+      }
     }
   }
 
@@ -414,6 +450,29 @@ class DiskStorageDamageTest {
   }
 
   @Test
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void pruningDoesNotVisitTheHeightsOfAGap() throws IOException {
+    long far = 1L << 61;
+    forgeFrame(PendingLogRecord.of(Batches.decided(far, VOTES)).head(), Batches.proof(far));
+    PruneMark mark = new PruneMark(0, far, far, 0);
+    forgeFrame(PendingLogRecord.of(mark).head(), mark.data());
+    try (DiskStorage storage = open(disk)) {
+      storage.recover();
+      assertEquals(Optional.of(new BlockHeight(far)), storage.lowestDecided());
+      assertEquals(Optional.empty(), storage.block(Batches.leaf(VOTES - 1)));
+    }
+  }
+
+  @Test
+  void aRecordOfAnUnknownTypeIsRefusedByRecoveryAndByARebuild() throws IOException {
+    forgeFrame(new PendingLogRecord.Head((byte) 9, Batches.leaf(1), 1, 0, 0), Bytes.EMPTY);
+    long segment = Segment.number(lastSegment());
+    assertThrows(
+        DamageException.class, () -> new SegmentIndexRebuilder(disk, segment, (_, _) -> null));
+    assertRefused("simulated/" + lastSegment() + " is damaged");
+  }
+
+  @Test
   void aClosedSegmentThatIsTruncatedBetweenFramesIsNoticed() throws IOException {
     String name = Segment.name(1);
     byte[] whole = disk.content(name);
@@ -430,6 +489,20 @@ class DiskStorageDamageTest {
           assertTrue(message(e).contains("offset " + size + ": it is truncated"), message(e));
         }
       }
+    }
+  }
+
+  @Test
+  void theIndexOfASegmentThatIsTruncatedInItsLastRecordIsRebuilt() throws IOException {
+    String name = Segment.name(1);
+    disk.overwrite(name, Arrays.copyOf(disk.content(name), disk.content(name).length - 1));
+    disk.remove(IndexFile.name(1));
+    try (DiskStorage storage = open(disk)) {
+      storage.recover();
+      assertEquals(Optional.of(Batches.blockBytes(1)), storage.block(Batches.leaf(1)));
+      var verifier = new ClosedSegmentVerifier(disk);
+      Exception e = assertThrows(IOException.class, () -> verifier.check(storage, _ -> {}));
+      assertTrue(message(e).contains(RecordReader.DAMAGED_BATCH), message(e));
     }
   }
 

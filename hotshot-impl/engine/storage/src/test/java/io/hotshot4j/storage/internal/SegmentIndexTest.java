@@ -343,13 +343,29 @@ class SegmentIndexTest {
     }
   }
 
+  /** Prunes all but the last decided block, and waits until the old segments are deleted. */
+  private static void prune(DiskStorage storage) {
+    storage.prune(new View(HEIGHT), new BlockHeight(HEIGHT));
+    append(storage, WriteBatch.ofSafetyRecord(Batches.safety(1)));
+    append(storage, WriteBatch.ofSafetyRecord(Batches.safety(2)));
+  }
+
+  @Test
+  void aBlockThatIsPrunedWhileItsIndexIsRebuiltIsAbsent() throws IOException {
+    disk.remove(IndexFile.name(1));
+    try (DiskStorage storage = open(disk)) {
+      storage.recover();
+      disk.beforeOpening(Segment.name(1), () -> prune(storage));
+      assertEquals(Optional.empty(), storage.decided(new BlockHeight(1)));
+      assertFalse(disk.list().contains(Segment.name(1)));
+    }
+  }
+
   @Test
   void indexesGoWithTheirSegments() throws IOException {
     try (DiskStorage storage = open(disk)) {
       storage.recover();
-      storage.prune(new View(HEIGHT), new BlockHeight(HEIGHT));
-      append(storage, WriteBatch.ofSafetyRecord(Batches.safety(1)));
-      append(storage, WriteBatch.ofSafetyRecord(Batches.safety(2)));
+      prune(storage);
     }
     List<String> left = disk.list();
     assertFalse(left.contains(Segment.name(1)));

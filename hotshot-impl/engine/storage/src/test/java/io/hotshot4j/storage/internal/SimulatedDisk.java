@@ -5,8 +5,10 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +71,7 @@ final class SimulatedDisk implements Disk {
     }
   }
 
+  private final Map<String, Runnable> beforeOpening = new ConcurrentHashMap<>();
   private TreeMap<String, Inode> directory = new TreeMap<>();
   private final List<TreeMap<String, Inode>> directories = new ArrayList<>();
   private int operations;
@@ -212,9 +215,22 @@ final class SimulatedDisk implements Disk {
   }
 
   @Override
-  public synchronized StorageFile open(String name) throws IOException {
-    requireRunning();
-    return new SimulatedFile(inode(name));
+  public StorageFile open(String name) throws IOException {
+    Runnable action = beforeOpening.remove(name);
+    if (action != null) {
+      action.run();
+    }
+    synchronized (this) {
+      requireRunning();
+      return new SimulatedFile(inode(name));
+    }
+  }
+
+  /**
+   * Runs an action once, before a file is next opened. Other threads can use the disk meanwhile.
+   */
+  void beforeOpening(String name, Runnable action) {
+    beforeOpening.put(name, action);
   }
 
   @Override
