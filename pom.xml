@@ -39,7 +39,7 @@
 
   <properties>
     <!-- The version of all modules. Release N is 0.N.0. VersionNumberTest names each copy that differs. -->
-    <revision>0.8.0</revision>
+    <revision>0.9.0</revision>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>

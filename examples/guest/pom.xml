@@ -23,7 +23,7 @@
       <dependency>
         <groupId>io.hotshot4j</groupId>
         <artifactId>hotshot-bom</artifactId>
-        <version>0.8.0</version>
+        <version>0.9.0</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -36,7 +36,7 @@
     <dependency>
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot4j</artifactId>
-      <version>0.8.0</version>
+      <version>0.9.0</version>
     </dependency>
     <!-- end:starter -->
     <dependency>

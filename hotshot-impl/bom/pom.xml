@@ -30,7 +30,7 @@
 
   <properties>
     <!-- The same default as in the parent POM; a test compares them. -->
-    <revision>0.8.0</revision>
+    <revision>0.9.0</revision>
   </properties>
 
   <dependencyManagement>

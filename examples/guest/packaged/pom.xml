@@ -24,7 +24,7 @@
     <dependency>
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot4j</artifactId>
-      <version>0.8.0</version>
+      <version>0.9.0</version>
     </dependency>
     <dependency>
       <groupId>org.xerial</groupId>

@@ -15,7 +15,7 @@
     <dependency>
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-rollup-server</artifactId>
-      <version>0.8.0</version>
+      <version>0.9.0</version>
     </dependency>
   </dependencies>
 

@@ -36,7 +36,6 @@ class CodeBlocksTest {
             "doc/overview.md",
             "doc/security.md",
             "doc/upgrading.md",
-            "doc/upgrading-early.md",
             "doc/embedding",
             "doc/network",
             "doc/rollups",

@@ -29,7 +29,6 @@ class RecipesTest {
           "embedding/application.md",
           "embedding/node.md",
           "upgrading.md",
-          "upgrading-early.md",
           "rollups/l1.md",
           "rollups/paying.md",
           "rollups/staking.md",

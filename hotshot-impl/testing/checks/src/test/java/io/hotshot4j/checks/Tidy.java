@@ -78,7 +78,7 @@ final class Tidy {
   static List<String> namedReleases(Path directory) {
     return linesWith(
         SourceTree.files(directory, ".md").stream()
-            .filter(page -> !page.getFileName().toString().startsWith("upgrading"))
+            .filter(page -> !page.getFileName().toString().equals("upgrading.md"))
             .toList(),
         RELEASE);
   }

@@ -115,9 +115,9 @@ class TidyTest {
   }
 
   @Test
-  void onlyTheUpgradePagesNameReleases() throws IOException {
+  void onlyTheUpgradePageNamesReleases() throws IOException {
     assertEquals(List.of(), Tidy.namedReleases(ROOT.resolve("doc")));
-    write("upgrading-early.md", "From release 2\n");
+    write("upgrading.md", "From release 2\n");
     write("guide.md", "Releases 1 and 2\nsince release 3\nan earlier release\n");
     assertEquals(2, Tidy.namedReleases(untidy).size());
   }
