@@ -56,6 +56,11 @@ public final class ConfigFile {
    *     the valid names if a name is unknown
    */
   public static ConfigFile read(Path file, Collection<String> names) {
+    return read(file, names, List.of());
+  }
+
+  /** Reads a file that may also set removed options, for which the caller has better advice. */
+  static ConfigFile read(Path file, Collection<String> names, Collection<String> removed) {
     Map<String, Setting> settings = new HashMap<>();
     List<String> lines = text(file).lines().toList();
     for (int i = 0; i < lines.size(); i++) {
@@ -72,7 +77,7 @@ public final class ConfigFile {
       String name = said.group("name").toLowerCase(Locale.ROOT);
       String value = said.group("value").strip();
       Setting setting = new Setting(value(value), QUOTED.matcher(value).matches(), file, i + 1);
-      if (!names.contains(name)) {
+      if (!names.contains(name) && !removed.contains(name)) {
         throw new ProgramException(
             "%s: unknown setting '%s'; valid settings are %s"
                 .formatted(setting.place(), name, String.join(", ", new TreeSet<>(names))));

@@ -105,6 +105,15 @@ public record ProgramNames(
     return all;
   }
 
+  /** Replaces the placeholders in a text, as picocli does in help text. */
+  String fill(String text) {
+    String filled = text;
+    for (Map.Entry<String, String> name : placeholders().entrySet()) {
+      filled = filled.replace("${bundle:" + name.getKey() + "}", name.getValue());
+    }
+    return filled;
+  }
+
   Map<String, String> placeholders() {
     return Map.of(
         "program",

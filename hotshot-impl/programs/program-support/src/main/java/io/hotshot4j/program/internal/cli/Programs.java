@@ -65,7 +65,7 @@ public final class Programs {
       Map<String, String> variables,
       Map<String, String> environment) {
     nameSettings(names);
-    Sources sources = new Sources(variables, environment);
+    Sources sources = new Sources(names, variables, environment);
     Programs programs = new Programs(sources);
     CommandLine program = new CommandLine(command);
     if (program.getCommand() instanceof Program own) {

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -93,8 +92,7 @@ public final class ServiceArguments {
     for (Object declaring : List.of(arguments, new ServiceArguments())) {
       for (OptionSpec option : CommandSpec.forAnnotatedObject(declaring).options()) {
         String name = option.longestName();
-        all.putIfAbsent(
-            name, prefix + name.substring(2).replace('-', '_').toUpperCase(Locale.ROOT));
+        all.putIfAbsent(name, KnownVariables.of(prefix, name));
       }
     }
     return Map.copyOf(all);

@@ -43,6 +43,7 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
    */
   private static final String TAG = "\0";
 
+  private final ProgramNames programNames;
   private final Map<String, String> variables;
   private final Map<String, String> environment;
   private final UserPaths paths;
@@ -54,7 +55,8 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
    *
    * @param variables maps each option's name to its environment variable
    */
-  Sources(Map<String, String> variables, Map<String, String> environment) {
+  Sources(ProgramNames names, Map<String, String> variables, Map<String, String> environment) {
+    this.programNames = names;
     this.variables = variables;
     this.environment = environment;
     this.paths = new UserPaths(environment, Path.of(""));
@@ -120,7 +122,9 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
     file = ConfigFile.NONE;
     hasJoinedStorage = false;
     OptionSpec config = program.findOption(ServiceArguments.CONFIG);
-    if (config != null && arguments.stream().noneMatch(word -> asksForHelp(program, word))) {
+    RemovedOptions removed = new RemovedOptions(program, programNames);
+    boolean isHelp = arguments.stream().anyMatch(word -> asksForHelp(program, word));
+    if (config != null && !isHelp) {
       List<String> names =
           program.options().stream()
               .filter(option -> isSetting(option) && !option.equals(config))
@@ -130,7 +134,7 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
         given(arguments)
             .map(UserPaths.Written::argument)
             .or(() -> written(config))
-            .ifPresent(path -> file = ConfigFile.read(paths.path(path), names));
+            .ifPresent(path -> file = ConfigFile.read(paths.path(path), names, removed.names()));
       } catch (TypeConversionException e) {
         throw new ParameterException(
             program.commandLine(), "Invalid value for option '--config': " + e.getMessage(), e);
@@ -139,6 +143,10 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
       }
       program.options().forEach(option -> refuseEmpty(option, arguments));
       refuseJoinedLines(program, names);
+    }
+    if (!isHelp) {
+      removed.refuse(
+          arguments, KnownVariables.prefixes(variables.values(), programNames), environment, file);
     }
     List<String> inOrder = new ArrayList<>(arguments);
     Collections.reverse(inOrder);
