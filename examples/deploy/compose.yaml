@@ -1,8 +1,7 @@
 # The network of examples/demo, in containers: a CDN server and five sequencers.
 #   mvn -Pimages -DskipTests -pl examples/sequencer -am package
 #   docker load -i examples/sequencer/target/hotshot4j-sequencer.tar
-# The next two lines are only for a new network.
-#   echo ESPRESSO_SEQUENCER_FAST_FINALITY=true >> examples/deploy/.env
+# The next line is only for a new network.
 #   ESPRESSO_SEQUENCER_FIRST_START=true docker compose -f examples/deploy/compose.yaml up --wait
 #   docker compose -f examples/deploy/compose.yaml up --wait
 name: hotshot4j
@@ -21,8 +20,6 @@ x-sequencer: &sequencer
     ESPRESSO_SEQUENCER_EXISTING_NETWORK: "true"
     # Without a value, it is taken from the shell.
     ESPRESSO_SEQUENCER_FIRST_START:
-    # Taken from the file .env beside this one. It raises the protocol version permanently.
-    ESPRESSO_SEQUENCER_FAST_FINALITY:
     # The members connect to each other on this port, which is not published.
     ESPRESSO_SEQUENCER_PEER_PORT: "20020"
     ESPRESSO_SEQUENCER_PEER_HOST: 0.0.0.0

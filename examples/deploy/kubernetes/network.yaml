@@ -143,9 +143,6 @@ spec:
             - {name: ESPRESSO_SEQUENCER_EXISTING_NETWORK, value: "true"}
             - name: ESPRESSO_SEQUENCER_FIRST_START
               valueFrom: {configMapKeyRef: {name: hotshot-first-start, key: enabled, optional: true}}
-            # Recommended for a new network. It raises the protocol version permanently.
-            - name: ESPRESSO_SEQUENCER_FAST_FINALITY
-              valueFrom: {configMapKeyRef: {name: hotshot-fast-finality, key: enabled, optional: true}}
             # A pod keeps its name when it is replaced, but not its IP address.
             - name: POD_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}

@@ -35,7 +35,7 @@ module io.hotshot4j.support {
   exports io.hotshot4j.support.internal.genesis to
       io.hotshot4j.engine,
       io.hotshot4j.ethereum,
-      io.hotshot4j.rollup,
+      io.hotshot4j.runtimesim,
       io.hotshot4j.state,
       io.hotshot4j.storage;
   // The driver instantiates WriteTimeoutSocketFactory.

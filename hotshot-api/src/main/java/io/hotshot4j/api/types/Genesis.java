@@ -4,13 +4,16 @@ package io.hotshot4j.api.types;
  * Defines a network: its chain ID, initial committee and rules. The genesis hash is part of every
  * consensus statement, so nodes that differ in any of these values are in different networks.
  *
+ * <p>Create a genesis once, and store it with {@code GenesisFile}. A later release has other
+ * defaults, so the same calls then define another network.
+ *
  * @param chainId a non-negative number chosen by the network's creator
  * @param committee the members of the first epoch
  * @param maxTransactions the maximum number of transactions in a block, checked by every voter
  * @param maxBlockBytes the maximum size of an encoded payload, checked by every voter
  * @param availability how payloads are kept available; a DA committee cannot be larger than the
  *     committee
- * @param leaders how leaders are chosen; it also carries the {@link #protocolVersion}
+ * @param protocolVersion the protocol version of the first epoch
  * @param application the application's genesis data, at most {@link #MAX_APPLICATION_BYTES} bytes
  * @param initialState the application's commitment to its state before the first block; {@link
  *     Hash#ZERO} by default
@@ -21,29 +24,9 @@ public record Genesis(
     int maxTransactions,
     int maxBlockBytes,
     Availability availability,
-    Leaders leaders,
+    int protocolVersion,
     Bytes application,
     Hash initialState) {
-
-  /**
-   * Encodes the first epoch's protocol version, despite its name: use {@link
-   * Genesis#protocolVersion} to read the version, and {@link Genesis#withProtocolVersion} to set
-   * it. All constants choose the leader of a view in the same way.
-   */
-  public enum Leaders {
-    /** Members take turns as leader, each in proportion to its stake. */
-    ROUND_ROBIN,
-    /**
-     * The schedule of {@link #ROUND_ROBIN}, in a network that starts with protocol version 2. Use
-     * {@link Genesis#withProtocolVersion} to select it.
-     */
-    ROUND_ROBIN_V2,
-    /**
-     * The schedule of {@link #ROUND_ROBIN}, in a network that starts with protocol version 3. Use
-     * {@link Genesis#withProtocolVersion} to select it.
-     */
-    ROUND_ROBIN_V3
-  }
 
   /** The default limit on transactions per block. */
   public static final int DEFAULT_MAX_TRANSACTIONS = 10_000;
@@ -76,6 +59,9 @@ public record Genesis(
           "max block bytes must be 1024 to " + MOST_BLOCK_BYTES + ": " + maxBlockBytes);
     }
     DaCommittee.of(committee, availability); // Throws if the DA committee is too large.
+    if (!isSupported(protocolVersion)) {
+      throw new IllegalArgumentException(unsupported(protocolVersion));
+    }
     if (application.length() > MAX_APPLICATION_BYTES) {
       throw new IllegalArgumentException(
           "application genesis of "
@@ -85,27 +71,10 @@ public record Genesis(
     }
   }
 
-  /** Creates a genesis whose initial state is {@link Hash#ZERO}. */
-  public Genesis(
-      long chainId,
-      Committee committee,
-      int maxTransactions,
-      int maxBlockBytes,
-      Availability availability,
-      Leaders leaders,
-      Bytes application) {
-    this(
-        chainId,
-        committee,
-        maxTransactions,
-        maxBlockBytes,
-        availability,
-        leaders,
-        application,
-        Hash.ZERO);
-  }
-
-  /** Returns a genesis with chain ID 0 and the default rules. */
+  /**
+   * Returns the genesis of a new network, with chain ID 0, the default limits and the {@linkplain
+   * SigningDomain#NEWEST_VERSION newest protocol version}.
+   */
   public static Genesis of(Committee committee) {
     return new Genesis(
         0,
@@ -113,8 +82,9 @@ public record Genesis(
         DEFAULT_MAX_TRANSACTIONS,
         DEFAULT_MAX_BLOCK_BYTES,
         Availability.ALL,
-        Leaders.ROUND_ROBIN,
-        Bytes.EMPTY);
+        SigningDomain.NEWEST_VERSION,
+        Bytes.EMPTY,
+        Hash.ZERO);
   }
 
   /** Returns a copy with this chain ID. */
@@ -125,7 +95,7 @@ public record Genesis(
         maxTransactions,
         maxBlockBytes,
         availability,
-        leaders,
+        protocolVersion,
         application,
         initialState);
   }
@@ -133,7 +103,14 @@ public record Genesis(
   /** Returns a copy with this limit on transactions per block. */
   public Genesis withMaxTransactions(int count) {
     return new Genesis(
-        chainId, committee, count, maxBlockBytes, availability, leaders, application, initialState);
+        chainId,
+        committee,
+        count,
+        maxBlockBytes,
+        availability,
+        protocolVersion,
+        application,
+        initialState);
   }
 
   /** Returns a copy with this payload size limit, from 1,024 to {@link #MOST_BLOCK_BYTES} bytes. */
@@ -144,7 +121,7 @@ public record Genesis(
         maxTransactions,
         bytes,
         availability,
-        leaders,
+        protocolVersion,
         application,
         initialState);
   }
@@ -157,7 +134,7 @@ public record Genesis(
         maxTransactions,
         maxBlockBytes,
         other,
-        leaders,
+        protocolVersion,
         application,
         initialState);
   }
@@ -170,7 +147,7 @@ public record Genesis(
         maxTransactions,
         maxBlockBytes,
         availability,
-        leaders,
+        protocolVersion,
         bytes,
         initialState);
   }
@@ -187,55 +164,27 @@ public record Genesis(
         maxTransactions,
         maxBlockBytes,
         availability,
-        leaders,
+        protocolVersion,
         application,
         commitment);
   }
 
   /**
-   * Returns a copy with the protocol version for a new network, unless it has a higher one: 2, or 3
-   * if payloads are dispersed. Later releases return the same.
-   */
-  public Genesis withRecommendedVersion() {
-    int least =
-        availability.isDispersed()
-            ? SigningDomain.DA_SETTLEMENT_VERSION
-            : SigningDomain.COMMIT_VOTES_VERSION;
-    return withProtocolVersion(Math.max(protocolVersion(), least));
-  }
-
-  /**
-   * Returns a copy whose first epoch has this protocol version. The default is 1. Releases that
-   * lack a version cannot read a genesis that names it.
+   * Returns a copy whose first epoch has this protocol version, to reproduce the genesis of an
+   * existing network.
    *
-   * @throws IllegalArgumentException unless the version is 1 to 3
+   * @throws IllegalArgumentException if this release lacks the version
    */
   public Genesis withProtocolVersion(int version) {
-    Leaders versioned =
-        switch (version) {
-          case SigningDomain.PROTOCOL_VERSION -> Leaders.ROUND_ROBIN;
-          case SigningDomain.COMMIT_VOTES_VERSION -> Leaders.ROUND_ROBIN_V2;
-          case SigningDomain.DA_SETTLEMENT_VERSION -> Leaders.ROUND_ROBIN_V3;
-          default -> throw new IllegalArgumentException(unsupported(Integer.toString(version)));
-        };
     return new Genesis(
         chainId,
         committee,
         maxTransactions,
         maxBlockBytes,
         availability,
-        versioned,
+        version,
         application,
         initialState);
-  }
-
-  /** Returns the protocol version of the first epoch. */
-  public int protocolVersion() {
-    return switch (leaders) {
-      case ROUND_ROBIN -> SigningDomain.PROTOCOL_VERSION;
-      case ROUND_ROBIN_V2 -> SigningDomain.COMMIT_VOTES_VERSION;
-      case ROUND_ROBIN_V3 -> SigningDomain.DA_SETTLEMENT_VERSION;
-    };
   }
 
   /** Returns the members that store full payloads. */
@@ -250,7 +199,7 @@ public record Genesis(
 
   /** Returns the signing domain of this network's statements. */
   public SigningDomain domain() {
-    return new SigningDomain(protocolVersion(), chainId, hash());
+    return new SigningDomain(protocolVersion, chainId, hash());
   }
 
   /** Returns the genesis block's header: an empty payload, timestamp 0 and the initial state. */
@@ -285,20 +234,29 @@ public record Genesis(
   public static Genesis decode(Bytes encoded) throws DecodeException {
     CanonicalReader reader = new CanonicalReader(encoded);
     try {
+      long chainId = reader.counter("chain id");
+      Committee committee = Committee.read(reader);
+      int maxTransactions = reader.i32();
+      int maxBlockBytes = reader.i32();
+      Availability availability = Availability.read(reader);
+      int leaders = reader.u8();
+      if (leaders != ROUND_ROBIN_CODE) {
+        throw new DecodeException("unknown leader strategy " + leaders);
+      }
+      Bytes application = reader.bytes(MAX_APPLICATION_BYTES, "length of the application genesis");
+      boolean hasTail = reader.remaining() > 0;
       Genesis genesis =
           new Genesis(
-              reader.counter("chain id"),
-              Committee.read(reader),
-              reader.i32(),
-              reader.i32(),
-              Availability.read(reader),
-              readLeaders(reader),
-              reader.bytes(MAX_APPLICATION_BYTES, "length of the application genesis"));
-      if (reader.remaining() > 0) {
-        genesis = genesis.withProtocolVersion(readVersion(reader)).withInitialState(reader.hash());
-        if (genesis.hasDefaultTail()) {
-          throw new DecodeException("the initial state of a genesis must be omitted if it is zero");
-        }
+              chainId,
+              committee,
+              maxTransactions,
+              maxBlockBytes,
+              availability,
+              hasTail ? readVersion(reader) : SigningDomain.FIRST_VERSION,
+              application,
+              hasTail ? reader.hash() : Hash.ZERO);
+      if (hasTail && genesis.omitsTail()) {
+        throw new DecodeException("the initial state of a genesis must be omitted if it is zero");
       }
       reader.end();
       return genesis;
@@ -312,8 +270,8 @@ public record Genesis(
    * omits these two fields, which otherwise follow the application data, so that each genesis has
    * one encoding.
    */
-  private boolean hasDefaultTail() {
-    return protocolVersion() == SigningDomain.PROTOCOL_VERSION && initialState.equals(Hash.ZERO);
+  private boolean omitsTail() {
+    return protocolVersion == SigningDomain.FIRST_VERSION && initialState.equals(Hash.ZERO);
   }
 
   private CanonicalWriter write(CanonicalWriter writer) {
@@ -323,26 +281,26 @@ public record Genesis(
         .write(writer.i32(maxTransactions).i32(maxBlockBytes))
         .u8(ROUND_ROBIN_CODE)
         .bytes(application);
-    return hasDefaultTail() ? writer : writer.i32(protocolVersion()).hash(initialState);
+    return omitsTail() ? writer : writer.i32(protocolVersion).hash(initialState);
   }
 
+  /**
+   * Reads the version and checks it at once, because a later one may be followed by other fields.
+   */
   private static int readVersion(CanonicalReader reader) throws DecodeException {
     int version = reader.i32();
-    if (version < SigningDomain.PROTOCOL_VERSION || version > SigningDomain.DA_SETTLEMENT_VERSION) {
-      throw new DecodeException(unsupported(Integer.toUnsignedString(version)));
+    if (!isSupported(version)) {
+      throw new DecodeException(unsupported(version));
     }
     return version;
   }
 
-  private static String unsupported(String version) {
-    return "the genesis has protocol version " + version + ", but this release supports 1 to 3";
+  private static boolean isSupported(int version) {
+    return version >= SigningDomain.FIRST_VERSION && version <= SigningDomain.NEWEST_VERSION;
   }
 
-  private static Leaders readLeaders(CanonicalReader reader) throws DecodeException {
-    int code = reader.u8();
-    if (code != ROUND_ROBIN_CODE) {
-      throw new DecodeException("unknown leader strategy " + code);
-    }
-    return Leaders.ROUND_ROBIN;
+  private static String unsupported(int version) {
+    return "the genesis has protocol version %s, but this release supports 1 to %s"
+        .formatted(Integer.toUnsignedString(version), SigningDomain.NEWEST_VERSION);
   }
 }

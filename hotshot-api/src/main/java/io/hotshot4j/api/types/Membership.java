@@ -31,11 +31,7 @@ public final class Membership {
     this.rootCertificate =
         new QuorumCertificate(root.commitment(), root.view(), epoch, SignerSet.NONE, Bytes.EMPTY);
     this.daCommittee = DaCommittee.of(committee, genesis.availability());
-    this.proposers =
-        switch (genesis.leaders()) {
-          case ROUND_ROBIN, ROUND_ROBIN_V2, ROUND_ROBIN_V3 ->
-              new StakeWeightedRoundRobin(epoch, committee);
-        };
+    this.proposers = new StakeWeightedRoundRobin(epoch, committee);
   }
 
   /** Returns the membership of a network's first epoch. */

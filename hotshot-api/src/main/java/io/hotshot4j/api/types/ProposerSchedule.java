@@ -31,9 +31,6 @@ public interface ProposerSchedule {
    * node has reached.
    */
   static ProposerSchedule of(Genesis genesis) {
-    return switch (genesis.leaders()) {
-      case ROUND_ROBIN, ROUND_ROBIN_V2, ROUND_ROBIN_V3 ->
-          new StakeWeightedRoundRobin(Epoch.FIRST, genesis.committee());
-    };
+    return new StakeWeightedRoundRobin(Epoch.FIRST, genesis.committee());
   }
 }

@@ -10,10 +10,9 @@ package io.hotshot4j.api.types;
  */
 public record SigningDomain(int protocolVersion, long chainId, Hash genesis) {
   /**
-   * The default protocol version of a new network, and the one used to sign a transport's
-   * authentication challenges.
+   * The first protocol version. A transport's authentication challenges are always signed in it.
    */
-  public static final int PROTOCOL_VERSION = 1;
+  public static final int FIRST_VERSION = 1;
 
   /** The protocol version that adds commit votes. */
   public static final int COMMIT_VOTES_VERSION = 2;
@@ -24,14 +23,17 @@ public record SigningDomain(int protocolVersion, long chainId, Hash genesis) {
    */
   public static final int DA_SETTLEMENT_VERSION = 3;
 
+  /** The newest protocol version, in which a new network starts. */
+  public static final int NEWEST_VERSION = DA_SETTLEMENT_VERSION;
+
   /**
    * Returns the highest protocol version that this release implements. To rehearse an upgrade, the
    * system property {@code hotshot4j.test.protocolVersion} adds versions up to its value, which
-   * differ from version 3 only in their signing domain. Never set it in production: a later release
-   * gives those versions other rules.
+   * differ from the newest only in their signing domain. Never set it in production: a later
+   * release gives those versions other rules.
    */
   public static int highestVersion() {
-    return Math.max(DA_SETTLEMENT_VERSION, Integer.getInteger("hotshot4j.test.protocolVersion", 0));
+    return Math.max(NEWEST_VERSION, Integer.getInteger("hotshot4j.test.protocolVersion", 0));
   }
 
   /** Returns whether commit votes and commit certificates are valid in this domain. */
@@ -41,6 +43,6 @@ public record SigningDomain(int protocolVersion, long chainId, Hash genesis) {
 
   /** Returns the domain for authentication challenges between a peer and a chain's CDN server. */
   public static SigningDomain ofTransport(long chainId) {
-    return new SigningDomain(PROTOCOL_VERSION, chainId, Hash.ZERO);
+    return new SigningDomain(FIRST_VERSION, chainId, Hash.ZERO);
   }
 }

@@ -44,7 +44,7 @@ class EpochsTest {
   private static final QuorumScheme QUORUMS =
       new SignatureList(
           Hash.LENGTH, (key, statement, signed) -> sign(key, statement).encoded().equals(signed));
-  private static final Genesis GENESIS = Genesis.of(committee(1, 2, 3, 4));
+  private static final Genesis GENESIS = Genesis.of(committee(1, 2, 3, 4)).withProtocolVersion(1);
   private static final Membership FIRST = Membership.of(GENESIS);
   private static final Membership VERSION_2 = Membership.of(GENESIS.withProtocolVersion(2));
   private static final NextEpoch OTHERS = NextEpoch.of(1, committee(5, 6, 7, 8));

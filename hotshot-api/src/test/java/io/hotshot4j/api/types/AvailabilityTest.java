@@ -18,15 +18,6 @@ class AvailabilityTest {
   }
 
   @Test
-  void theRecommendedVersionSuitsTheAvailabilityAndLowersNone() {
-    Genesis plain = Genesis.of(COMMITTEE);
-    Genesis dispersed = plain.withAvailability(Availability.committee(3));
-    assertEquals(2, plain.withRecommendedVersion().protocolVersion());
-    assertEquals(3, dispersed.withRecommendedVersion().protocolVersion());
-    assertEquals(3, plain.withProtocolVersion(3).withRecommendedVersion().protocolVersion());
-  }
-
-  @Test
   void thoseOfMostStakeKeepPayloadsAndTiesGoByTheOrderOfTheGenesis() {
     assertEquals(SignerSet.of(4), of(1).members());
     assertEquals(SignerSet.of(1, 4), of(2).members());

@@ -67,7 +67,7 @@ class ClaimedLengthTest {
   @Test
   void genesisThatClaimsALongApplicationPart() {
     Committee one = Committee.of(java.util.List.of(new Member(Fixed.key(1), 1)));
-    Bytes whole = Genesis.of(one).encoded();
+    Bytes whole = Genesis.of(one).withProtocolVersion(1).encoded();
     Bytes claiming =
         new CanonicalWriter(whole.length())
             .raw(whole.slice(0, whole.length() - 4))

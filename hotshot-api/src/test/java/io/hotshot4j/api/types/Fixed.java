@@ -13,6 +13,7 @@ final class Fixed {
                       new Member(key(2), 2),
                       new Member(key(3), 3),
                       new Member(key(4), 4))))
+          .withProtocolVersion(1)
           .withChainId(7)
           .withMaxTransactions(100)
           .withMaxBlockBytes(1 << 20)

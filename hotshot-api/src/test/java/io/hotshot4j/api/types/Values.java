@@ -98,6 +98,7 @@ final class Values {
             Arbitraries.oneOf(Arbitraries.just(Hash.ZERO), hashes()))
         .as((chain, committee, transactions, size, application, state) ->
             Genesis.of(committee)
+                .withProtocolVersion(1)
                 .withChainId(chain)
                 .withMaxTransactions(transactions)
                 .withMaxBlockBytes(size)

@@ -64,7 +64,8 @@ class StakedStateTest {
   private final MemoryNetwork network = MemoryNetwork.create();
   private final List<KeyPair> keys =
       IntStream.range(0, 5).mapToObj(Ed25519::insecureKeyPair).toList();
-  private final Genesis genesis = Rollup.genesis(keys.stream().limit(4).map(Seat::of).toList());
+  private final Genesis genesis =
+      Rollup.genesis(keys.stream().limit(4).map(Seat::of).toList(), new Faucet());
   private final int port = FreePorts.next();
   private final URI provider = URI.create("http://127.0.0.1:" + port);
   private final JsonRpc l1 = new JsonRpc(provider, Duration.ofSeconds(20));

@@ -185,7 +185,7 @@ class StateRollupTest {
   }
 
   private Genesis genesis(int members) {
-    return Rollup.genesis(keys.subList(0, members).stream().map(Seat::of).toList());
+    return Rollup.genesis(keys.subList(0, members).stream().map(Seat::of).toList(), new Bank());
   }
 
   private void finalizeL1() throws IOException {
@@ -241,8 +241,9 @@ class StateRollupTest {
     String payer = funded(1);
     String secret = funded(2);
     List<Seat> seats = keys.subList(0, 3).stream().map(Seat::of).toList();
+    Bank machine = new Bank();
     // snippet:deploy
-    Genesis genesis = Rollup.genesis(seats);
+    Genesis genesis = Rollup.genesis(seats, machine);
     String bridge = Rollup.deploy(l1, payer, genesis);
     // end:deploy
     long deployedIn = rpc.call("eth_blockNumber").counter();

@@ -30,7 +30,7 @@ final class Validator {
   }
 
   static Genesis genesis(String database, List<PublicKey> members) throws Exception {
-    var genesis = Genesis.of(Committee.ofEqualStake(members)).withRecommendedVersion();
+    var genesis = Genesis.of(Committee.ofEqualStake(members));
     return genesis.withChainId(7).withInitialState(Database.open(database).load().commitment());
   }
 
@@ -39,7 +39,7 @@ final class Validator {
     Timing timing = Timing.defaults().withBlockPeriod(Duration.ofSeconds(1));
     return Node.builder(NodeHome.of(Path.of(args[1])))
         .crypto(Secp256k1.suite(key(args[2])))
-        .recommended(GenesisFile.read(Path.of(args[3])))
+        .genesis(Path.of(args[3]))
         .options(options -> options.withStartMode(StartMode.valueOf(args[4])).withTiming(timing))
         .transport(run -> CdnClient.connect(run, args[5]));
   }

@@ -58,11 +58,11 @@ public final class LocalNetwork implements AutoCloseable {
     List<PublicKey> keys = suites.stream().map(suite -> suite.signer().publicKey()).toList();
     InetAddress address = InetAddress.getByName("127.0.0.1");
     int port = 0;
-    // snippet:server
     Genesis genesis =
         Genesis.of(Committee.ofEqualStake(keys))
             .withChainId(7)
             .withInitialState(Accounts.initialState(BALANCES));
+    // snippet:server
     Timing timing =
         Timing.defaults()
             .withViewTimeout(Duration.ofMillis(500))

@@ -24,7 +24,6 @@ import io.hotshot4j.state.Consistency;
 import io.hotshot4j.state.LocalCluster;
 import io.hotshot4j.state.ReplicatedState;
 import io.hotshot4j.state.StateBuilder;
-import io.hotshot4j.state.StateRules;
 import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
@@ -32,6 +31,7 @@ import io.hotshot4j.state.machine.Store;
 import io.hotshot4j.state.machine.WorkLimits;
 import io.hotshot4j.state.receipt.MessageReceipt;
 import io.hotshot4j.storage.MemoryStorage;
+import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.net.URI;
 import java.time.Duration;
@@ -57,7 +57,8 @@ class CreditsTest {
           Committee.ofEqualStake(
               Ed25519.publicKeys(
                   IntStream.range(0, 4).mapToObj(Ed25519::insecureKeyPair).toList())));
-  private static final Genesis GENESIS = StateRules.second(FIRST_RULES);
+  private static final Genesis GENESIS =
+      new GenesisRulesAndMachineVersion(2, 1).applyTo(FIRST_RULES);
 
   private final MemoryNetwork network = MemoryNetwork.create();
   private final List<ReplicatedState<Long>> nodes = new ArrayList<>();
@@ -217,7 +218,7 @@ class CreditsTest {
       String why = refusal(builder(0, genesis, new CostlySecondVersion()));
       assertTrue(why.contains("version 2 of the machine"), why);
     }
-    Genesis latest = StateRules.second(FIRST_RULES, 3);
+    Genesis latest = new GenesisRulesAndMachineVersion(2, 3).applyTo(FIRST_RULES);
     l1.deploy(latest.hash().toString(), 1);
     StateBuilder<Long> past = builder(0, latest, new CostlySecondVersion());
     nodes.add(past.followL1(FakeL1.INBOX, l1.provider().url()).start());
@@ -238,7 +239,7 @@ class CreditsTest {
           }
         };
     assertTrue(refusal(builder(0, GENESIS, machine)).contains("perCall"));
-    Genesis third = StateRules.third(FIRST_RULES, 1);
+    Genesis third = GenesisRulesAndMachineVersion.newest(1).applyTo(FIRST_RULES);
     l1.deploy(third.hash().toString(), 1);
     nodes.add(builder(0, third, machine).followL1(FakeL1.INBOX, l1.provider().url()).start());
   }

@@ -33,7 +33,7 @@ final class Member {
       case "genesis" -> {
         List<PublicKey> keys = Stream.of(args).skip(2).map(PublicKey::parse).toList();
         Genesis genesis = Genesis.of(Committee.ofEqualStake(keys)).withChainId(7);
-        GenesisFile.write(path, genesis.withRecommendedVersion());
+        GenesisFile.write(path, genesis);
       }
       case "cdn" -> {
         Genesis genesis = GenesisFile.read(path);
@@ -55,7 +55,7 @@ final class Member {
   /** The arguments are: run HOME GENESIS MODE URL. */
   static Node.Builder builder(String... args) {
     return Node.builder(NodeHome.of(Path.of(args[1])))
-        .recommended(GenesisFile.read(Path.of(args[2])))
+        .genesis(Path.of(args[2]))
         .options(options -> options.withStartMode(StartMode.valueOf(args[3])))
         .transport(run -> CdnClient.connect(run, args[4]))
         .application(run -> new MyApplication());

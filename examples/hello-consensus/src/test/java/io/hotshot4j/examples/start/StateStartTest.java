@@ -67,10 +67,6 @@ class StateStartTest {
     homes = IntStream.range(0, 5).mapToObj(i -> directory.resolve("node" + i)).toList();
     genesisFile = directory.resolve("genesis.json");
     List<PublicKey> keys = homes.stream().limit(4).map(StateStartTest::keyOf).toList();
-    // snippet:genesis
-    Genesis genesis = Genesis.of(Committee.ofEqualStake(keys)).withChainId(7);
-    GenesisFile.write(genesisFile, StateRules.third(genesis.withRecommendedVersion(), 1));
-    // end:genesis
     Committee next =
         Committee.ofEqualStake(homes.stream().skip(1).map(StateStartTest::keyOf).toList());
     machine =
@@ -80,6 +76,10 @@ class StateStartTest {
           }
           return Outcome.done(state.add("count", 1));
         };
+    // snippet:genesis
+    Genesis genesis = Genesis.of(Committee.ofEqualStake(keys)).withChainId(7);
+    GenesisFile.write(genesisFile, StateRules.newest(genesis, machine));
+    // end:genesis
   }
 
   private static PublicKey keyOf(Path home) {
@@ -91,18 +91,6 @@ class StateStartTest {
   void close() {
     threads.shutdownNow();
     nodes.values().forEach(ReplicatedState::close);
-  }
-
-  @Test
-  void theGuidesGenesisFileIsValid() throws IOException {
-    String page = Files.readString(Path.of("../../doc/embedding/node.md"));
-    Genesis genesis = GenesisFile.parse(page.split("```json")[1].split("```")[0]);
-    assertEquals(3, genesis.committee().totalStake());
-    assertEquals(StateRules.third(genesis, 1), genesis);
-    genesis
-        .committee()
-        .members()
-        .forEach(it -> assertTrue(Ed25519.verifier().isValidKey(it.key())));
   }
 
   @Test
@@ -227,7 +215,7 @@ class StateStartTest {
     StateBuilder<Long> builder =
         ReplicatedState.builder(machine, Backend.memory())
             .home(home)
-            .recommended(GenesisFile.read(genesisFile))
+            .genesis(genesisFile)
             .options(options -> options.withStartMode(mode));
     // end:builder
     return builder;

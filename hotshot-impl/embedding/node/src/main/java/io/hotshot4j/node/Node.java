@@ -352,15 +352,6 @@ public final class Node implements AutoCloseable {
       return this;
     }
 
-    /**
-     * Sets the network with its {@linkplain Genesis#withRecommendedVersion recommended protocol
-     * version}, and turns on commit votes. Use it in place of {@link #genesis(Genesis)} from a
-     * network's first start on, because it changes the hash of a genesis that has a lower version.
-     */
-    public Builder recommended(Genesis network) {
-      return genesis(network.withRecommendedVersion()).engine(it -> it.commitVotes(true));
-    }
-
     /** Sets the node's Ed25519 key, in place of the one in its data directory. */
     public Builder key(KeyPair own) {
       key = Optional.of(own);
@@ -551,9 +542,14 @@ public final class Node implements AutoCloseable {
       Optional<Genesis> stored = locked.flatMap(NodeHome::genesis);
       if (stored.isPresent() && genesis.isPresent() && !stored.equals(genesis)) {
         throw new NodeException(
-            ("The home %s belongs to the network with genesis %s, not %s. Use the original genesis,"
-                    + " also after a change of members, or a new home for another network")
-                .formatted(locked.get().path(), stored.get().hash(), genesis.get().hash()));
+            ("The home %s belongs to the network with genesis %s, not %s. A genesis never changes,"
+                    + " not even with the members or the release: load the stored %s instead of"
+                    + " computing one, or use a new home for another network")
+                .formatted(
+                    locked.get().path(),
+                    stored.get().hash(),
+                    genesis.get().hash(),
+                    locked.get().genesisFile()));
       }
       if (options.startMode() == StartMode.FOUNDING
           && locked.filter(NodeHome::hasRun).isPresent()) {

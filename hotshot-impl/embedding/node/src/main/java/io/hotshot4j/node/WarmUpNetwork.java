@@ -52,8 +52,7 @@ final class WarmUpNetwork implements WarmUpWorkload.Network, AutoCloseable {
     boolean isDispersed = real.genesis().availability().isDispersed();
     genesis =
         Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(keys)))
-            .withAvailability(isDispersed ? Availability.committee(1) : Availability.ALL)
-            .withProtocolVersion(real.protocolVersion());
+            .withAvailability(isDispersed ? Availability.committee(1) : Availability.ALL);
     // The host may lack either transport module, so match the class by name, and use each module
     // only in its own nested class.
     if (transport.getName().startsWith("io.hotshot4j.transport.tcp.")) {

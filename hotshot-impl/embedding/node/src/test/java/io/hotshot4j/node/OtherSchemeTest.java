@@ -138,7 +138,9 @@ class OtherSchemeTest {
   void convertsUncompressedKeysInAGenesisFile(@TempDir Path directory) throws Exception {
     NodeHome home = NodeHome.of(directory.resolve("home"));
     for (String prefix : List.of("0x", "04")) {
-      String json = "{\"members\": [{\"key\": \"" + prefix + uncompressed(key) + "\"}]}";
+      String json =
+          "{\"protocolVersion\": %s, \"members\": [{\"key\": \"%s\"}]}"
+              .formatted(genesis.protocolVersion(), prefix + uncompressed(key));
       Path file = Files.writeString(directory.resolve("genesis.json"), json);
       node(home).genesis(file).start().close();
       assertEquals(Optional.of(genesis), home.genesis());

@@ -38,8 +38,8 @@ import java.util.stream.Stream;
 
 /**
  * A network in this JVM, for tests and experiments. Its members have new keys and equal stakes, and
- * keep everything in memory. It has {@linkplain StateRules state rules version 3} and the machine's
- * latest version. Thread-safe.
+ * keep everything in memory. It has the versions that {@link Genesis#of} and {@link
+ * StateRules#newest} give every new network. Thread-safe.
  *
  * @param <R> the type of the state machine's results
  */
@@ -69,11 +69,10 @@ public final class LocalCluster<R> implements AutoCloseable {
   private final List<ReplicatedState<R>> nodes = new CopyOnWriteArrayList<>();
   private final AtomicLong sequence = new AtomicLong();
 
-  private LocalCluster(List<KeyPair> keys, int machineVersion, boolean hasMembers) {
+  private LocalCluster(List<KeyPair> keys, StateMachine<R> machine, boolean hasMembers) {
     this.hasMembers = hasMembers;
     genesis =
-        StateRules.third(
-            Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(keys))), machineVersion);
+        StateRules.newest(Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(keys))), machine);
     inbox = new SimulatedL1Inbox(genesis, keys.stream().map(Ed25519::signer).toList());
     stored =
         keys.stream()
@@ -105,7 +104,7 @@ public final class LocalCluster<R> implements AutoCloseable {
           "a cluster must have 1 to " + Committee.MAX_MEMBERS + " members, not " + size);
     }
     List<KeyPair> keys = Stream.generate(Ed25519::generate).limit(size).toList();
-    LocalCluster<R> cluster = new LocalCluster<>(keys, machine.machineVersion(), hasMembers);
+    LocalCluster<R> cluster = new LocalCluster<>(keys, machine, hasMembers);
     try {
       // FOUNDING is safe here, because a new key has never signed.
       cluster.stored.forEach(

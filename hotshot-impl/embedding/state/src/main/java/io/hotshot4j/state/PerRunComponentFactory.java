@@ -186,7 +186,7 @@ final class PerRunComponentFactory<R> implements NodeExtension {
       LOG.get()
           .warn(
               "the genesis has state rules version 1, which lacks upgrades and messages from L1. If this"
-                  + " network is new, create its genesis with StateRules.third, or with \"stateRules\": 3");
+                  + " network is new, create its genesis with StateRules.newest");
     }
     if (machine instanceof TypedMachine) {
       Ed25519Only.objection("an Account that is not an Ethereum address", genesis)

@@ -26,7 +26,6 @@ import io.hotshot4j.state.typed.Codec;
 import io.hotshot4j.state.typed.Table;
 import io.hotshot4j.state.typed.TypedMachine;
 import io.hotshot4j.storage.GenesisFile;
-import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import io.hotshot4j.transport.Transport;
 import java.net.URI;
 import java.nio.file.Path;
@@ -130,17 +129,6 @@ public final class StateBuilder<R> {
   /** Sets the network. If the home has stored a genesis, this is optional and must be the same. */
   public StateBuilder<R> genesis(Genesis network) {
     node.genesis(network);
-    return this;
-  }
-
-  /**
-   * Like {@link Node.Builder#recommended}, and also selects {@linkplain StateRules#third state
-   * rules version 3}. The genesis keeps its machine version, which is 1 if it names none.
-   */
-  public StateBuilder<R> recommended(Genesis network) {
-    var named = GenesisRulesAndMachineVersion.of(network);
-    node.recommended(
-        named.rules() < 3 ? StateRules.third(network, named.machineVersion()) : network);
     return this;
   }
 

@@ -12,6 +12,7 @@ import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.node.members.Seat;
+import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.testkit.FreePorts;
@@ -41,7 +42,8 @@ class ApprovedMembersTest {
   ApprovedMembersTest(@TempDir Path directory) {
     founder = NodeHome.of(directory.resolve("founder"));
     newcomer = NodeHome.of(directory.resolve("newcomer"));
-    genesis = Genesis.of(Committee.ofEqualStake(List.of(founder.publicKey())));
+    genesis =
+        Driver.withNewestRules(Genesis.of(Committee.ofEqualStake(List.of(founder.publicKey()))));
   }
 
   private ReplicatedState<Long> start(NodeHome home, int port, Members members) {

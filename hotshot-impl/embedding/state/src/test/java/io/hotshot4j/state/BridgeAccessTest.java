@@ -51,7 +51,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BridgeAccessTest {
   private static final KeyPair KEY = Ed25519.insecureKeyPair(0);
   private static final Genesis GENESIS =
-      StateRules.second(Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(List.of(KEY)))));
+      Driver.withNewestRules(Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(List.of(KEY)))));
 
   private final SimulatedL1Inbox inbox =
       new SimulatedL1Inbox(GENESIS, List.of(Ed25519.signer(KEY)));

@@ -16,6 +16,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
@@ -61,7 +62,7 @@ class BugRecipesTest {
   }
 
   private Genesis genesis(String... homes) {
-    return StateRules.third(Genesis.of(Committee.ofEqualStake(keys(homes))), 1);
+    return Driver.withNewestRules(Genesis.of(Committee.ofEqualStake(keys(homes))));
   }
 
   private ReplicatedState<Long> start(
@@ -170,7 +171,7 @@ class BugRecipesTest {
     List<PublicKey> newKeys = keys("new");
     // snippet:genesis
     Genesis larger = Genesis.of(Committee.ofEqualStake(newKeys)).withMaxBlockBytes(8 << 20);
-    Genesis genesis = StateRules.third(larger.withRecommendedVersion(), machine.machineVersion());
+    Genesis genesis = StateRules.newest(larger, machine);
     // end:genesis
     var node = start(machine, Backend.memory(), genesis, "new", StartMode.FOUNDING);
     assertEquals(count + 1, node.execute(CALL).join().result());

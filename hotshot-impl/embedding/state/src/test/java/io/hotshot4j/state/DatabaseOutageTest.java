@@ -17,6 +17,7 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.query.PostgresServer;
+import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.request.Applied;
@@ -60,7 +61,9 @@ class DatabaseOutageTest {
   private StateBuilder<Long> builder(StateBackend backend) {
     return ReplicatedState.builder(COUNTER, backend)
         .home(home)
-        .genesis(Genesis.of(Committee.ofEqualStake(List.of(Home.of(home).publicKey()))))
+        .genesis(
+            Driver.withNewestRules(
+                Genesis.of(Committee.ofEqualStake(List.of(Home.of(home).publicKey())))))
         .cacheBytes(0)
         .transport(node -> MemoryNetwork.create().endpoint(node.id()))
         .with(

@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
@@ -49,7 +50,7 @@ class DefaultRetentionTest implements StateMachine<Long> {
     var member = Home.of(directory.resolve("member")).publicKey();
     return ReplicatedState.builder(this, Backend.memory())
         .home(directory.resolve(name))
-        .genesis(Genesis.of(Committee.ofEqualStake(List.of(member))))
+        .genesis(Driver.withNewestRules(Genesis.of(Committee.ofEqualStake(List.of(member)))))
         .transport(node -> network.endpoint(node.id()));
   }
 

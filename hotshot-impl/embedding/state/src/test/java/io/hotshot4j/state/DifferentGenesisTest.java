@@ -4,6 +4,7 @@ import static io.hotshot4j.state.internal.app.Driver.mentions;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.state.internal.app.Driver;
@@ -29,6 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 @Timeout(value = 90, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DifferentGenesisTest {
+  private static final Genesis GENESIS = Driver.withNewestRules(Driver.GENESIS);
+
   private final MemoryNetwork network = MemoryNetwork.create();
   private final List<ReplicatedState<Long>> nodes = new ArrayList<>();
 
@@ -55,7 +58,7 @@ class DifferentGenesisTest {
     for (int i = 0; i < 4; i++) {
       nodes.add(
           ReplicatedState.builder(new Bank(i < different ? 1 : 2), Backend.memory())
-              .genesis(Driver.GENESIS)
+              .genesis(GENESIS)
               .crypto(Ed25519.suite(Ed25519.insecureKeyPair(i)))
               .storage(MemoryStorage.create())
               .transport(node -> network.endpoint(node.id()))

@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.transport.memory.MemoryNetwork;
@@ -38,7 +39,9 @@ class ImportedHomeTest {
     Path source = directory.resolve("source");
     Path target = directory.resolve("target");
     Path file = directory.resolve("chain");
-    Genesis genesis = Genesis.of(Committee.ofEqualStake(List.of(NodeHome.of(source).publicKey())));
+    Genesis genesis =
+        Driver.withNewestRules(
+            Genesis.of(Committee.ofEqualStake(List.of(NodeHome.of(source).publicKey()))));
     try (ReplicatedState<Long> node = start(source, genesis)) {
       node.execute(Transaction.ofUtf8("+1")).join();
     }

@@ -13,6 +13,7 @@ import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.light.CertifiedStateProof;
 import io.hotshot4j.light.FinalityVerifier;
 import io.hotshot4j.node.members.Members;
+import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.internal.app.Script;
 import io.hotshot4j.state.internal.app.SimulatedL1Inbox;
 import io.hotshot4j.state.machine.StateView;
@@ -37,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class L1BackendsTest {
   private static final KeyPair KEY = Ed25519.insecureKeyPair(0);
   private static final Genesis GENESIS =
-      StateRules.second(Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(List.of(KEY)))));
+      Driver.withNewestRules(Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(List.of(KEY)))));
 
   private final SimulatedL1Inbox inbox =
       new SimulatedL1Inbox(GENESIS, List.of(Ed25519.signer(KEY)));

@@ -16,6 +16,7 @@ import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.request.Request;
@@ -71,9 +72,10 @@ class ParallelLoadTest {
   @Test
   void theyAgreeVerifyEachCallOnceAndLeaveNoThread() throws Exception {
     Genesis genesis =
-        Genesis.of(
-            Committee.ofEqualStake(
-                IntStream.range(0, 3).mapToObj(i -> signer(i).publicKey()).toList()));
+        Driver.withNewestRules(
+            Genesis.of(
+                Committee.ofEqualStake(
+                    IntStream.range(0, 3).mapToObj(i -> signer(i).publicKey()).toList())));
     StateMachine<Long> machine =
         (state, call, block) -> {
           threads.add(Thread.currentThread());

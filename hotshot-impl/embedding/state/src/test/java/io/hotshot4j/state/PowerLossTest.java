@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
+import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.internal.app.StateApplication;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
@@ -57,7 +58,9 @@ class PowerLossTest {
     StateBuilder<Long> builder =
         ReplicatedState.builder(COUNTER, backend(kind))
             .home(home)
-            .genesis(Genesis.of(Committee.ofEqualStake(List.of(home.publicKey()))))
+            .genesis(
+                Driver.withNewestRules(
+                    Genesis.of(Committee.ofEqualStake(List.of(home.publicKey())))))
             .options(it -> it.withSnapshotEvery(snapshotEvery).withRetainedBlocks(0))
             .transport(node -> MemoryNetwork.create().endpoint(node.id()))
             .with(

@@ -41,7 +41,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ProofsTest {
   private static final Genesis GENESIS =
-      Genesis.of(Committee.ofEqualStake(List.of(Driver.signer(0).publicKey())));
+      Driver.withNewestRules(
+          Genesis.of(Committee.ofEqualStake(List.of(Driver.signer(0).publicKey()))));
 
   private final MemoryNetwork network = MemoryNetwork.create();
 

@@ -12,6 +12,7 @@ import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.node.members.Seat;
+import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.transport.memory.MemoryNetwork;
@@ -37,7 +38,8 @@ class PrunedMembersTest {
 
   PrunedMembersTest(@TempDir Path directory) {
     founder = NodeHome.of(directory.resolve("founder"));
-    genesis = Genesis.of(Committee.ofEqualStake(List.of(founder.publicKey())));
+    genesis =
+        Driver.withNewestRules(Genesis.of(Committee.ofEqualStake(List.of(founder.publicKey()))));
   }
 
   private ReplicatedState<Long> start(String database, Members members) {

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.state.internal.app.Driver;
@@ -37,13 +38,15 @@ import org.junit.jupiter.api.Timeout;
 /** Real nodes with real threads. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ReplicatedStateTest {
+  private static final Genesis GENESIS = Driver.withNewestRules(Driver.GENESIS);
+
   private final MemoryNetwork network = MemoryNetwork.create();
   private final List<ReplicatedState<String>> nodes = new ArrayList<>();
   private final UnaryOperator<NodeOptions> noSnapshots = any -> NodeOptions.defaults();
 
   private StateBuilder<String> builder(int index, Script machine) {
     return ReplicatedState.builder(machine, Backend.memory())
-        .genesis(Driver.GENESIS)
+        .genesis(GENESIS)
         .crypto(Ed25519.suite(Ed25519.insecureKeyPair(index)))
         .storage(MemoryStorage.create())
         .transport(node -> network.endpoint(node.id()));
@@ -108,7 +111,7 @@ class ReplicatedStateTest {
     start(node -> 0, options -> options.withSnapshotEvery(4));
     Instant expiry = nodes.get(0).prepare(Transaction.ofUtf8("")).expiry();
     Request request =
-        Request.sign(Driver.GENESIS, Driver.signer(9), 1, expiry, Transaction.ofUtf8("add a 1"));
+        Request.sign(GENESIS, Driver.signer(9), 1, expiry, Transaction.ofUtf8("add a 1"));
     BlockHeight height = nodes.get(0).execute(request).join().height();
     IntStream.range(0, 20).forEach(i -> execute(i % 4, "add b 1"));
 
@@ -142,8 +145,7 @@ class ReplicatedStateTest {
         nodes
             .get(0)
             .execute(
-                Request.sign(
-                    Driver.GENESIS, Driver.signer(9), 1, expiry, Transaction.ofUtf8("local")));
+                Request.sign(GENESIS, Driver.signer(9), 1, expiry, Transaction.ofUtf8("local")));
     mentions(
         assertThrows(CompletionException.class, poison::join),
         "has not run",

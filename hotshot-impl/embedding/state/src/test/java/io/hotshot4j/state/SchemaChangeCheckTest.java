@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.Store;
@@ -73,7 +74,7 @@ class SchemaChangeCheckTest {
             List.of(NodeHome.of(home).key().publicKey(), Ed25519.insecureKeyPair(1).publicKey()));
     ReplicatedState.builder(new Machine<>(calls, version), Backend.memory())
         .home(home)
-        .genesis(StateRules.third(Genesis.of(members), 1))
+        .genesis(Driver.withNewestRules(Genesis.of(members)))
         .tables(List.of(Table.of(table, String.class, row)))
         .options(it -> it.withStartMode(StartMode.FOUNDING))
         .transport(self -> MemoryNetwork.create().endpoint(self.id()))

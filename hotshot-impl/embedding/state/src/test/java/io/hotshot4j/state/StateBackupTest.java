@@ -15,6 +15,7 @@ import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.chain.ChainReport;
 import io.hotshot4j.node.chain.ChainTools;
 import io.hotshot4j.node.chain.Restored;
+import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.transport.memory.MemoryNetwork;
@@ -57,7 +58,7 @@ class StateBackupTest {
     newHome = temporary.resolve("new");
     file = temporary.resolve("backup");
     NodeHome own = NodeHome.of(home);
-    own.store(Genesis.of(Committee.ofEqualStake(List.of(own.publicKey()))));
+    own.store(Driver.withNewestRules(Genesis.of(Committee.ofEqualStake(List.of(own.publicKey())))));
   }
 
   private static StateBuilder<Long> builder(Path at) {

@@ -25,8 +25,10 @@ import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.runtime.NodeBuilder;
+import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.storage.MemoryStorage;
+import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.io.ByteArrayOutputStream;
@@ -66,7 +68,7 @@ class StateBuilderTest {
   }
 
   private static Genesis genesisOf(PublicKey member) {
-    return Genesis.of(Committee.ofEqualStake(List.of(member)));
+    return Driver.withNewestRules(Genesis.of(Committee.ofEqualStake(List.of(member))));
   }
 
   private <T> T spy(Class<T> type, T target) {
@@ -296,7 +298,7 @@ class StateBuilderTest {
     var log = new ByteArrayOutputStream();
     System.setErr(new PrintStream(log, true, UTF_8));
     try {
-      builder().genesis(genesis).start().close();
+      builder().genesis(GenesisRulesAndMachineVersion.FIRST.applyTo(genesis)).start().close();
       builder().start().close();
     } finally {
       System.setErr(original);
@@ -304,6 +306,9 @@ class StateBuilderTest {
 
     assertEquals(
         1,
-        log.toString(UTF_8).lines().filter(line -> line.contains("with StateRules.third")).count());
+        log.toString(UTF_8)
+            .lines()
+            .filter(line -> line.contains("with StateRules.newest"))
+            .count());
   }
 }

@@ -17,6 +17,7 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.chain.ChainReport;
 import io.hotshot4j.node.members.Members;
+import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.transport.memory.MemoryNetwork;
@@ -69,7 +70,7 @@ class StateReplayTest {
 
   private static void createHomes(List<Path> homes) {
     var keys = homes.stream().map(it -> NodeHome.of(it).publicKey()).toList();
-    Genesis genesis = StateRules.third(Genesis.of(Committee.ofEqualStake(keys)), 1);
+    Genesis genesis = Driver.withNewestRules(Genesis.of(Committee.ofEqualStake(keys)));
     homes.forEach(it -> NodeHome.of(it).store(genesis));
   }
 

@@ -18,6 +18,7 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.node.Disk;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
+import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Event;
 import io.hotshot4j.state.machine.Outcome;
@@ -84,7 +85,8 @@ class SubscriptionTest {
     Home home = Home.of(directory.resolve("home"));
     return ReplicatedState.builder(new Counter(), backend)
         .home(home)
-        .genesis(Genesis.of(Committee.ofEqualStake(List.of(home.publicKey()))))
+        .genesis(
+            Driver.withNewestRules(Genesis.of(Committee.ofEqualStake(List.of(home.publicKey())))))
         .transport(node -> MemoryNetwork.create().endpoint(node.id()));
   }
 

@@ -109,7 +109,7 @@ class UpgradeTest {
   @Test
   @Tag("slow")
   void consentToTheThirdRulesKeepsAnApprovalOfTheMachine() {
-    startAll(StateRules.second(Driver.GENESIS), 2, 2, 2, 1);
+    startAll(new GenesisRulesAndMachineVersion(2, 1).applyTo(Driver.GENESIS), 2, 2, 2, 1);
     assertThrows(IllegalArgumentException.class, () -> nodes.get(0).approveRules(4));
     Driver.mentions(
         assertThrows(IllegalStateException.class, () -> nodes.get(0).failL1Message(0)),
@@ -142,12 +142,12 @@ class UpgradeTest {
             .applyTo(Driver.GENESIS);
     Driver.mentions(
         assertThrows(HotShotException.class, () -> found.apply(unnamed)), "cannot begin");
-    found.apply(StateRules.third(unnamed, 1)).close();
+    found.apply(GenesisRulesAndMachineVersion.newest(1).applyTo(unnamed)).close();
   }
 
   @Test
   void approvedSwitchStopsTheMemberWithTheOldVersion() {
-    Genesis genesis = StateRules.second(Driver.GENESIS);
+    Genesis genesis = new GenesisRulesAndMachineVersion(2, 1).applyTo(Driver.GENESIS);
     startAll(genesis, 2, 2, 2, 1);
     assertEquals(1, versionOfACall());
 

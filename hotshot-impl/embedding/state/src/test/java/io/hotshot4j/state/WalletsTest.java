@@ -15,6 +15,7 @@ import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.request.Request;
@@ -37,7 +38,9 @@ class WalletsTest {
   private static final Signer WALLET = signer(9);
 
   private final Genesis genesis =
-      Genesis.of(Committee.ofEqualStake(List.of(signer(0).publicKey(), signer(1).publicKey())));
+      Driver.withNewestRules(
+          Genesis.of(
+              Committee.ofEqualStake(List.of(signer(0).publicKey(), signer(1).publicKey()))));
   private final MemoryNetwork network = MemoryNetwork.create();
   private final List<ReplicatedState<Long>> nodes = new ArrayList<>();
 

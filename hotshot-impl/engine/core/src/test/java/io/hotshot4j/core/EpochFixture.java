@@ -51,7 +51,8 @@ import java.util.stream.IntStream;
 /** The committee of any epoch with all its keys. Its members are named by letters. */
 final class EpochFixture {
   /** The first epoch of the members a, b, c and d. */
-  static final EpochFixture FIRST = new EpochFixture(Membership.of(Genesis.of(committee("abcd"))));
+  static final EpochFixture FIRST =
+      new EpochFixture(Membership.of(Genesis.of(committee("abcd")).withProtocolVersion(1)));
 
   /** The same members in a network that starts with protocol version 2. */
   static final EpochFixture VERSION_2 = of(Genesis.of(committee("abcd")).withProtocolVersion(2));

@@ -57,7 +57,8 @@ public final class Fixture {
   /** Members with these stakes, who keep payloads in this way. */
   public Fixture(Availability availability, long... stakes) {
     List<PublicKey> keys = keys("member-", stakes.length);
-    genesis = Genesis.of(committee(keys, stakes)).withAvailability(availability);
+    genesis =
+        Genesis.of(committee(keys, stakes)).withProtocolVersion(1).withAvailability(availability);
   }
 
   /** Keys that are named by a prefix and a letter. */

@@ -41,7 +41,13 @@ class CertifiedStateProofTest {
   private final EpochEnd first = end(ending(old, 1, 1), 0);
   private final Block middle = child(first.block(), 2, HEADER);
   private final EpochEnd second =
-      end(child(middle, 2, HEADER.ending(NextEpoch.of(1, SampleEpochs.committee(2)))), 1);
+      end(
+          child(
+              middle,
+              2,
+              HEADER.ending(
+                  NextEpoch.of(SampleEpochs.GENESIS.protocolVersion(), SampleEpochs.committee(2)))),
+          1);
   private final Block recent = child(second.block(), 3, HEADER);
   private final List<EpochEnd> ends = List.of(first, second);
 

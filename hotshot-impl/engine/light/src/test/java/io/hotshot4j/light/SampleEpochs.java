@@ -37,7 +37,8 @@ final class SampleEpochs {
   }
 
   static Block ending(Block parent, long epoch, int nextKey) {
-    return child(parent, epoch, PLAIN.ending(NextEpoch.of(1, committee(nextKey))));
+    return child(
+        parent, epoch, PLAIN.ending(NextEpoch.of(GENESIS.protocolVersion(), committee(nextKey))));
   }
 
   static EpochEnd end(Block block, int key) {

@@ -77,7 +77,7 @@ public final class NodeBuilder {
   private boolean forceRejoin;
   private Optional<JointRecoveryConsent> recovery = Optional.empty();
   private Optional<DurableState> intactStorage = Optional.empty();
-  private int protocolVersion = SigningDomain.PROTOCOL_VERSION;
+  private int protocolVersion = SigningDomain.FIRST_VERSION;
   private Duration changePatience = DEFAULT_CHANGE_PATIENCE;
   private Optional<EpochSettings.Checkpoint> checkpoint = Optional.empty();
   private Supplier<Optional<String>> reasonToStay = Optional::empty;
@@ -210,10 +210,10 @@ public final class NodeBuilder {
   }
 
   /**
-   * Sets whether this member casts commit votes in epochs of protocol version 2 (default false).
-   * Once a quorum does, a block is final three message delays after its proposal instead of four.
-   * Each costs a signature and a sync. A member casts none above its {@link #voteBroadcastLimit},
-   * or if it has a third of the stake or more. Members may use different values.
+   * Sets whether this member casts commit votes from protocol version 2 on (default true). Once a
+   * quorum does, a block is final three message delays after its proposal instead of four. Each
+   * costs a signature and a sync. A member casts none above its {@link #voteBroadcastLimit}, or if
+   * it has a third of the stake or more. Members may use different values.
    */
   public NodeBuilder commitVotes(boolean enabled) {
     commitVotes = enabled;

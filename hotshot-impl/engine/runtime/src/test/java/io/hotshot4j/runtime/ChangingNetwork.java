@@ -54,7 +54,7 @@ final class ChangingNetwork implements AutoCloseable {
 
   final List<KeyPair> keys =
       IntStream.range(0, INVALID).mapToObj(Ed25519::insecureKeyPair).toList();
-  final Genesis genesis;
+  Genesis genesis;
   final Map<Integer, Roster> rosters = new TreeMap<>();
   final Map<Integer, ConsensusStorage> storages = new TreeMap<>();
   final Map<Integer, HotShotNode> nodes = new TreeMap<>();

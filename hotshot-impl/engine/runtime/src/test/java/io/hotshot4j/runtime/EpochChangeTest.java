@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime;
 
+import static io.hotshot4j.api.types.SigningDomain.NEWEST_VERSION;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -160,7 +161,7 @@ class EpochChangeTest {
   @Tag("slow")
   void aLateMemberRejoinsOnceThePatienceHasRunOut() {
     try (var network = new ChangingNetwork(Availability.ALL)) {
-      network.settings = new EpochSettings(1, 1, Duration.ZERO, Optional.empty());
+      network.settings = new EpochSettings(NEWEST_VERSION, 1, Duration.ZERO, Optional.empty());
       network.start(0, 1, 2, 3);
       network.changeTo(0, 1, 2, 4);
       network.start(4);
@@ -175,6 +176,7 @@ class EpochChangeTest {
   @Test
   void theVersionRisesWhenAllAllowItAndAnOlderReleaseWaits() {
     try (var network = new ChangingNetwork(Availability.ALL)) {
+      network.genesis = network.genesis.withProtocolVersion(1);
       network.settings = new EpochSettings(1, 1, CHANGE_TIMEOUT, Optional.empty());
       network.start(0, 4);
       network.settings = new EpochSettings(3, 3, CHANGE_TIMEOUT, Optional.empty());
@@ -258,13 +260,19 @@ class EpochChangeTest {
       Block root = network.node(0).epochs().latest().root();
       network.settings =
           new EpochSettings(
-              1, 1, CHANGE_TIMEOUT, Optional.of(new Checkpoint(root.height(), root.commitment())));
+              NEWEST_VERSION,
+              1,
+              CHANGE_TIMEOUT,
+              Optional.of(new Checkpoint(root.height(), root.commitment())));
       network.start(4);
       network.awaitProgress();
 
       network.settings =
           new EpochSettings(
-              1, 1, CHANGE_TIMEOUT, Optional.of(new Checkpoint(root.height(), Hash.ZERO)));
+              NEWEST_VERSION,
+              1,
+              CHANGE_TIMEOUT,
+              Optional.of(new Checkpoint(root.height(), Hash.ZERO)));
       network.stop(4);
       var refusal = assertThrows(RuntimeException.class, () -> network.start(4));
       assertTrue(
@@ -282,7 +290,7 @@ class EpochChangeTest {
       network.wipe(3);
       network.settings =
           new EpochSettings(
-              1,
+              NEWEST_VERSION,
               1,
               CHANGE_TIMEOUT,
               Optional.of(new Checkpoint(new BlockHeight(1 << 30), Hash.ZERO)));
@@ -294,7 +302,7 @@ class EpochChangeTest {
       network.wipe(3);
       network.settings =
           new EpochSettings(
-              1,
+              NEWEST_VERSION,
               1,
               CHANGE_TIMEOUT,
               Optional.of(new Checkpoint(decided.height(), decided.commitment())));

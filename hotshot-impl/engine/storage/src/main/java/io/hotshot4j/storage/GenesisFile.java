@@ -46,12 +46,14 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * Only the members' keys are required. The default stake is 1, and the other defaults are those of
- * {@link Genesis#of}. If {@code hash} is present, it must be the hash of the genesis. Unknown and
- * duplicate fields are errors. {@code stateRules} and {@code machineVersion} are for state
- * machines, and are 1 by default; with {@code stateRules} 3 or higher, an absent {@code
- * machineVersion} is recorded as unspecified. An EVM chain with {@code stateRules} 2 allows fee
- * addresses.
+ * Only the members' keys are required. An absent field has the same meaning in every release, so
+ * that a stored file keeps its hash. The stake, {@code protocolVersion} and {@code stateRules} are
+ * then 1, the limits are those above, and the other fields are zero or empty. If {@code hash} is
+ * present, it must be the hash of the genesis. Unknown and duplicate fields are errors.
+ *
+ * <p>{@code stateRules} and {@code machineVersion} are for state machines. An absent {@code
+ * machineVersion} is 1, and from {@code stateRules} 3 on is recorded as unspecified. An EVM chain
+ * with {@code stateRules} 2 allows fee addresses.
  *
  * <p>To read a file whose members have {@code ethereum} fields, call {@code read(path, new
  * EthereumFields())}, as the builder of a node does.
@@ -138,7 +140,10 @@ public final class GenesisFile {
     }
   }
 
-  /** Returns the content of a genesis file, including the hash. */
+  /**
+   * Returns the content of a genesis file, with the hash and every field that has a value: {@code
+   * daCommittee} has none in a network without one.
+   */
   public static String format(Genesis genesis) {
     StringJoiner members = new StringJoiner(", ", "[ ", " ]");
     for (Member member : genesis.committee().members()) {
@@ -148,9 +153,7 @@ public final class GenesisFile {
     }
     StringJoiner fields = new StringJoiner(",\n  ", "{\n  ", "\n}\n");
     fields.add("\"chainId\" : " + genesis.chainId());
-    if (genesis.protocolVersion() != SigningDomain.PROTOCOL_VERSION) {
-      fields.add("\"protocolVersion\" : " + genesis.protocolVersion());
-    }
+    fields.add("\"protocolVersion\" : " + genesis.protocolVersion());
     fields.add("\"members\" : " + members);
     fields.add("\"maxTransactions\" : " + genesis.maxTransactions());
     fields.add("\"maxBlockBytes\" : " + genesis.maxBlockBytes());
@@ -158,19 +161,18 @@ public final class GenesisFile {
       fields.add("\"daCommittee\" : " + genesis.availability().committeeSize());
     }
     GenesisRulesAndMachineVersion rules = GenesisRulesAndMachineVersion.of(genesis);
-    boolean hasRules = rules.isSupported() && rules.rules() > 1;
-    Bytes application =
-        hasRules ? GenesisRulesAndMachineVersion.otherData(genesis) : genesis.application();
-    fields.add("\"application\" : \"" + application.toHex() + '"');
+    // Versions that the fields cannot express, such as a later release's, stay in the application
+    // data.
+    Genesis plain = genesis.withApplication(GenesisRulesAndMachineVersion.otherData(genesis));
+    boolean hasRules = rules.isSupported() && rules.applyTo(plain).equals(genesis);
+    fields.add("\"application\" : \"" + (hasRules ? plain : genesis).application().toHex() + '"');
     if (hasRules) {
       fields.add("\"stateRules\" : " + rules.rules());
-      if (rules.machineVersion() > 0) {
+      if (rules.machineVersion() != GenesisRulesAndMachineVersion.UNNAMED) {
         fields.add("\"machineVersion\" : " + rules.machineVersion());
       }
     }
-    if (!genesis.initialState().equals(Hash.ZERO)) {
-      fields.add("\"initialState\" : \"" + genesis.initialState() + '"');
-    }
+    fields.add("\"initialState\" : \"" + genesis.initialState() + '"');
     return fields.add("\"hash\" : \"" + genesis.hash() + '"').toString();
   }
 
@@ -192,12 +194,12 @@ public final class GenesisFile {
     for (Object member : root.list("members")) {
       entries.add(entry(member, "member " + entries.size(), extension));
     }
-    Genesis plain = withSettings(Genesis.of(committee(entries)), root);
+    Genesis plain = standardFields(committee(entries), root);
     Genesis genesis =
         plain.withApplication(
             extension.application(plain, entries.stream().map(Entry::additions).toList()));
     if (root.has("stateRules") || root.has("machineVersion")) {
-      int rules = (int) root.number("stateRules", 1, 1, GenesisRulesAndMachineVersion.LATEST);
+      int rules = (int) root.number("stateRules", 1, 1, GenesisRulesAndMachineVersion.NEWEST);
       int version = (int) root.number("machineVersion", rules < 3 ? 1 : 0, 1, Integer.MAX_VALUE);
       genesis = new GenesisRulesAndMachineVersion(rules, version).applyTo(genesis);
     }
@@ -248,22 +250,24 @@ public final class GenesisFile {
     }
   }
 
-  private static Genesis withSettings(Genesis defaults, JsonFileFieldReader root) {
+  /**
+   * Reads the fields that are components of a genesis. The values for absent fields are part of the
+   * format, so they do not follow the defaults of {@link Genesis#of}.
+   */
+  private static Genesis standardFields(Committee committee, JsonFileFieldReader root) {
     int max = Integer.MAX_VALUE;
-    int daCommittee = (int) root.number("daCommittee", 0, 1, defaults.committee().size());
-    return defaults
-        .withChainId(root.number("chainId", 0, 0, Long.MAX_VALUE))
-        .withProtocolVersion(
-            (int) root.number("protocolVersion", defaults.protocolVersion(), 1, max))
-        .withMaxTransactions(
-            (int) root.number("maxTransactions", defaults.maxTransactions(), 0, max))
-        .withMaxBlockBytes((int) root.number("maxBlockBytes", defaults.maxBlockBytes(), 0, max))
-        .withAvailability(daCommittee == 0 ? Availability.ALL : Availability.committee(daCommittee))
-        .withApplication(hex(root, "application", Bytes::ofHex, "pairs of hex digits"))
-        .withInitialState(
-            root.has("initialState")
-                ? hex(root, "initialState", Hash::parse, "0x and 64 hex digits")
-                : Hash.ZERO);
+    int daCommittee = (int) root.number("daCommittee", 0, 1, committee.size());
+    return new Genesis(
+        root.number("chainId", 0, 0, Long.MAX_VALUE),
+        committee,
+        (int) root.number("maxTransactions", 10_000, 0, max),
+        (int) root.number("maxBlockBytes", 4 << 20, 0, max),
+        daCommittee == 0 ? Availability.ALL : Availability.committee(daCommittee),
+        (int) root.number("protocolVersion", SigningDomain.FIRST_VERSION, 1, max),
+        hex(root, "application", Bytes::ofHex, "pairs of hex digits"),
+        root.has("initialState")
+            ? hex(root, "initialState", Hash::parse, "0x and 64 hex digits")
+            : Hash.ZERO);
   }
 
   private static <T> T hex(

@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
 import java.io.IOException;
@@ -25,10 +27,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class GenesisFileTest {
   private static final Genesis GENESIS =
       Genesis.of(
-          Committee.of(
-              List.of(
-                  new Member(PublicKey.parse("ab"), 1),
-                  new Member(PublicKey.parse(" 0xCD\n"), 2))));
+              Committee.of(
+                  List.of(
+                      new Member(PublicKey.parse("ab"), 1),
+                      new Member(PublicKey.parse(" 0xCD\n"), 2))))
+          .withProtocolVersion(1);
 
   @TempDir private Path directory;
 
@@ -40,11 +43,12 @@ class GenesisFileTest {
   }
 
   @Test
-  void keepsTheLayoutOfEarlierReleases() {
+  void writesAllFields() {
     assertEquals(
         """
         {
           "chainId" : 0,
+          "protocolVersion" : 1,
           "members" : [ {
             "key" : "ab",
             "stake" : 1
@@ -55,11 +59,38 @@ class GenesisFileTest {
           "maxTransactions" : 10000,
           "maxBlockBytes" : 4194304,
           "application" : "",
+          "stateRules" : 1,
+          "machineVersion" : 1,
+          "initialState" : "%s",
           "hash" : "%s"
         }
         """
-            .formatted(GENESIS.hash()),
+            .formatted(Hash.ZERO, GENESIS.hash()),
         GenesisFile.format(GENESIS));
+  }
+
+  /** The hash is the one that release 8 computes for this file. */
+  @Test
+  void absentFieldsKeepTheirMeaning() {
+    Genesis least =
+        GenesisFile.parse("{\"members\": [{\"key\": \"ab\"}, {\"key\": \"cd\", \"stake\": 2}]}");
+    assertEquals(GENESIS, least);
+    assertEquals(
+        "0x14e5596117d61cf464aa050909c0b869bf56d6388114f4cf1e52aeda3dc6d167",
+        least.hash().toString());
+  }
+
+  /** Application data may end in versions that the fields cannot express, even twice. */
+  @ParameterizedTest
+  @CsvSource({"1, 1", "1, 2", "2, 0", "2, 1", "3, 0", "3, 5", "99, 1"})
+  void anyVersionsInTheApplicationDataAreReadBack(int rules, int machineVersion) {
+    Bytes versions =
+        CanonicalWriter.tagged("hotshot4j/state-rules", 0).i32(rules).i32(machineVersion).toBytes();
+    Bytes twice = new CanonicalWriter(0).raw(versions).raw(versions).toBytes();
+    for (Bytes data : List.of(versions, twice)) {
+      Genesis genesis = GENESIS.withApplication(data);
+      assertEquals(genesis, GenesisFile.parse(GenesisFile.format(genesis)));
+    }
   }
 
   @Test

@@ -49,8 +49,7 @@ final class NodeConnection {
   private static final String BINARY = "application/octet-stream";
 
   /**
-   * The {@code User-Agent} header of requests. Nodes take the JDK's default value for a client of
-   * release 2, which cannot verify later epochs or versions.
+   * The {@code User-Agent} header of requests. Nodes of release 8 refuse the JDK's default value.
    */
   private static final String USER_AGENT = "hotshot-client/3";
 

@@ -39,7 +39,7 @@ class EpochsClientTest {
 
   /** Epochs end at heights 3 and 6. */
   private final TestChain chain =
-      new TestChain().grow(2, MINE).end(4, 1).grow(2, MINE).end(8, 1).grow(2, MINE);
+      new TestChain().grow(2, MINE).end(4).grow(2, MINE).end(8).grow(2, MINE);
 
   private final List<ScriptedNode> nodes = new ArrayList<>();
   private final List<String> told = new CopyOnWriteArrayList<>();
@@ -98,7 +98,7 @@ class EpochsClientTest {
       requireTruth(client, chain, 0);
       assertEquals(Optional.of(checkpoint(chain, 2)), client.checkpoint());
       assertEquals(1, node.askedForEnds.get());
-      chain.end(0, 1);
+      chain.end(0);
       assertEquals(chain.epochs().latest(), client.epochs().latest());
     }
     assertEquals(List.of(), told);
@@ -107,7 +107,7 @@ class EpochsClientTest {
   @Test
   void fetchesMoreEndsThanAPageHas() throws Exception {
     for (int i = 0; i < 70; i++) {
-      chain.end(i % 2, 1);
+      chain.end(i % 2);
     }
     ScriptedNode node = node(chain.grow(1, MINE));
     try (HotShotClient client = client(node)) {
@@ -141,7 +141,7 @@ class EpochsClientTest {
   @Test
   void givesUpOnANodeThatSendsEndsOneByOneAndSlowly() {
     for (int i = 0; i < 10; i++) {
-      chain.end(i % 2, 1);
+      chain.end(i % 2);
     }
     AtomicLong nanos = new AtomicLong();
     ScriptedNode slow = node(chain);
@@ -232,7 +232,7 @@ class EpochsClientTest {
 
   @Test
   void aCheckpointExcludesAnotherChainOfEnds() throws Exception {
-    TestChain forged = new TestChain().grow(1, MINE).end(1, 1).grow(6, MINE);
+    TestChain forged = new TestChain().grow(1, MINE).end(1).grow(6, MINE);
     try (HotShotClient client = client(node(forged))) {
       requireTruth(client, forged, 1); // A newcomer cannot tell.
     }

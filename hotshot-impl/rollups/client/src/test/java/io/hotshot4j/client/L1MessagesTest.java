@@ -75,7 +75,7 @@ class L1MessagesTest {
   void streamsMessagesAcrossEpochsFromAnyCursor() throws InterruptedException {
     deliver(batch(0, 2));
     chain.add(batch(0, 2).position().headerPrefix(), TestChain.transaction(7, "ordinary"));
-    chain.add().end(4, 1);
+    chain.add().end(4);
     deliver(batch(2, 0));
     deliver(batch(2, 1));
 

@@ -18,6 +18,7 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.SignerSet;
+import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
@@ -110,6 +111,10 @@ final class TestChain {
   }
 
   /** Ends the epoch. The next one has the four members from key {@code first} (at most 8) on. */
+  synchronized TestChain end(int first) {
+    return end(first, SigningDomain.NEWEST_VERSION);
+  }
+
   synchronized TestChain end(int first, int version) {
     return end(first, version, Bytes.EMPTY);
   }

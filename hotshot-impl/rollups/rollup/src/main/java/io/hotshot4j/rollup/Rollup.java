@@ -34,7 +34,6 @@ import io.hotshot4j.state.StateBuilder;
 import io.hotshot4j.state.StateRules;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.request.RequestException;
-import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.net.URI;
@@ -93,26 +92,16 @@ public final class Rollup<R> implements AutoCloseable {
   }
 
   /**
-   * Returns the genesis of a new network, with the members' Ethereum addresses, {@linkplain
-   * StateRules state rules version 3}, the machine's version and a random chain id. Create it once,
-   * and give it to all nodes. Never use a genesis for a second chain.
+   * Returns the genesis of a new network, with the members' Ethereum addresses, the {@linkplain
+   * StateRules#newest newest state rules}, the machine's version and a random chain id. Create it
+   * once, and give it to all nodes. Never use a genesis for a second chain.
    *
    * @throws IllegalArgumentException unless every member has an address with a valid proof
    */
   public static Genesis genesis(List<Seat> members, StateMachine<?> machine) {
-    return StateRules.third(genesis(members), machine.machineVersion());
-  }
-
-  /**
-   * Like {@link #genesis(List, StateMachine)}, for version 1 of a state machine. A node with a
-   * later version can join the chain, but refuses to begin it, because it would migrate its initial
-   * state.
-   */
-  public static Genesis genesis(List<Seat> members) {
     requireAddresses(new Roster(members));
     long chainId = new SecureRandom().nextLong(1, 1L << 53); // JSON parsers keep 53 bits.
-    return new GenesisRulesAndMachineVersion(3, GenesisRulesAndMachineVersion.UNNAMED)
-        .applyTo(Settlement.genesis(members).withChainId(chainId));
+    return StateRules.newest(Settlement.genesis(members).withChainId(chainId), machine);
   }
 
   private static void requireAddresses(Roster roster) {

@@ -28,6 +28,7 @@ import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
 import io.hotshot4j.settlement.internal.l1.BridgeKind;
 import io.hotshot4j.state.StateBuilder;
+import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.request.RequestException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -219,7 +220,9 @@ class ActivationTest {
   void everyMemberNeedsAnAddress() throws Exception {
     Seat without = Seat.of(new Member(Ed25519.insecureKeyPair(1).publicKey(), 1));
     assertFails(
-        IllegalArgumentException.class, "Seat.of(KeyPair)", () -> Rollup.genesis(List.of(without)));
+        IllegalArgumentException.class,
+        "Seat.of(KeyPair)",
+        () -> Rollup.genesis(List.of(without), (state, call, block) -> Outcome.done(0)));
     try (FakeBridge bridge = new FakeBridge(FakeBridge.genuine(genesis));
         Rollup<Long> rollup = OneMember.rollup(home, genesis, bridge).start()) {
       assertFails(

@@ -5,7 +5,6 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.state.Backend;
 import io.hotshot4j.state.ReplicatedState;
-import io.hotshot4j.state.StateRules;
 import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
@@ -33,7 +32,7 @@ class FailedMigrationTest {
   @Test
   @Tag("slow")
   void isTheFirstProblem(@TempDir Path home) throws Exception {
-    Genesis genesis = StateRules.third(OneMember.genesis(home), 1);
+    Genesis genesis = OneMember.genesis(home);
     var node =
         ReplicatedState.builder(new Faulty(2), Backend.memory())
             .home(home)

@@ -39,7 +39,7 @@ final class OneMember {
   }
 
   static Genesis genesis(Path home) {
-    return Rollup.genesis(List.of(Seat.of(NodeHome.of(home).key())));
+    return Rollup.genesis(List.of(Seat.of(NodeHome.of(home).key())), new Machine());
   }
 
   static StateBuilder<Long> node(Path home, Genesis genesis) {

@@ -30,6 +30,7 @@ import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.light.CertifiedStateProof;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.node.members.Seat;
+import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.request.Request;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.state.request.RequestException.Reason;
@@ -355,7 +356,9 @@ class RollupClientTest {
 
   @Test
   void nothingIsDepositedUnlessTheBridgeIsTheNetworksOwn() throws Exception {
-    Genesis other = Rollup.genesis(List.of(Seat.of(Ed25519.insecureKeyPair(1))));
+    Genesis other =
+        Rollup.genesis(
+            List.of(Seat.of(Ed25519.insecureKeyPair(1))), (state, call, block) -> Outcome.done(0));
     try (var l1 = new FakeBridge(FakeBridge.genuine(other))) {
       RollupClient client = client(it -> it.bridge(l1.address.toString(), List.of(l1.url())));
       answer(info(l1.address, 3), served(proof(FIRST, STATE, "\0")));

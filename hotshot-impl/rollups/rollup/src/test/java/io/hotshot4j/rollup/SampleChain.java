@@ -24,9 +24,9 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.light.CertifiedStateProof;
 import io.hotshot4j.light.StateProof;
-import io.hotshot4j.state.StateRules;
 import io.hotshot4j.state.internal.exec.StateKeyProofFactory;
 import io.hotshot4j.state.internal.trie.Trie;
+import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -41,7 +41,9 @@ import java.util.stream.IntStream;
  */
 final class SampleChain {
   static final long MILLIS = 1_800_000_000_000L;
-  static final Genesis GENESIS = StateRules.third(Genesis.of(committee(1, 10)).withChainId(7), 1);
+  static final Genesis GENESIS =
+      GenesisRulesAndMachineVersion.newest(1)
+          .applyTo(Genesis.of(committee(1, 10)).withProtocolVersion(1).withChainId(7));
 
   /** Member i has stake i + 1, so these have 37 of 55, which is just enough. */
   static final SignerSet QUORUM = SignerSet.of(2, 6, 7, 8, 9);

@@ -30,10 +30,11 @@ final class CounterReplica implements LocalCluster.Replica {
     transport = parts.transport();
     node =
         ReplicatedState.builder(COUNTER, Backend.memory())
-            .genesis(StateRules.second(parts.genesis()))
+            .genesis(StateRules.newest(parts.genesis(), COUNTER))
             .crypto(parts.crypto())
             .storage(ReplicaUnderTest.storage(parts.directory()))
             .transport(local -> transport)
+            .engine(engine -> engine.commitVotes(parts.settings().commitVotes()))
             // The blocks that are retained by default would not fit in the heap.
             .options(
                 defaults -> parts.directory().isPresent() ? defaults : ReplicaUnderTest.OPTIONS)

@@ -49,9 +49,6 @@ final class Drift extends Series {
       description = "Storage modes to measure: memory, durable.")
   List<StorageKind> storages = List.of(StorageKind.values());
 
-  @Option(names = "--fast-finality", description = "Run only NEW in version 2 with commit votes.")
-  boolean fastFinality;
-
   String maven = "mvn";
 
   private final Samples samples = new Samples();
@@ -135,12 +132,11 @@ final class Drift extends Series {
 
   private void measure(Side side, StorageKind storage, int round) throws InterruptedException {
     String name = side.name() + ", " + storage;
-    String votes = fastFinality && side.name().equals("new") ? " --commit-votes" : "";
     attempt(
         name,
         round,
         () -> {
-          Figures figures = saturate(side.run(), "--processes --storage " + storage + votes);
+          Figures figures = saturate(side.run(), "--processes --storage " + storage);
           samples.add(round, name, figures.number("txPerSecond"));
           samples.add(round, name + ", CPU", figures.number("cpuSecondsPer10k"));
         });

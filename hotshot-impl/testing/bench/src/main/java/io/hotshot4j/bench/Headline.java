@@ -223,7 +223,7 @@ final class Headline extends Series {
   private long guessSeconds(Start start) {
     return switch (start) {
       case etcd -> 10L * seconds + 8;
-      case defaults, fastFinality -> quiet / 2 + 3L * httpWarmup + 12L * seconds + 20;
+      case defaults, noCommitVotes -> quiet / 2 + 3L * httpWarmup + 12L * seconds + 20;
       case embedded -> quiet / 2 + 8L * seconds + 100;
       case state -> stateWarmup + 10L * seconds + 30;
       default -> warmup + (long) windows * seconds + 9;
@@ -243,7 +243,7 @@ final class Headline extends Series {
             BYTES, HttpParts.WINDOW, new Recorder((name, value) -> save(start.key(name), value)));
     switch (start) {
       case etcd -> etcd(http);
-      case defaults, fastFinality -> sequencers(start, http);
+      case defaults, noCommitVotes -> sequencers(start, http);
       case state ->
           rollup(keptHomes == null ? workspace.directory(0) : keptHomes.toAbsolutePath(), http);
       case embedded -> lightLoads(http).engine(List.of(), List.of(), LatencyRun.MORE);
@@ -303,7 +303,7 @@ final class Headline extends Series {
   private void sequencers(Start start, HttpParts http) throws IOException, InterruptedException {
     LatencyRun light = lightLoads(http);
     try (var network =
-        new Sequencers(root.resolve("examples/bin"), null, start == Start.fastFinality)) {
+        new Sequencers(root.resolve("examples/bin"), null, start == Start.defaults)) {
       save(start.key(HeadlineReport.PROGRAM), Environment.jvm(network.jvm()));
       light.sequencers(network, httpWarmup);
       throughput("batches", http.batches(network), http.figures());

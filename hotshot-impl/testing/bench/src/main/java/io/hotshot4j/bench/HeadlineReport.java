@@ -7,11 +7,11 @@ import static io.hotshot4j.bench.Start.defaults;
 import static io.hotshot4j.bench.Start.durable;
 import static io.hotshot4j.bench.Start.embedded;
 import static io.hotshot4j.bench.Start.etcd;
-import static io.hotshot4j.bench.Start.fastFinality;
 import static io.hotshot4j.bench.Start.jraft;
 import static io.hotshot4j.bench.Start.jraftAlone;
 import static io.hotshot4j.bench.Start.memory;
 import static io.hotshot4j.bench.Start.mesh;
+import static io.hotshot4j.bench.Start.noCommitVotes;
 import static io.hotshot4j.bench.Start.noFlags;
 import static io.hotshot4j.bench.Start.state;
 
@@ -115,7 +115,7 @@ record HeadlineReport(Samples samples) {
     summary(table, "Sequencer, one transaction per request", defaults, SINGLE, etcd);
     summary(table, "Sequencer, latency when idle", defaults, LONE, etcd);
     summary(table, "Sequencer, latency at 100 tx/s", defaults, STEADY, etcd);
-    summary(table, "Sequencer with `--fast-finality`, at 100 tx/s", fastFinality, STEADY, etcd);
+    summary(table, "Sequencer without commit votes, at 100 tx/s", noCommitVotes, STEADY, etcd);
     if (table.isEmpty()) {
       return "The JVMs were not warm. Repeat the run with a longer warm-up.\n";
     }
@@ -233,7 +233,7 @@ record HeadlineReport(Samples samples) {
 
   private void load(MarkdownTable table, String title, String figure) {
     table.row().cell("After a start", title);
-    Stream.of(defaults, fastFinality, embedded, etcd)
+    Stream.of(defaults, noCommitVotes, embedded, etcd)
         .forEach(start -> table.cell(start.title, spread(start, figure)));
   }
 

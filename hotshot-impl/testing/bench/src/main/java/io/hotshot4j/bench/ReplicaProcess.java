@@ -24,9 +24,9 @@ final class ReplicaProcess {
     int index = Integer.parseInt(arguments[0]);
     Settings.TransportKind kind = Settings.TransportKind.valueOf(arguments[1]);
     Genesis own = Genesis.decode(Bytes.ofHex(arguments[3]));
-    ReplicaSettings settings = ReplicaSettings.parse(List.of(arguments).subList(4, 7));
+    ReplicaSettings settings = ReplicaSettings.parse(List.of(arguments).subList(4, 8));
     Optional<Path> directory =
-        arguments.length > 7 ? Optional.of(Path.of(arguments[7])) : Optional.empty();
+        arguments.length > 8 ? Optional.of(Path.of(arguments[8])) : Optional.empty();
 
     Outbox outbox = new Outbox();
     try (LoadServer server = new LoadServer()) {

@@ -68,7 +68,8 @@ final class ReplicaUnderTest implements LocalCluster.Replica {
                     application,
                     OPTIONS,
                     new BareCustody(genesis, key),
-                    VoteBroadcastPolicy.DEFAULT,
+                    new VoteBroadcastPolicy(
+                        VoteBroadcastPolicy.DEFAULT.broadcastLimit(), settings.commitVotes()),
                     /* forcesRejoin= */ false,
                     EpochSettings.defaults(),
                     BlockPacing.NONE,
@@ -83,7 +84,7 @@ final class ReplicaUnderTest implements LocalCluster.Replica {
                 .application(application)
                 .options(OPTIONS)
                 .spinWait(settings.spinWait())
-                .commitVotes(genesis.domain().hasCommitVotes())
+                .commitVotes(settings.commitVotes())
                 .start();
   }
 

@@ -80,8 +80,8 @@ final class Settings {
       description = "With --da-committee, send empty shares. Unsafe; for comparison only.")
   boolean withoutVid;
 
-  @Option(names = "--commit-votes", description = "Use protocol version 2 with commit votes.")
-  boolean commitVotes;
+  @Option(names = "--no-commit-votes", description = "The members cast no commit votes.")
+  boolean noCommitVotes;
 
   @Option(
       names = "--spin-wait",
@@ -171,7 +171,7 @@ final class Settings {
       program.require(transport == null, "--transport cannot be used with --peer");
       program.require(daCommittee == null, "--da-committee cannot be used with --peer");
       program.require(spinWait == 0, "--spin-wait cannot be used with --peer");
-      program.require(!commitVotes, "--commit-votes cannot be used with --peer");
+      program.require(!noCommitVotes, "--no-commit-votes cannot be used with --peer");
       program.require(dead == 0, "--dead cannot be used with --peer");
       program.requireRange("--payload with --peer", payload, 0, 65_536);
     }
@@ -179,8 +179,6 @@ final class Settings {
       program.requireRange("--da-committee", daCommittee, 1, nodes());
     }
     program.require(!withoutVid || daCommittee != null, "--without-vid requires --da-committee");
-    program.require(
-        !withoutVid || !commitVotes, "--without-vid cannot be used with --commit-votes");
     program.requireRange("--spin-wait", spinWait, 0, NodeBuilder.LONGEST_SPIN_WAIT.toMillis());
     program.requireRange("--dead (a quorum must survive)", dead, 0, (nodes() - 1) / 3);
     program.require(dead == 0 || processes, "--dead requires --processes");
@@ -196,13 +194,13 @@ final class Settings {
 
   /** What each replica is told. */
   ReplicaSettings replica() {
-    return new ReplicaSettings(payload, withoutVid, Duration.ofMillis(spinWait));
+    return new ReplicaSettings(payload, withoutVid, Duration.ofMillis(spinWait), !noCommitVotes);
   }
 
   Genesis genesis() {
     Availability keepers =
         daCommittee == null ? Availability.ALL : Availability.committee(daCommittee);
-    return Connection.genesis(nodes(), keepers).withProtocolVersion(commitVotes ? 2 : 1);
+    return Connection.genesis(nodes(), keepers);
   }
 
   /** Whether each replica is a process of its own. */

@@ -13,7 +13,7 @@ enum Start {
   embedded("Embedded engine", ""),
   state("Rollup program", ""),
   defaults("Sequencers, default settings", ""),
-  fastFinality("Sequencers, `--fast-finality`", ""),
+  noCommitVotes("Sequencers, `--commit-votes=false`", ""),
   etcd("etcd", "");
 
   final String title;

@@ -76,15 +76,6 @@ class DriftTest {
     assertEquals(0, drift(tree.toString(), base, "--repeat=2").exitCode());
   }
 
-  @Test
-  void onlyTheTestedVersionGetsFastFinality() throws IOException {
-    String script = "case $* in *--commit-votes*) rate=2000 ;; *) rate=1000 ;; esac";
-    version("tree", BENCH, script);
-    String base = version("base", BENCH, script);
-    Outcome outcome = drift(base, "--fast-finality", "--repeat=1", "--storage=memory");
-    assertTrue(outcome.lines().get(4).contains("| 1,000 | 2,000 |"), outcome::toString);
-  }
-
   @ParameterizedTest
   @CsvSource({"exit 1", "rate=0", "rate=1000 errors=1"})
   void aFailedStartIsReported(String script) throws IOException {

@@ -44,18 +44,18 @@ class HeadlineTest {
     rounds("state: calls/s", 2_000, 2_500, 4_000);
     rounds("aeronDurable: tx/s", 75_000, 75_000, 75_000);
     rounds("defaults: batches, tx/s", 30_000, 30_000, 30_000);
-    rounds("fastFinality: batches, tx/s", 40_000, 40_000, 40_000);
+    rounds("noCommitVotes: batches, tx/s", 40_000, 40_000, 40_000);
     rounds("defaults: single, tx/s", 9_000, 9_000, 9_000);
     rounds("etcd: single, tx/s", 3_000, 3_000, 3_000);
     rounds("defaults: lone, p50 ms", 9, 9, 9);
     rounds("defaults: 100 a second, p50 ms", 80, 80, 80);
-    rounds("fastFinality: 100 a second, p50 ms", 30, 30, 30);
+    rounds("noCommitVotes: 100 a second, p50 ms", 30, 30, 30);
     rounds("etcd: 100 a second, p50 ms", 2, 2, 2);
     rounds("memory: JIT %", 1, 10, 30);
     rounds("aeronMemory: JIT %", 1, 1, 1);
     rounds("state: JIT %", 1, 11, 30);
     rounds("defaults: 100 a second, JIT %", 5, 5, 5);
-    rounds("fastFinality: 100 a second, JIT %", 40, 40, 40);
+    rounds("noCommitVotes: 100 a second, JIT %", 40, 40, 40);
     rounds("embedded: one in flight, p50 ms", 7, 7, 7);
     rounds("jraftAlone: p50 ms", 2, 2, 2);
     rounds("jraft: tx/s", 30_000, 30_000, 30_000);
@@ -101,11 +101,11 @@ class HeadlineTest {
     saved.append("0\tRounds\t1\n");
     rounds("memory: tx/s", 124_800);
     rounds("aeronMemory: tx/s", 99_700);
-    rounds("fastFinality: 100 a second, p50 ms", 14.46); // The full results show 14.5.
+    rounds("noCommitVotes: 100 a second, p50 ms", 14.46); // The full results show 14.5.
     rounds("etcd: 100 a second, p50 ms", 0.953);
     render();
     assertContains(read(README), "| 120,000 tx/s | 100,000 tx/s (Aeron Cluster) |");
-    assertContains(read(README), "`--fast-finality`, at 100 tx/s | 15 ms | 0.95 ms (etcd) |");
+    assertContains(read(README), "without commit votes, at 100 tx/s | 15 ms | 0.95 ms (etcd) |");
   }
 
   @Test
@@ -118,7 +118,7 @@ class HeadlineTest {
             "defaults: single,",
             "defaults: lone,",
             "defaults: 100 a second,",
-            "fastFinality: 100 a second,")
+            "noCommitVotes: 100 a second,")
         .forEach(window -> rounds(window + " JIT %", 11));
     render();
     assertContains(read(README), "The JVMs were not warm.");

@@ -18,7 +18,8 @@ public final class EvidenceFuzz {
   private static final Secp256k1Key KEY =
       Secp256k1Key.of(Bytes.ofHex("01".repeat(32)).toByteArray());
   private static final Membership EPOCH =
-      Membership.of(Genesis.of(Committee.ofEqualStake(List.of(KEY.publicKey()))));
+      Membership.of(
+          Genesis.of(Committee.ofEqualStake(List.of(KEY.publicKey()))).withProtocolVersion(1));
   private static final EquivocationProof GENUINE = EquivocationProof.of(timeout(1), timeout(2));
   private static final Verifier VERIFIER = Secp256k1.verifier();
 

@@ -41,12 +41,13 @@ import java.util.TreeMap;
 public final class CertificatesFuzz {
   private static final Genesis GENESIS =
       Genesis.of(
-          Committee.of(
-              List.of(
-                  new Member(Samples.KEYS.get(0).publicKey(), 1),
-                  new Member(Samples.KEYS.get(1).publicKey(), 2),
-                  new Member(Samples.KEYS.get(2).publicKey(), 3),
-                  new Member(Samples.KEYS.get(3).publicKey(), 4))));
+              Committee.of(
+                  List.of(
+                      new Member(Samples.KEYS.get(0).publicKey(), 1),
+                      new Member(Samples.KEYS.get(1).publicKey(), 2),
+                      new Member(Samples.KEYS.get(2).publicKey(), 3),
+                      new Member(Samples.KEYS.get(3).publicKey(), 4))))
+          .withProtocolVersion(1);
   private static final Genesis VERSION_2 = GENESIS.withProtocolVersion(2);
   private static final int TAG = 4;
 

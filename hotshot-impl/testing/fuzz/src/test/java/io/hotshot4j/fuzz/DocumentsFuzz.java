@@ -19,7 +19,8 @@ public final class DocumentsFuzz {
   private static final ProofChecker CHECKER =
       new ProofChecker(
           Genesis.of(
-              Committee.ofEqualStake(Ed25519.publicKeys(List.of(Ed25519.insecureKeyPair(7))))));
+                  Committee.ofEqualStake(Ed25519.publicKeys(List.of(Ed25519.insecureKeyPair(7)))))
+              .withProtocolVersion(1));
 
   private DocumentsFuzz() {}
 

@@ -82,7 +82,7 @@ public final class RollupApiFuzz {
     KeyPair key = Ed25519.insecureKeyPair(0);
     Request request =
         Request.sign(
-            Genesis.of(Committee.ofEqualStake(List.of(key.publicKey()))),
+            Genesis.of(Committee.ofEqualStake(List.of(key.publicKey()))).withProtocolVersion(1),
             Ed25519.signer(key),
             1,
             Instant.ofEpochSecond(1),

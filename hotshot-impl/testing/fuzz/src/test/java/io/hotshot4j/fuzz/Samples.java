@@ -58,6 +58,7 @@ public final class Samples {
   /** A network of four. */
   public static final Genesis GENESIS =
       Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(KEYS)))
+          .withProtocolVersion(1)
           .withChainId(7)
           .withMaxTransactions(100)
           .withApplication(Bytes.ofUtf8("application"));

@@ -44,7 +44,7 @@ public final class StateProofsFuzz {
       Stream.of("a", "ab", "b", "xyz", "abc", "c", "").map(Bytes::ofUtf8).toList();
   private static final Trie TRIE = trie();
   private static final BlockHeader HEADER = header(TRIE.commitment());
-  private static final Genesis GENESIS = Genesis.of(committee(0));
+  private static final Genesis GENESIS = Genesis.of(committee(0)).withProtocolVersion(1);
   private static final List<CertifiedStateProof> CERTIFIED = certified();
 
   private StateProofsFuzz() {}

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -63,7 +64,7 @@ public final class ProcessNetwork implements AutoCloseable {
     this.announcedSize = size;
     this.hosts = hosts;
     this.timeout = timeout;
-    this.cdnOptions = List.copyOf(cdnOptions);
+    this.cdnOptions = new CopyOnWriteArrayList<>(cdnOptions);
     this.cdn = program("cdn-server", this::cdnCommand);
     members().forEach(member -> add());
   }
@@ -115,6 +116,29 @@ public final class ProcessNetwork implements AutoCloseable {
   /** Creates a sequencer that has no number, with any data directory or {@code memory}. */
   public Node other(String name, Path state) {
     return create(name, Hosts.NO_NODE, state);
+  }
+
+  /**
+   * Makes this a network of an earlier protocol version, for which no program writes a genesis.
+   * Creates the members' keys, and gives the CDN server a genesis file. Call it before any start.
+   *
+   * @param daCommittee size of the DA committee; 0 if all members store all payloads
+   */
+  public void useProtocolVersion(int version, int daCommittee) {
+    StringJoiner entries = new StringJoiner(",");
+    for (int node : members()) {
+      String key = state(node).resolve("key.pem").toString();
+      entries.add(
+          Program.run(new ProcessBuilder(bin.resolve("keygen").toString(), "--member", key)));
+    }
+    String committee = daCommittee == 0 ? "" : "\"daCommittee\": " + daCommittee + ", ";
+    String text =
+        "{\"protocolVersion\": %s, %s\"members\": [%s]}".formatted(version, committee, entries);
+    try {
+      cdnOptions.add("--genesis=" + Files.writeString(directory.resolve("genesis.json"), text));
+    } catch (IOException e) {
+      throw new ScenarioException("cannot write a genesis in " + directory + ": " + e, e);
+    }
   }
 
   /** Replaces the additional options of a node. */

@@ -26,6 +26,7 @@ import io.hotshot4j.runtimesim.internal.host.SimHosts;
 import io.hotshot4j.runtimesim.kit.SimScheduler;
 import io.hotshot4j.runtimesim.kit.Universe;
 import io.hotshot4j.sim.kit.Dice;
+import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -48,7 +49,9 @@ class FailedDraftsTest {
   private static final List<KeyPair> KEYS =
       IntStream.range(0, 4).mapToObj(Ed25519::insecureKeyPair).toList();
   private static final Genesis GENESIS =
-      Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(KEYS))).withMaxTransactions(LIMIT);
+      GenesisRulesAndMachineVersion.newest(1)
+          .applyTo(Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(KEYS))))
+          .withMaxTransactions(LIMIT);
 
   private final Set<Transaction> decided = new HashSet<>();
 

@@ -110,7 +110,7 @@ public abstract class CommitteeTck extends ApplicationFixture {
     ApplicationDriver.Step step = changing(leader, 0);
     leader.decide(step, leader.accept(step));
     follower.decide(step, follower.accept(step));
-    leader.endEpochWith(NextEpoch.of(SigningDomain.PROTOCOL_VERSION, applied(leader)));
+    leader.endEpochWith(NextEpoch.of(SigningDomain.NEWEST_VERSION, applied(leader)));
     step = leader.build(List.of());
     follower.decide(step, follower.accept(step));
   }

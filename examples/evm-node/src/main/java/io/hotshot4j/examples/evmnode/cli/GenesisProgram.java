@@ -3,15 +3,16 @@ package io.hotshot4j.examples.evmnode.cli;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.engine.EngineClient;
 import io.hotshot4j.engine.EngineException;
 import io.hotshot4j.engine.FeeRecipients;
-import io.hotshot4j.examples.sequencer.cli.GenesisVersion;
+import io.hotshot4j.examples.sequencer.cli.BlockSize;
 import io.hotshot4j.examples.sequencer.node.ExecutedChain;
 import io.hotshot4j.program.internal.ProgramException;
-import io.hotshot4j.program.internal.cli.Converters;
 import io.hotshot4j.program.internal.cli.Program;
 import io.hotshot4j.program.internal.cli.Programs;
+import io.hotshot4j.program.internal.cli.Removed;
 import io.hotshot4j.program.internal.members.GenesisFile;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.text.FailureText;
@@ -24,12 +25,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.TypeConversionException;
 
 /** Prints the genesis of a new EVM chain. */
 @Command(
@@ -39,20 +38,17 @@ import picocli.CommandLine.TypeConversionException;
         "Prints the genesis file of a new EVM chain. It names the members, in the given order, and"
             + " the hash of one block of a running execution client. Give the same file to every"
             + " node.")
+@Removed(
+    option = "--fast-finality",
+    advice = "remove it, because a new network has the newest protocol version")
+@Removed(
+    option = "--fee-addresses",
+    advice =
+        "remove it, because a new chain allows fee addresses. For an existing chain, copy genesis.json from a node")
 final class GenesisProgram extends Program {
   private static final int MAX_ENTRY_BYTES = 4096;
 
   @Mixin private ClientArguments client = new ClientArguments();
-
-  @Option(
-      names = "--protocol-version",
-      paramLabel = "N",
-      converter = GenesisVersion.class,
-      description = "Protocol version in which the chain starts, 1 to 3. [default: 1]")
-  private @Nullable Integer protocolVersion;
-
-  @Option(names = "--fast-finality", description = "Start in protocol version 2 or higher.")
-  private boolean fastFinality;
 
   @Option(
       names = "--anchor",
@@ -63,17 +59,6 @@ final class GenesisProgram extends Program {
   private @Nullable String anchor;
 
   @Option(
-      names = "--fee-addresses",
-      arity = "1",
-      defaultValue = "true",
-      paramLabel = "BOOLEAN",
-      converter = Converters.YesNo.class,
-      description =
-          "Whether members may set --fee-address from the first block on. Release 3 needs false."
-              + " [default: true]")
-  private boolean allowsFeeAddresses;
-
-  @Option(
       names = "--max-block-size",
       defaultValue = "16M",
       paramLabel = "SIZE",
@@ -81,7 +66,7 @@ final class GenesisProgram extends Program {
       description =
           "The largest block that the network carries, from 1M to 16M. It cannot be changed later."
               + " The default holds 148 million gas, or 65 million before Prague."
-              + " Release 3 needs 4M or less. [default: 16M]")
+              + " [default: 16M]")
   private int maxBlockBytes;
 
   @Parameters(
@@ -92,15 +77,11 @@ final class GenesisProgram extends Program {
 
   @Override
   public Integer call() {
-    int least = fastFinality ? 2 : 1;
-    int version = protocolVersion == null ? least : protocolVersion;
-    if (version < least) {
-      throw new ParameterException(program(), "--fast-finality needs --protocol-version 2 or 3");
-    }
-    Genesis members = members().withProtocolVersion(version).withMaxBlockBytes(maxBlockBytes);
-    if (allowsFeeAddresses) {
-      members = FeeRecipients.allowFeeAddresses(members);
-    }
+    Genesis members =
+        FeeRecipients.allowFeeAddresses(
+            members()
+                .withProtocolVersion(SigningDomain.NEWEST_VERSION)
+                .withMaxBlockBytes(maxBlockBytes));
     try (EngineClient engine = client.builder().build()) {
       Genesis genesis =
           ExecutedChain.of(
@@ -121,10 +102,8 @@ final class GenesisProgram extends Program {
     if (anchor == null && latest > 0) {
       throw new ProgramException(
           ("the client is at block %d. To continue that chain with a new network, stop the old one"
-                  + " and add --anchor latest. To print the genesis of the network that has built these"
-                  + " blocks, add the options that it was written with and its anchor, usually"
-                  + " --anchor 0. For a genesis of release 3, also add --fee-addresses=false"
-                  + " --max-block-size 4M")
+                  + " and add --anchor latest. To join the network that has built these blocks, copy"
+                  + " genesis.json from the data directory of one of its nodes")
               .formatted(latest));
     }
     long number = anchor == null || anchor.equals("latest") ? latest : Long.parseLong(anchor);
@@ -187,22 +166,6 @@ final class GenesisProgram extends Program {
     // Parsed alone, to reject a second entry and to report errors with this file's line numbers.
     Json.parseStrictly(text);
     return text;
-  }
-
-  /** Parses a size such as 8M or 8500K. */
-  static final class BlockSize implements ITypeConverter<Integer> {
-    @Override
-    public Integer convert(String value) {
-      try {
-        long bytes = new Converters.Size().convert(value);
-        if (bytes >= 1 << 20 && bytes <= Genesis.MOST_BLOCK_BYTES) {
-          return (int) bytes;
-        }
-      } catch (TypeConversionException e) {
-        // Its message names another range.
-      }
-      throw new TypeConversionException("'" + value + "' is not a size from 1M to 16M, such as 8M");
-    }
   }
 
   private static Genesis parse(List<String> entries) {

@@ -62,7 +62,7 @@ public final class Chain {
   /** Starts the founders' clients, and writes the genesis. */
   void prepare() {
     say("starting %s members, each with its own execution client ...".formatted(founders));
-    List<String> genesis = new ArrayList<>(List.of("genesis", space.demo().finalityOption(true)));
+    List<String> genesis = new ArrayList<>(List.of("genesis"));
     genesis.addAll(engineOptions(1));
     for (int i = 0; i < founders; i++) {
       genesis.add(entry(add().number()).toString());
@@ -195,7 +195,6 @@ public final class Chain {
             "--genesis=" + space.file("genesis.json"),
             "--key=" + key(number),
             "--storage=" + space.file("member-" + number),
-            space.demo().finalityOption(true),
             "--host=127.0.0.1",
             "--port=" + space.port(number, Workspace.Port.API),
             "--peer-host=127.0.0.1",

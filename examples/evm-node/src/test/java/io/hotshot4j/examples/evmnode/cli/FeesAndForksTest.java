@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.examples.evmnode.cli.LocalChain.Node;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
+import io.hotshot4j.storage.GenesisFile;
+import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -44,8 +46,10 @@ class FeesAndForksTest {
   @Test
   @Tag("slow")
   void membersReportAnOldFileAndSwitchToFeeAddressesOnceAllApprove() throws Exception {
-    try (LocalChain chain = new LocalChain(directory, 2, "--fee-addresses=false");
+    try (LocalChain chain = new LocalChain(directory, 2);
         CapturedLog log = new CapturedLog()) {
+      GenesisFile.write(
+          chain.file("genesis.json"), GenesisRulesAndMachineVersion.FIRST.applyTo(chain.genesis()));
       String old = Files.readString(chain.file("evm-genesis.json"));
       Path edited = chain.file("edited.json");
       Files.writeString(

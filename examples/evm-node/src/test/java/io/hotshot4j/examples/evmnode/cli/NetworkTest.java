@@ -33,16 +33,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** Networks of nodes in this process. */
 @Tag("slow")
 class NetworkTest {
-  private static final String COMMIT_VOTES = "--commit-votes=true";
-
   @TempDir private Path directory;
   private int nonce;
 
   @Test
   void fourMembersRestartAndAdmitAFifthWithAnEmptyClient() throws Exception {
-    try (LocalChain chain = new LocalChain(directory, 4, "--fast-finality")) {
-      assertEquals(2, chain.genesis().protocolVersion());
-      var started = chain.nodes().stream().map(node -> node.start("--fast-finality")).toList();
+    try (LocalChain chain = new LocalChain(directory, 4)) {
+      var started = chain.nodes().stream().map(node -> node.start()).toList();
       transfer(chain, chain.node(1), chain.nodes());
       chain.await(
           "commit votes decide",
@@ -55,7 +52,7 @@ class NetworkTest {
                   .anyMatch(line -> line.matches("hotshot_decided_by_commit_votes_total [1-9].*")));
       chain.nodes().parallelStream().forEach(Node::stop);
       chain.node(2).client.wipe();
-      chain.nodes().forEach(node -> node.start(COMMIT_VOTES));
+      chain.nodes().forEach(node -> node.start());
       transfer(chain, chain.node(2), chain.nodes());
 
       Node fifth = chain.add();
@@ -78,7 +75,7 @@ class NetworkTest {
       MoreFiles.deleteRecursively(fifth.storage().resolve("query"), ALLOW_INSECURE);
       assertTrue(Command.run("check", fifth.storage().toString()).output().contains("blocks 1 to"));
       int before = paidTo(fifth, chain.node(0)).size();
-      fifth.start(COMMIT_VOTES);
+      fifth.start();
       chain.await("it leads again", () -> paidTo(fifth, chain.node(0)).size() > before + 1);
       assertEquals(paid, fifth.get("/v0/evm/block/" + paid.path("number")));
     }

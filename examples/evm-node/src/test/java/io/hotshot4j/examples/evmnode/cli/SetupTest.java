@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.crypto.KeyFiles;
+import io.hotshot4j.engine.FeeRecipients;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
 import io.hotshot4j.examples.evmnode.cli.LocalChain.Node;
 import io.hotshot4j.examples.sequencer.cli.DerivedProgram;
@@ -51,24 +53,10 @@ class SetupTest {
   }
 
   @Test
-  void fastFinalityStartsTheChainInVersion2OrHigher() {
-    assertEquals(1, version(genesis(first.entry())));
-    assertEquals(2, version(genesisWith("--fast-finality")));
-    assertEquals(3, version(genesisWith("--fast-finality", "--protocol-version=3")));
-    assertEquals(1, version(genesisWith("--fast-finality=false")));
-    String refusal = genesisWith("--fast-finality", "--protocol-version=1").err();
-    assertTrue(refusal.contains("--fast-finality needs --protocol-version 2 or 3"), refusal);
-  }
-
-  private Command genesisWith(String... options) {
-    List<String> arguments = new ArrayList<>(List.of("genesis", first.entry().toString()));
-    arguments.addAll(first.clientOptions());
-    arguments.addAll(List.of(options));
-    return Command.run(Map.of(), arguments);
-  }
-
-  private static int version(Command genesis) {
-    return GenesisFile.parse(genesis.output()).protocolVersion();
+  void aNewChainHasTheNewestVersionAndFeeAddresses() {
+    Genesis genesis = GenesisFile.parse(genesis(first.entry()).output());
+    assertEquals(SigningDomain.NEWEST_VERSION, genesis.protocolVersion());
+    assertEquals(FeeRecipients.allowFeeAddresses(genesis), genesis);
   }
 
   @Test

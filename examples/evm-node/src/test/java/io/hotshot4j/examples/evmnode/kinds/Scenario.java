@@ -41,7 +41,7 @@ import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.node.members.Seat;
-import io.hotshot4j.state.StateRules;
+import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -92,7 +92,7 @@ final class Scenario implements AutoCloseable {
         switch (kind) {
           case SEQUENCER -> plain;
           case EVM -> plain.withInitialState(leadersClient.orElseThrow().genesisHash());
-          case STATE -> StateRules.second(plain);
+          case STATE -> GenesisRulesAndMachineVersion.newest(1).applyTo(plain);
         };
     chain =
         new Replica.Shared(

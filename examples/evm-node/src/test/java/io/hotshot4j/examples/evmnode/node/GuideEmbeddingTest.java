@@ -10,6 +10,7 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.engine.EngineApplication;
 import io.hotshot4j.engine.EngineClient;
+import io.hotshot4j.engine.FeeRecipients;
 import io.hotshot4j.engine.ForkSchedule;
 import io.hotshot4j.engine.JwtSecret;
 import io.hotshot4j.engine.scripted.ScriptedClient;
@@ -19,6 +20,7 @@ import io.hotshot4j.node.Node;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.Members;
+import io.hotshot4j.storage.GenesisFile;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.net.URI;
 import java.nio.file.Path;
@@ -45,16 +47,22 @@ class GuideEmbeddingTest {
     NodeHome home = NodeHome.of(directory.resolve("home"));
     Committee committee = Committee.ofEqualStake(List.of(home.publicKey()));
     scripted.send(Transactions.transfer(0));
+    Path genesisFile = directory.resolve("genesis.json");
+    try (EngineClient client = EngineClient.builder(engineUrl, JwtSecret.read(jwtFile)).build()) {
+      // snippet:genesis
+      Genesis genesis = Genesis.of(committee).withInitialState(client.genesisHash());
+      GenesisFile.write(genesisFile, FeeRecipients.allowFeeAddresses(genesis));
+      // end:genesis
+    }
     // snippet:embed
     JwtSecret secret = JwtSecret.read(jwtFile);
     ForkSchedule forks = ForkSchedule.read(evmGenesisFile);
     try (EngineClient client = EngineClient.builder(engineUrl, secret).ethUrl(ethUrl).build()) {
-      Genesis genesis = Genesis.of(committee).withInitialState(client.genesisHash());
       try (Node node =
           Node.builder(home)
-              .genesis(genesis)
+              .genesis(genesisFile)
               .transport(run -> network.endpoint(run.id()))
-              .application(run -> EngineApplication.builder(client, genesis, forks).build())
+              .application(run -> EngineApplication.builder(client, run.genesis(), forks).build())
               .with(Members.create())
               .start()) {
         awaitShutdown(node);

@@ -29,12 +29,11 @@ import java.util.stream.Stream;
 public final class TutorialProgram {
   private static final String HELP =
       """
-      Usage: demo --exchange [--port PORT] [--fast-finality=false]
+      Usage: demo --exchange [--port PORT]
       Follows doc/rollups/tutorial.md in .state/demo-exchange. It starts anvil as L1 and four nodes of
       an exchange. Two wallets deposit, trade, withdraw and claim, and their balances are
       printed and checked. Then it stops. Requires Bash, curl, and Node.js 26 or later.
         --port PORT   First of 9 consecutive ports. [default: 20000, or 20100 ... if one is in use]
-        --fast-finality=false   Run the nodes without fast finality.
         -h, --help    Show this help.\
       """;
   static final int PORTS = 9;
@@ -61,8 +60,6 @@ public final class TutorialProgram {
   /** Runs the program. */
   public static void main(String[] arguments) throws InterruptedException {
     String line = String.join(" ", arguments).replace('=', ' ');
-    boolean isFast = !line.contains("--fast-finality false");
-    line = line.replaceFirst("--fast-finality( true| false)?( |$)", "");
     List<String> words = new ArrayList<>(List.of(line.split(" ")));
     words.remove("--exchange");
     if (words.contains("--help") || words.contains("-h")) {
@@ -76,14 +73,14 @@ public final class TutorialProgram {
     try {
       int port = words.size() == 2 ? Integer.parseInt(words.get(1)) : firstFreePort();
       Path root = Path.of(System.getProperty("hotshot4j.bin", "examples/bin"), "../..");
-      follow(root, Path.of(System.getProperty("hotshot4j.state", ".state")), port, isFast);
+      follow(root, Path.of(System.getProperty("hotshot4j.state", ".state")), port);
     } catch (IOException | IllegalStateException e) {
       System.err.println("demo: " + e.getMessage());
       System.exit(1);
     }
   }
 
-  private static void follow(Path root, Path state, int port, boolean isFast)
+  private static void follow(Path root, Path state, int port)
       throws IOException, InterruptedException {
     if (!areFree(port)) {
       throw new IOException(
@@ -95,7 +92,6 @@ public final class TutorialProgram {
         Pattern.compile(":(854[56])")
             .matcher(text)
             .replaceAll(it -> ":" + (port + Integer.parseInt(it.group(1)) - 8545));
-    text = isFast ? text : text.replace(" --fast-finality", "");
     Page page = Page.parse(text.replace("../hotshot4j", "\"$root\""));
     System.out.println("installing anvil (first run only) ...");
     Path anvil = Tools.anvil(state.resolve("tools"));

@@ -72,7 +72,7 @@ class TutorialTest {
     assertTrue(java.contains("RollupProgram") && java.lines().count() <= 160);
     assertFalse(java.contains(".internal.") || java.contains(".examples."));
     List<String> commands = page.steps().stream().flatMap(step -> step.commands().lines()).toList();
-    assertTrue(commands.get(2).endsWith("='dev --fast-finality'"), commands::toString);
+    assertTrue(commands.get(2).endsWith("='dev'"), commands::toString);
   }
 
   @Test

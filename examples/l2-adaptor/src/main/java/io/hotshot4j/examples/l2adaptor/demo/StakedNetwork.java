@@ -5,7 +5,6 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
-import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.ethereum.internal.http.Http;
 import io.hotshot4j.examples.sequencer.demo.Demo;
@@ -74,8 +73,7 @@ final class StakedNetwork {
     }
     genesis =
         Settlement.genesis(keys.stream().limit(FOUNDERS).map(Seat::of).toList())
-            .withAvailability(Availability.committee(FOUNDERS))
-            .withProtocolVersion(SigningDomain.DA_SETTLEMENT_VERSION);
+            .withAvailability(Availability.committee(FOUNDERS));
     Files.writeString(directory.resolve("genesis.json"), GenesisFile.format(genesis));
     lightClient = contracts.deployLightClient(Membership.of(genesis), List.of());
     inbox = contracts.deployInbox(genesis.hash(), Optional.of(lightClient), INBOX_STEP);
@@ -124,7 +122,6 @@ final class StakedNetwork {
             "--genesis=" + directory.resolve("genesis.json"),
             "--storage=" + directory.resolve(name(member)),
             "--first-start=" + (member < FOUNDERS),
-            demo.finalityOption(true),
             "--retain=" + RETAINED,
             "--min-propose-time=0s",
             "--max-propose-time=2s",

@@ -56,8 +56,7 @@ record Witness(Contract contract, Contract lightClient, HotShotClient hotshot) {
     // it.
     HttpRequest.Builder request =
         Http.request(node, "/v0/availability/transaction/hash/" + hash)
-            .header("Accept", "application/octet-stream")
-            .header("User-Agent", "hotshot-demo");
+            .header("Accept", "application/octet-stream");
     Http.Response response = http.send(request, Duration.ofSeconds(30));
     if (response.status() != Http.OK) {
       throw new IOException(node + " returned no proof: " + Bytes.wrap(response.body()).utf8());

@@ -152,8 +152,8 @@ final class HotshotNetwork implements AutoCloseable {
         "test",
         Optional.empty(),
         new EpochOptions(
-            SigningDomain.PROTOCOL_VERSION,
-            Optional.empty(),
+            SigningDomain.FIRST_VERSION,
+            /* commitVotes= */ true,
             NodeBuilder.DEFAULT_CHANGE_PATIENCE,
             Optional.empty(),
             Optional.empty(),

@@ -5,8 +5,8 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.harness.ScenarioException;
-import io.hotshot4j.state.StateRules;
 import io.hotshot4j.storage.GenesisFile;
+import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import io.hotshot4j.testkit.FreePorts;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -70,7 +70,7 @@ final class LedgerProcess implements AutoCloseable {
     List<PublicKey> keys = nodes.stream().limit(members).map(node -> node.key).toList();
     GenesisFile.write(
         directory.resolve("genesis.json"),
-        StateRules.second(Genesis.of(Committee.ofEqualStake(keys))));
+        GenesisRulesAndMachineVersion.newest(1).applyTo(Genesis.of(Committee.ofEqualStake(keys))));
     return nodes;
   }
 

@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.cli.Converters;
+import io.hotshot4j.program.internal.cli.Removed;
 import io.hotshot4j.program.internal.cli.ServiceArguments;
 import io.hotshot4j.program.internal.options.TimingArguments;
 import java.net.InetAddress;
@@ -16,6 +17,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The command-line options of {@code cdn-server}, the message relay between nodes. */
+@Removed(
+    option = "--protocol-version",
+    advice = "remove it. A new network has the newest version, and an existing one keeps its own")
 final class CdnServerArguments {
   /** Maps each command-line option to the environment variable that can also set it. */
   static final Map<String, String> VARIABLES =
@@ -77,15 +81,6 @@ final class CdnServerArguments {
               + " run state machines or EVM chains, which execute every payload."
               + " [default: all members store all payloads]")
   @Nullable Integer daCommittee;
-
-  @Option(
-      names = "--protocol-version",
-      paramLabel = "N",
-      converter = GenesisVersion.class,
-      description =
-          "Protocol version of a new network, 1 to 3. It does not change an existing network,"
-              + " whose members raise the version. [default: 3 with --da-committee, otherwise 1]")
-  @Nullable Integer protocolVersion;
 
   @Option(
       names = "--genesis",

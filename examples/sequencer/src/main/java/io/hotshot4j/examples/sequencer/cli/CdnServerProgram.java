@@ -18,7 +18,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,7 +57,6 @@ public final class CdnServerProgram extends Program {
     CdnServer.Builder builder =
         CdnServer.builder(options, Ed25519.verifier()).quorumScheme(Ed25519.quorumScheme());
     arguments.checkpoint().ifPresent(builder::checkpoint);
-    Optional.ofNullable(arguments.protocolVersion).ifPresent(builder::protocolVersion);
     service.begin();
     try (CdnServer server = builder.start()) {
       Programs.closeAtExit(server);
@@ -118,13 +116,6 @@ public final class CdnServerProgram extends Program {
                   actual.isDispersed()
                       ? "\"daCommittee\": " + actual.committeeSize()
                       : "no \"daCommittee\""));
-    }
-    Integer version = arguments.protocolVersion;
-    if (version != null && version != genesis.protocolVersion()) {
-      throw new ProgramException(
-          ("--protocol-version is %s, but the genesis file %s has version %s: omit the option;"
-                  + " to raise the version of an existing network, give it to the members")
-              .formatted(version, file, genesis.protocolVersion()));
     }
     return options.withGenesis(genesis);
   }

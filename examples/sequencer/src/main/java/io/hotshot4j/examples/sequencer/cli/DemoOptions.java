@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.sequencer.cli;
 
 import io.hotshot4j.program.internal.cli.Converters;
+import io.hotshot4j.program.internal.cli.Removed;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -12,6 +13,9 @@ import picocli.CommandLine.Spec;
 
 /** The options and the subcommands that every demo has. */
 @Command(subcommands = {DemoOptions.Status.class, DemoOptions.Down.class})
+@Removed(
+    option = "--fast-finality",
+    advice = "remove it, because a new network has the newest protocol version")
 public final class DemoOptions {
   @Option(
       names = "--port",
@@ -21,18 +25,6 @@ public final class DemoOptions {
           "First of up to 20 consecutive ports; the CDN server, if any, uses it. [default: 20000,"
               + " or 20100, 20200 ... if a port is in use]")
   private @Nullable Integer port;
-
-  @Option(
-      names = {"--fast-finality", "--commit-votes"},
-      arity = "0..1",
-      fallbackValue = "true",
-      paramLabel = "BOOLEAN",
-      converter = Converters.YesNo.class,
-      description =
-          "Whether the members use fast finality. True moves a resumed network to protocol"
-              + " version 2 permanently. The name --commit-votes is deprecated. [default: true,"
-              + " but a resumed network keeps its version]")
-  @Nullable Boolean fastFinality;
 
   /** Returns the first of the demo's consecutive TCP ports, if {@code --port} is set. */
   public Optional<Integer> port() {

@@ -3,7 +3,6 @@ package io.hotshot4j.examples.sequencer.cli;
 import io.hotshot4j.examples.sequencer.demo.Demo;
 import io.hotshot4j.program.internal.cli.Programs;
 import java.nio.file.Path;
-import java.util.Optional;
 import picocli.CommandLine;
 
 /** Code shared by the demo programs. */
@@ -21,11 +20,6 @@ public final class DemoSteps {
     Path bin = Path.of(System.getProperty("hotshot4j.bin", "examples/bin"));
     Path state = Programs.stateRoot();
     Demo demo = new Demo(bin, state, program.getOut());
-    for (Object mixin : program.getMixins().values()) {
-      if (mixin instanceof DemoOptions options) {
-        demo.useFastFinality(Optional.ofNullable(options.fastFinality));
-      }
-    }
     step.run(demo, bin, state);
     return 0;
   }

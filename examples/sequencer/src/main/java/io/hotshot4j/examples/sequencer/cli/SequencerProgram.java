@@ -53,6 +53,8 @@ import picocli.CommandLine.ParameterException;
       "Text files must be UTF-8, or UTF-16 with a byte order mark. A password is",
       "the first line of its file, including trailing white space.",
       "",
+      "To define a new network: sequencer genesis ENTRY.json...",
+      "",
       "Commands for a data directory, each with its own --help:",
       "  sequencer inspect DIR        summarize its contents",
       "  sequencer check DIR          verify its chain",

@@ -58,6 +58,10 @@ final class StatePrograms {
       OutputStream out) {
     Optional<StateProgram> program =
         switch (name) {
+          case "genesis" ->
+              names.equals(ProgramNames.SEQUENCER)
+                  ? Optional.of(new GenesisProgram())
+                  : Optional.empty();
           case "inspect" -> Optional.of(new InspectProgram());
           case "check" -> Optional.of(new SequencerCheck());
           case "backup" -> Optional.of(new BackupProgram(SequencerChain::tools));

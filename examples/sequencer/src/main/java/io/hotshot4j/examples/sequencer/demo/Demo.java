@@ -37,7 +37,6 @@ public final class Demo {
   private final PrintWriter out;
   private final Set<String> logged = ConcurrentHashMap.newKeySet();
   private volatile boolean stopping;
-  private Optional<Boolean> fastFinality = Optional.of(false);
 
   /**
    * Whether this run of the demo may stop the processes in the process list file. While false, they
@@ -56,25 +55,6 @@ public final class Demo {
     this.bin = bin;
     this.files = new DemoFiles(state);
     this.out = out;
-  }
-
-  /**
-   * Sets whether the members use fast finality, which decides a block through extra commit votes.
-   * Empty turns it on, but does not raise the protocol version of an existing network.
-   */
-  public void useFastFinality(Optional<Boolean> choice) {
-    fastFinality = choice;
-  }
-
-  /**
-   * Returns the command-line option that sets fast finality on a member. For an existing network
-   * where the user made no choice, that is {@code --commit-votes}, which has no effect in protocol
-   * version 1.
-   */
-  public String finalityOption(boolean isNewNetwork) {
-    return isNewNetwork || fastFinality.isPresent()
-        ? "--fast-finality=" + fastFinality.orElse(true)
-        : "--commit-votes=true";
   }
 
   /**
@@ -133,10 +113,8 @@ public final class Demo {
         bin.resolve("cdn-server"),
         List.of("--port", "" + base, "--num-nodes", "" + NODES, "--start-delay", "1s"),
         Map.of());
-    boolean isNew =
-        IntStream.rangeClosed(1, NODES).allMatch(n -> Files.notExists(files.sequencer(name, n)));
     for (int number = 1; number <= NODES; number++) {
-      startSequencer(number, base, files.sequencer(name, number), finalityOption(isNew));
+      startSequencer(number, base, files.sequencer(name, number));
     }
     List<NodeClient> nodes = sequencers();
     awaitReady(nodes);
@@ -245,7 +223,7 @@ public final class Demo {
     return running.size();
   }
 
-  private void startSequencer(int number, int base, Path storage, String finality) {
+  private void startSequencer(int number, int base, Path storage) {
     List<String> arguments =
         List.of(
             "--port",
@@ -255,8 +233,7 @@ public final class Demo {
             "--cdn-url",
             "tcp://localhost:" + base,
             "--storage",
-            storage.toString(),
-            finality);
+            storage.toString());
     start("sequencer-" + number, base + number, bin.resolve("sequencer"), arguments, Map.of());
   }
 

@@ -25,7 +25,6 @@ record ClientInfoRoutes(ChainReader chain, NodeGateway node) {
 
   private void genesis(Context context) throws IOException {
     Genesis genesis = node.genesis().orElseThrow(node::notStarted);
-    OutdatedClients.check(context, genesis);
     if (Binary.isWanted(context)) {
       Binary.write(context, genesis.encoded());
     } else {

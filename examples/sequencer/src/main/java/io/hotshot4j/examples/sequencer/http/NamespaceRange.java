@@ -103,12 +103,7 @@ final class NamespaceRange {
 
   private void answer(Context context) throws IOException {
     List<RangeProof.Content> blocks = read(Span.of(context));
-    OutdatedClients.check(context, blocks.get(0).block());
-    RangeProof proof =
-        finish(
-            blocks.stream()
-                .takeWhile(each -> OutdatedClients.canVerify(context, each.block()))
-                .toList());
+    RangeProof proof = finish(blocks);
     if (Binary.isWanted(context)) {
       Binary.write(context, proof.write(new CanonicalWriter(ENOUGH_BYTES)).toBytes());
     } else {

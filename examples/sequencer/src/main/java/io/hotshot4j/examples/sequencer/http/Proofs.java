@@ -80,7 +80,6 @@ record Proofs(
 
   private void transactionAt(Context context, TransactionPlace place) throws IOException {
     ArchivedBlock block = chain.block(place.height());
-    OutdatedClients.check(context, block.block());
     transaction(context, block, place.index());
   }
 

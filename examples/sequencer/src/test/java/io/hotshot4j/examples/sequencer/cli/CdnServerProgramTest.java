@@ -88,7 +88,6 @@ class CdnServerProgramTest {
     assertOneLine(
         run("-p1", "-n4", "--genesis=" + file, "--checkpoint=7:0xab"), "7:0xab", "64 hex digits");
     assertOneLine(run("-p1", "-n4", "--checkpoint=" + Hash.ZERO), "--checkpoint needs --genesis");
-    assertOneLine(run("-p1", "-n4", "--genesis=" + file, "--protocol-version=2"), "has version 1");
   }
 
   @ParameterizedTest
@@ -100,7 +99,6 @@ class CdnServerProgramTest {
         "--port | http | 1 to 65535",
         "--host | 1:2:3 | such as 127.0.0.1",
         "--num-nodes | 0 | from 1",
-        "--protocol-version | 4 | 1 to 3",
         "--num-nodes | -3 | from 1",
         "--start-delay | 10 | such as 10s",
         "--start-delay | soon | such as 10s",

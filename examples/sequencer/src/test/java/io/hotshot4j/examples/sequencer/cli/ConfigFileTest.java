@@ -53,10 +53,10 @@ class ConfigFileTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "storage = statefast-finality = true",
-        "storage = 'state'fast-finality = true",
-        "storage = state fast-finality = true # now",
-        "log-file = Fast-Finality = true",
+        "storage = statecommit-votes = true",
+        "storage = 'state'commit-votes = true",
+        "storage = state commit-votes = true # now",
+        "log-file = Commit-Votes = true",
         "host = aport = 9",
       })
   void aSettingThatWasJoinedToALineIsRefused(String line) throws IOException {
@@ -68,12 +68,12 @@ class ConfigFileTest {
   void aVariableThatWasJoinedToAnotherIsRefused() {
     assertRefused(
         "ESPRESSO_SEQUENCER_STORAGE ends in another setting",
-        Map.of("ESPRESSO_SEQUENCER_STORAGE", "/stateESPRESSO_SEQUENCER_FAST_FINALITY=true"));
+        Map.of("ESPRESSO_SEQUENCER_STORAGE", "/stateESPRESSO_SEQUENCER_COMMIT_VOTES=true"));
   }
 
   @Test
   void aJoinedNameIsAcceptedInQuotesOrIfItHoldsState() throws IOException {
-    Path joined = directory.resolve("statefast-finality = true");
+    Path joined = directory.resolve("statecommit-votes = true");
     Files.writeString(file, "port = 8\nstorage = '" + joined + "'");
     assertEquals(8, port(Map.of(), "--config=" + file));
     Files.writeString(file, "port = 8\nstorage = " + joined);

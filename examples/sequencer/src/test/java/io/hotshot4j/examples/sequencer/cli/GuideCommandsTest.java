@@ -2,7 +2,6 @@ package io.hotshot4j.examples.sequencer.cli;
 
 import static io.hotshot4j.program.internal.cli.ProgramNames.SEQUENCER;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,8 +10,6 @@ import io.hotshot4j.harness.GuideCommands;
 import io.hotshot4j.program.internal.commands.KeyProgram;
 import io.hotshot4j.program.internal.commands.MembersProgram;
 import io.hotshot4j.program.internal.commands.StakesProgram;
-import io.hotshot4j.program.internal.members.GenesisFile;
-import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -103,11 +100,6 @@ class GuideCommandsTest {
           StakesProgram.commandLine(SEQUENCER, call.get(0), environment).orElseThrow(),
           call.subList(1, call.size()));
     }
-  }
-
-  @Test
-  void theGenesisIsRead() throws IOException {
-    assertEquals(7, GenesisFile.parse(Guides.block("network/deploy.md", "json")).chainId());
   }
 
   @Test

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.client.NamespaceStream;
 import io.hotshot4j.crypto.Ed25519;
@@ -77,8 +78,11 @@ class LargestBlockTest {
     }
     Files.writeString(
         directory.resolve("genesis.json"),
-        "{\"maxBlockBytes\": %d, \"members\": [%s]}"
-            .formatted(Genesis.MOST_BLOCK_BYTES, String.join(",", entries.subList(0, 2))));
+        "{\"protocolVersion\": %d, \"maxBlockBytes\": %d, \"members\": [%s]}"
+            .formatted(
+                SigningDomain.NEWEST_VERSION,
+                Genesis.MOST_BLOCK_BYTES,
+                String.join(",", entries.subList(0, 2))));
   }
 
   @AfterEach

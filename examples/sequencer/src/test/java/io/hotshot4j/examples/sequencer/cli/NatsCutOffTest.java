@@ -2,6 +2,7 @@ package io.hotshot4j.examples.sequencer.cli;
 
 import static io.hotshot4j.program.internal.cli.ProgramNames.SEQUENCER;
 
+import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.examples.sequencer.demo.NodeClient;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.harness.Eventually;
@@ -123,7 +124,10 @@ class NatsCutOffTest {
           Run.of(KeyProgram.commandLine(SEQUENCER, Map.of()), "--member", key(member)).out());
     }
     Path genesis = directory.resolve("genesis.json");
-    Files.writeString(genesis, "{\"members\": [" + String.join(",", entries) + "]}");
+    Files.writeString(
+        genesis,
+        "{\"protocolVersion\": %s, \"members\": [%s]}"
+            .formatted(SigningDomain.NEWEST_VERSION, String.join(",", entries)));
     for (int member = 0; member < SERVER_OF_MEMBER.length; member++) {
       CommandLine program = SequencerProgram.commandLine(Map.of());
       program.parseArgs(

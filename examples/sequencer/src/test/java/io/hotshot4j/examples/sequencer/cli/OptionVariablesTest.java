@@ -50,7 +50,6 @@ class OptionVariablesTest {
           Map.entry("--change-patience", List.of("7s", "8d")),
           Map.entry("--protocol-version", List.of("2", "1")),
           Map.entry("--commit-votes", List.of("true", "false")),
-          Map.entry("--fast-finality", List.of("true", "false")),
           Map.entry("--da-committee", List.of("1", "2")),
           Map.entry("--deny-keys", List.of("7".repeat(64), "8".repeat(64) + "," + "9".repeat(64))),
           Map.entry("--ends", List.of("a", "b")),

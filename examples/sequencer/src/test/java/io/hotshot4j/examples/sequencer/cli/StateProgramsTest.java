@@ -106,7 +106,7 @@ class StateProgramsTest {
     for (String part :
         List.of(
             "chain 0, genesis " + SampleChain.GENESIS.hash(),
-            "1, from block 1, protocol version 1",
+            "1, from block 1, protocol version " + SampleChain.GENESIS.protocolVersion(),
             "4, all of them store payloads",
             "3: " + Ed25519.insecureKeyPair(3).publicKey() + ", stake 1",
             Ed25519.insecureKeyPair(2).publicKey() + ", member 2",

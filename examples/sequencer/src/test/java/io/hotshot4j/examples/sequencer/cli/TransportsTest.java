@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.examples.sequencer.demo.DemoException;
@@ -74,7 +75,9 @@ class TransportsTest {
     }
     Files.writeString(directory.resolve("entry.json"), entries.remove(2));
     Files.writeString(
-        directory.resolve("genesis.json"), "{\"members\": [" + String.join(",", entries) + "]}");
+        directory.resolve("genesis.json"),
+        "{\"protocolVersion\": %s, \"members\": [%s]}"
+            .formatted(SigningDomain.NEWEST_VERSION, String.join(",", entries)));
   }
 
   @AfterEach

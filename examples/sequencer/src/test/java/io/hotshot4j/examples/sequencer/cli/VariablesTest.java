@@ -22,7 +22,6 @@ class VariablesTest {
         --config=ESPRESSO_SEQUENCER_CONFIG
         --deny-keys=ESPRESSO_SEQUENCER_DENY_KEYS
         --existing-network=ESPRESSO_SEQUENCER_EXISTING_NETWORK
-        --fast-finality=ESPRESSO_SEQUENCER_FAST_FINALITY
         --first-start=ESPRESSO_SEQUENCER_FIRST_START
         --force-rejoin=ESPRESSO_SEQUENCER_FORCE_REJOIN
         --genesis=ESPRESSO_SEQUENCER_GENESIS
@@ -99,7 +98,6 @@ class VariablesTest {
         --next-view-timeout=ESPRESSO_CDN_SERVER_NEXT_VIEW_TIMEOUT
         --num-nodes=ESPRESSO_CDN_SERVER_NUM_NODES
         --port=ESPRESSO_CDN_SERVER_PORT
-        --protocol-version=ESPRESSO_CDN_SERVER_PROTOCOL_VERSION
         --round-start-delay=ESPRESSO_CDN_SERVER_ROUND_START_DELAY
         --start-delay=ESPRESSO_CDN_SERVER_START_DELAY
         --timeout-ratio=ESPRESSO_CDN_SERVER_TIMEOUT_RATIO

@@ -2,7 +2,6 @@ package io.hotshot4j.examples.sequencer.http;
 
 import static io.hotshot4j.query.SampleChain.transaction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,7 +10,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
@@ -34,7 +32,6 @@ import io.hotshot4j.light.NamespaceTree;
 import io.hotshot4j.light.RangeProof;
 import io.hotshot4j.query.SampleChain;
 import java.net.URI;
-import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,10 +43,11 @@ import org.junit.jupiter.api.TestInstance;
 /** Protocol version 2 from the query store through the API to each verifier. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CommitVotesApiTest {
+  private static final Genesis VERSION_1 = SampleChain.GENESIS.withProtocolVersion(1);
   private static final Genesis VERSION_2 = SampleChain.GENESIS.withProtocolVersion(2);
 
   /** Block 2 switches to version 2. Blocks 3 and 5 have commit certificates. */
-  @AutoClose private final ApiFixture switched = new ApiFixture();
+  @AutoClose private final ApiFixture switched = new ApiFixture(VERSION_1);
 
   /** Has version 2 from its genesis. Only block 1 has a valid proof. */
   @AutoClose private final ApiFixture lying = new ApiFixture(VERSION_2);
@@ -88,7 +86,7 @@ class CommitVotesApiTest {
     assertEquals(List.of("path", "commit_certificate"), proofFields("leaf/3"));
     assertEquals(List.of("path", "commit_certificate"), proofFields("block/3/6/namespace/1"));
     assertEquals(2, lying.get("/v0/config/genesis").path("protocolVersion").intValue());
-    assertFalse(switched.get("/v0/config/genesis").has("protocolVersion"));
+    assertEquals(1, switched.get("/v0/config/genesis").path("protocolVersion").intValue());
   }
 
   private List<String> proofFields(String route) throws Exception {
@@ -115,7 +113,7 @@ class CommitVotesApiTest {
 
   @Test
   void verifyAcceptsEveryDocumentWithCommitVotes() throws Exception {
-    FinalityVerifier verifier = verifier(SampleChain.GENESIS);
+    FinalityVerifier verifier = verifier(VERSION_1);
     verifier.follow().add(switched.chain.epochs().end(Epoch.FIRST).orElseThrow());
     for (String route :
         List.of(
@@ -124,7 +122,7 @@ class CommitVotesApiTest {
             "availability/block/5/namespace/1",
             "block-state/5/1")) {
       Verdict verdict =
-          new ProofChecker(SampleChain.GENESIS, verifier)
+          new ProofChecker(VERSION_1, verifier)
               .check(parse(switched.get("/v0/" + route)), Optional.empty(), Optional.empty());
       assertTrue(
           verdict.proven() && verdict.text().contains("commit votes signed by 3 of 4"),
@@ -156,7 +154,7 @@ class CommitVotesApiTest {
 
   @Test
   void commitVotesProveNothingInVersion1() {
-    SampleChain chain = new SampleChain();
+    SampleChain chain = new SampleChain(VERSION_1);
     assertOnlyTheFirstFormProves("uses protocol version 1", chain, chain.next());
   }
 
@@ -189,33 +187,17 @@ class CommitVotesApiTest {
             new Evidence(block.leaf(), block.header(), Optional.of(commits), Optional.empty())));
   }
 
+  /** The JDK's default user agent once identified clients that could not verify these. */
   @Test
-  void aClientOfRelease2GetsEverythingBeforeTheSwitch() throws Exception {
-    assertEquals(200, askAsRelease2(switched, "config/genesis").statusCode());
-    assertEquals(
-        200, askAsRelease2(switched, "availability/transaction/hash/" + in(1).hash()).statusCode());
-    byte[] body = askAsRelease2(switched, "availability/block/1/10001/namespace/1?wait=0").body();
-    RangeProof range = RangeProof.read(new CanonicalReader(Bytes.wrap(body)));
-    assertEquals(2, range.until());
-    assertEquals(Optional.empty(), range.objection(1, 1, verifier(SampleChain.GENESIS)));
-  }
-
-  @Test
-  void aClientOfRelease2IsToldWhatToUpgrade() throws Exception {
-    for (HttpResponse<byte[]> response :
+  void anyJavaProgramGetsBinaryProofsAfterTheSwitch() throws Exception {
+    for (String route :
         List.of(
-            askAsRelease2(lying, "config/genesis"),
-            askAsRelease2(switched, "availability/block/2/10002/namespace/1?wait=0"),
-            askAsRelease2(switched, "availability/block/4/10004/namespace/1?wait=0"),
-            askAsRelease2(switched, "availability/transaction/hash/" + in(3).hash()))) {
-      String message = switched.error(406, "upgrade_required", response);
-      assertTrue(message.contains("upgrade hotshot-client") && message.length() <= 300, message);
+            "config/genesis",
+            "availability/block/4/10004/namespace/1?wait=0",
+            "availability/transaction/hash/" + in(3).hash())) {
+      var request = switched.request("/v0/" + route).header("Accept", "application/octet-stream");
+      assertEquals(200, switched.send(request).statusCode(), route);
     }
-  }
-
-  /** That release sets only this header on the JDK's client. */
-  private static HttpResponse<byte[]> askAsRelease2(ApiFixture api, String route) throws Exception {
-    return api.send(api.request("/v0/" + route).header("Accept", "application/octet-stream"));
   }
 
   private static void assertUnproven(String why, Genesis genesis, ProofDocument document) {

@@ -109,7 +109,7 @@ class StateSignatureApiTest {
     try (ApiFixture api = new ApiFixture(damaged)) {
       api.error(404, "no_addresses", api.send(api.request(ROUTE + 0)));
     }
-    try (ApiFixture api = new ApiFixture(SampleChain.DISPERSED)) {
+    try (ApiFixture api = new ApiFixture(SampleChain.DISPERSED.withProtocolVersion(2))) {
       api.error(404, "dispersed", api.send(api.request(ROUTE + 0)));
     }
   }

@@ -1,7 +1,6 @@
 package io.hotshot4j.examples.sequencer.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,7 +9,6 @@ import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.program.internal.ProgramException;
@@ -47,20 +45,11 @@ class GenesisFileTest {
     assertEquals(genesis.hash(), GenesisFile.parse(GenesisFile.format(genesis)).hash());
   }
 
-  /** Files that were written before there was a field for it read as before. */
-  @Test
-  void aZeroInitialStateIsLeftOut() {
-    String text = GenesisFile.format(SampleChain.GENESIS);
-    assertFalse(text.contains("initialState"), text);
-    String zero = text.replace("\"hash\"", "\"initialState\": \"" + Hash.ZERO + "\", \"hash\"");
-    assertEquals(SampleChain.GENESIS, GenesisFile.parse(zero));
-  }
-
   @Test
   void onlyMembersAreRequired() {
     Genesis genesis = GenesisFile.parse("{\"members\":[{\"key\":\"" + KEY + "\",\"stake\":3}]}");
     Member member = new Member(new PublicKey(Bytes.ofHex(KEY)), 3);
-    assertEquals(Genesis.of(Committee.of(List.of(member))), genesis);
+    assertEquals(Genesis.of(Committee.of(List.of(member))).withProtocolVersion(1), genesis);
   }
 
   @ParameterizedTest

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
 class IdentityTest {
   private static final KeyPair MEMBER = Ed25519.insecureKeyPair(1);
   private static final Genesis GENESIS =
-      Genesis.of(Committee.of(List.of(new Member(MEMBER.publicKey(), 1))));
+      Genesis.of(Committee.of(List.of(new Member(MEMBER.publicKey(), 1)))).withProtocolVersion(1);
 
   @TempDir Path directory;
 

@@ -97,8 +97,8 @@ public final class SampleSettings {
         "test",
         Optional.empty(),
         new EpochOptions(
-            SigningDomain.PROTOCOL_VERSION,
-            Optional.empty(),
+            SigningDomain.FIRST_VERSION,
+            /* commitVotes= */ true,
             NodeBuilder.DEFAULT_CHANGE_PATIENCE,
             Optional.empty(),
             Optional.empty(),

@@ -104,12 +104,12 @@ class FailoverNetworkTest {
 
   @Test
   void aLostPayloadThatIsNotInTheLogIsRetrieved(@TempDir Path directory) {
-    requireRefillFromPeer(directory, state -> {}, "--da-committee=1", "--protocol-version=1");
+    requireRefillFromPeer(directory, state -> {}, network -> network.useProtocolVersion(1, 1));
   }
 
   @Test
   void aLostBlockThatIsDamagedInTheLogIsFetched(@TempDir Path directory) {
-    requireRefillFromPeer(directory, FailoverNetworkTest::damageLog);
+    requireRefillFromPeer(directory, FailoverNetworkTest::damageLog, network -> {});
   }
 
   private static void damageLog(Path state) {
@@ -138,13 +138,13 @@ class FailoverNetworkTest {
    * @param beforeFailover gets the observer's directory
    */
   private static void requireRefillFromPeer(
-      Path directory, Consumer<Path> beforeFailover, String... cdnOptions) {
+      Path directory, Consumer<Path> beforeFailover, Consumer<ProcessNetwork> setUp) {
     try (PostgresServer primary = PostgresServer.own();
         Relay replication = primary.relay();
         PostgresServer replica = primary.replica(replication);
         ProcessNetwork network =
-            new ProcessNetwork(
-                directory, 1, ProcessNetwork.quick(cdnOptions).toArray(String[]::new))) {
+            new ProcessNetwork(directory, 1, ProcessNetwork.quick().toArray(String[]::new))) {
+      setUp.accept(network);
       String first = "--query-db=" + primary.schema("t");
       String both = first.replace("/postgres?", "," + replica.host() + "/postgres?");
       network.configure(1, List.of(first));

@@ -2,6 +2,7 @@ package io.hotshot4j.examples.sequencer.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.examples.sequencer.demo.NodeClient;
 import io.hotshot4j.harness.DemoLauncher;
 import io.hotshot4j.harness.Eventually;
@@ -10,16 +11,14 @@ import io.hotshot4j.harness.ProcessNetwork;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.harness.Recipe;
 import io.hotshot4j.harness.Site;
-import io.hotshot4j.tiers.Matrix;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs {@code examples/demo} until a signal, with the README's requests, and compares the output
@@ -31,26 +30,22 @@ class ForegroundDemoTest {
   private static final int PORTS = 7;
   private static final String README = "../README.md";
 
-  static List<String> options() {
-    return Matrix.sample("demo", 1, List.of("", " --commit-votes", " --fast-finality=false"));
-  }
-
-  @ParameterizedTest
-  @MethodSource("options")
-  void decidesUntilASignalStopsAllItsProcesses(String options, @TempDir Path directory)
-      throws IOException {
+  @Test
+  void decidesUntilASignalStopsAllItsProcesses(@TempDir Path directory) throws IOException {
     assertEquals("examples/demo\n", Recipe.of(README, "examples/demo").text());
     try (var launcher = new DemoLauncher(directory);
         var site = new Site(directory)) {
       int port = ProcessNetwork.firstOfFreePorts(PORTS);
-      Program demo = launcher.startUntil("--port " + port + options, "press Ctrl-C");
-      int version = options.endsWith("false") ? 1 : 2;
-      NodeClient node = new NodeClient(port + 1);
-      Eventually.until(
-          "version " + version + " is in force",
-          () ->
-              node.get("/v0/members/status").orElseThrow().body().path("protocol_version").asInt()
-                  == version);
+      Program demo = launcher.startUntil("--port " + port, "press Ctrl-C");
+      String status = "/v0/members/status";
+      assertEquals(
+          SigningDomain.NEWEST_VERSION,
+          new NodeClient(port + 1)
+              .get(status)
+              .orElseThrow()
+              .body()
+              .path("protocol_version")
+              .asInt());
       List<String> shown = masked(Recipe.file(README, "text").text());
       assertEquals(
           shown,

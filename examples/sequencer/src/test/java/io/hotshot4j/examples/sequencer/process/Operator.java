@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.sequencer.process;
 
-import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotshot4j.examples.sequencer.Guides;
@@ -29,9 +28,14 @@ final class Operator {
     List<Machine> members =
         IntStream.rangeClosed(1, 4).mapToObj(n -> site.machine("member" + n)).toList();
     List<Program> keygens = onEach(members, Recipe.of("network/deploy.md", "keygen --member"));
-    String entries = keygens.stream().map(it -> it.awaitSuccess().output()).collect(joining(","));
-    String genesis = Recipe.file("network/deploy.md", "json").with("\\{\"key\".*}", entries).text();
-    members.forEach(member -> member.cd(HOME).write("genesis.json", genesis));
+    keygens.forEach(Program::awaitSuccess);
+    Machine first = members.getFirst().cd(HOME);
+    for (int n = 1; n <= members.size(); n++) {
+      first.write("member" + n + ".json", members.get(n - 1).cd(HOME).read("entry.json"));
+    }
+    first.run(Recipe.of("network/deploy.md", "sequencer genesis"));
+    String genesis = first.read("genesis.json");
+    members.forEach(member -> member.write("genesis.json", genesis));
     members.forEach(Operator::makeKeyQuickToOpen);
     return members;
   }

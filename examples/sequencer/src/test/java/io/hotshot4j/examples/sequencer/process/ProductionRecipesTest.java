@@ -75,7 +75,6 @@ class ProductionRecipesTest {
       removeAMember();
       forceARejoin();
       addAMember();
-      turnFastFinalityOn();
       changeAStake();
       restrictTheApi();
     }
@@ -272,22 +271,6 @@ class ProductionRecipesTest {
     member.run(restore);
     awaitMember(member.start(Recipe.of("network/recovery.md", "--force-rejoin")), member);
     member.api(API).awaitTransaction(later);
-    assertDecides(members);
-  }
-
-  /** The guide's network has had the option from its start, so this changes no version. */
-  private void turnFastFinalityOn() {
-    for (Machine member : members) {
-      stop(member);
-      member.write(
-          "sequencer.conf", member.read("sequencer.conf").replace("fast-finality = true", ""));
-      Program node = startHealthy(member, Recipe.of("network/tuning.md", "fast-finality"));
-      // Two of these members were observers of the first epoch.
-      assertFalse(node.log().contains("observer"), node::log);
-    }
-    Eventually.until(
-        "version 2 is in force",
-        () -> first.api(API).required("/v0/members/status").path("protocol_version").asInt() == 2);
     assertDecides(members);
   }
 

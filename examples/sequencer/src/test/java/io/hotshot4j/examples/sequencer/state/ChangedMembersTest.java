@@ -289,7 +289,10 @@ class ChangedMembersTest {
     String checkpoint = "6:" + BLOCKS.get(5).block().commitment();
     List<Inspection.Seat> seats =
         List.of(new Inspection.Seat(key(8) + "", 1), new Inspection.Seat(key(9) + "", 1));
-    assertEquals(new Inspection.LatestEpoch(3, 1, 7, checkpoint, seats, 2), found.epoch());
+    assertEquals(
+        new Inspection.LatestEpoch(
+            3, SampleChain.GENESIS.protocolVersion(), 7, checkpoint, seats, 2),
+        found.epoch());
     assertEquals(0, found.key().member());
     assertEquals(4, Objects.requireNonNull(found.network()).members());
   }

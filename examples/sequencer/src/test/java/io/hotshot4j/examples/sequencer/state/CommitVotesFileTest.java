@@ -44,7 +44,7 @@ class CommitVotesFileTest {
 
   @Test
   void soDoesOneThatSwitches() throws IOException {
-    SampleChain old = new SampleChain();
+    SampleChain old = new SampleChain(SampleChain.GENESIS.withProtocolVersion(1));
     assertSurvives(file(old, old.next(), old.upgrading(), old.committed(old.next())));
   }
 
@@ -62,7 +62,7 @@ class CommitVotesFileTest {
 
   @Test
   void commitVotesAreRefusedBeforeTheSwitch() {
-    SampleChain old = new SampleChain();
+    SampleChain old = new SampleChain(SampleChain.GENESIS.withProtocolVersion(1));
     byte[] file = file(old, old.committed(old.next()), old.upgrading());
     assertRefused("epoch 1 uses protocol version 1", () -> SampleFile.load(file, temporary));
   }

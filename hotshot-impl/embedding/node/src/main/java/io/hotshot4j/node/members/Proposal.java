@@ -100,7 +100,7 @@ public final class Proposal {
                 genesis.maxTransactions(),
                 genesis.maxBlockBytes(),
                 genesis.availability(),
-                genesis.leaders(),
+                genesis.protocolVersion(),
                 Bytes.EMPTY,
                 genesis.initialState())),
         current,

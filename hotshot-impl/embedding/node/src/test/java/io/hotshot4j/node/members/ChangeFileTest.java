@@ -107,7 +107,7 @@ class ChangeFileTest {
         List.of(
             text.replace(change.domain().genesis().toString(), Hash.ZERO.toString()),
             text.replace("\"chainId\" : 0", "\"chainId\" : 1"),
-            text.replace("\"protocolVersion\" : 1", "\"protocolVersion\" : 2"),
+            text.replaceFirst("\"protocolVersion\" : \\d+", "\"protocolVersion\" : 2"),
             text.replace("\"epoch\" : 1", "\"epoch\" : 2"),
             text.replace("\"number\" : 1", "\"number\" : 2"),
             text.replace("2023-", "2024-"),

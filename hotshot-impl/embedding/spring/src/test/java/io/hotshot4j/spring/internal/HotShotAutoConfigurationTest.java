@@ -18,6 +18,7 @@ import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.storage.GenesisFile;
+import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -66,7 +67,9 @@ class HotShotAutoConfigurationTest {
   private static NodeCustomizer onlyMember(PublicKey key) {
     return builder ->
         builder
-            .genesis(Genesis.of(Committee.ofEqualStake(List.of(key))))
+            .genesis(
+                GenesisRulesAndMachineVersion.newest(1)
+                    .applyTo(Genesis.of(Committee.ofEqualStake(List.of(key)))))
             .transport(node -> MemoryNetwork.create().endpoint(node.id()));
   }
 
@@ -127,7 +130,9 @@ class HotShotAutoConfigurationTest {
     Path genesis = directory.resolve("network.json");
     List<PublicKey> keys =
         List.of(Home.of(directory).publicKey(), Ed25519.insecureKeyPair(1).publicKey());
-    GenesisFile.write(genesis, Genesis.of(Committee.ofEqualStake(keys)));
+    GenesisFile.write(
+        genesis,
+        GenesisRulesAndMachineVersion.newest(1).applyTo(Genesis.of(Committee.ofEqualStake(keys))));
     Map<String, Object> properties =
         Map.of(
             "hotshot.home",

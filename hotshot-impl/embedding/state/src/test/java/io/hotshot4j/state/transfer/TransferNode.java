@@ -9,6 +9,7 @@ import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.state.Backend;
 import io.hotshot4j.state.Consistency;
 import io.hotshot4j.state.ReplicatedState;
+import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.StateView;
@@ -60,7 +61,8 @@ final class TransferNode {
         (state, transaction, block) -> Outcome.done(grow(state, transaction.bytes().toLong()));
     return ReplicatedState.builder(
             machine, Backend.jdbc("jdbc:sqlite:" + directory.resolve("state.db")))
-        .genesis(Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(keys))))
+        .genesis(
+            Driver.withNewestRules(Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(keys)))))
         .crypto(Ed25519.suite(Ed25519.insecureKeyPair(index)))
         .storage(FileStorage.open(directory.resolve("storage")))
         .transport(local ->

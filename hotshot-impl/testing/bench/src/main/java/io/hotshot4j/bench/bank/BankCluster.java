@@ -10,7 +10,7 @@ import io.hotshot4j.bench.load.SocketTarget;
 import io.hotshot4j.bench.load.Target;
 import io.hotshot4j.bench.load.Workspace;
 import io.hotshot4j.state.Home;
-import io.hotshot4j.state.StateRules;
+import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import io.hotshot4j.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,7 +64,8 @@ public final class BankCluster implements AutoCloseable {
           IntStream.range(0, settings.members)
               .mapToObj(i -> Home.of(MemberProcess.home(directory, i)).publicKey())
               .toList();
-      Genesis genesis = StateRules.second(Genesis.of(Committee.ofEqualStake(keys)));
+      Genesis genesis =
+          GenesisRulesAndMachineVersion.newest(1).applyTo(Genesis.of(Committee.ofEqualStake(keys)));
       wallets = new Wallets(accounts, genesis);
       process =
           new MemberProcess(

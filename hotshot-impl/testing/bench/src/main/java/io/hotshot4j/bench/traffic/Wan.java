@@ -51,8 +51,8 @@ final class Wan extends Program {
       description = "Largest committee in which votes go to every member, 16 to 4096.")
   int voteBroadcastLimit = NodeBuilder.DEFAULT_VOTE_BROADCAST_LIMIT;
 
-  @Option(names = "--commit-votes", description = "Use protocol version 2 with commit votes.")
-  boolean commitVotes;
+  @Option(names = "--no-commit-votes", description = "The members cast no commit votes.")
+  boolean noCommitVotes;
 
   @Option(
       names = "--dropping",

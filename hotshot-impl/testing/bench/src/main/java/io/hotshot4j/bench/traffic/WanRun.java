@@ -99,8 +99,7 @@ final class WanRun {
     VirtualWire.Delays delays =
         (from, to) ->
             (long) (settings.network.delayNanos(from, to) * (1 + JITTER * (2 * jitter.unit() - 1)));
-    int version = settings.commitVotes ? 2 : 1;
-    nodes = new VirtualNodes(settings.members, it -> it.withProtocolVersion(version), delays, dice);
+    nodes = new VirtualNodes(settings.members, it -> it, delays, dice);
     for (int i = 0; i < settings.members; i++) {
       NodeComponents parts =
           new NodeComponents(
@@ -110,7 +109,7 @@ final class WanRun {
               MemoryStorage.create(STORAGE_BYTES),
               new Recorder(i),
               NodeOptions.defaults().withStartMode(StartMode.FOUNDING),
-              new VoteBroadcastPolicy(settings.voteBroadcastLimit, settings.commitVotes),
+              new VoteBroadcastPolicy(settings.voteBroadcastLimit, !settings.noCommitVotes),
               /* forcesRejoin= */ false,
               EpochSettings.defaults(),
               /* recovery= */ Optional.empty(),

@@ -33,7 +33,12 @@ class WanGuardTest {
       String network, int members, int seconds, int mean, int p99) {
     WanRun.Result result =
         measure(
-            "--network " + network + " --members " + members + " --rate 50 --seconds " + seconds);
+            "--network "
+                + network
+                + " --members "
+                + members
+                + " --no-commit-votes --rate 50 --seconds "
+                + seconds);
     assertAtMost(mean, result.meanMillis(), "the mean");
     assertAtMost(p99, result.p99Millis(), "the 99th percentile");
     assertAtMost(1.2, result.votesPerMember(), "the number of vote frames per member and view");
@@ -46,29 +51,29 @@ class WanGuardTest {
   @CsvSource({"16, 7", "128, 6"})
   void aDecisionTakesTheCountedNumberOfMessageDelays(int limit, int delays) {
     WanRun.Result result =
-        measure("--members 17 --network uniform --seconds 2 --vote-broadcast-limit " + limit);
+        measure(
+            "--members 17 --network uniform --seconds 2 --no-commit-votes --vote-broadcast-limit "
+                + limit);
     assertEquals(delays * 50, result.meanMillis(), 15);
   }
 
   /** A forward and three delays. A transaction that is submitted to the leader needs no forward. */
   @Test
   void withCommitVotesAnIdleNetworkNeedsFourDelays() {
-    WanRun.Result result =
-        measure("--members 7 --network uniform --rate 0.1 --seconds 80 --commit-votes");
+    WanRun.Result result = measure("--members 7 --network uniform --rate 0.1 --seconds 80");
     assertEquals(4 * 50, result.maxMillis(), 5);
   }
 
   @Test
   void withCommitVotesSteadyTrafficNeedsFiveDelays() {
-    WanRun.Result result = measure("--members 10 --network uniform --seconds 3 --commit-votes");
+    WanRun.Result result = measure("--members 10 --network uniform --seconds 3");
     assertEquals(5 * 50, result.meanMillis(), 15);
   }
 
   @Test
   void withCommitVotesTenRegionsDecideInHalfASecond() {
     WanRun.Result result =
-        measure(
-            "--members 50 --network mesh --seconds 4 --vote-broadcast-limit 128 --commit-votes");
+        measure("--members 50 --network mesh --seconds 4 --vote-broadcast-limit 128");
     assertAtMost(510, result.meanMillis(), "the mean");
     assertAtMost(700, result.p99Millis(), "the 99th percentile");
     assertEquals(0, result.failedViews());

@@ -63,7 +63,9 @@ final class Network implements AutoCloseable {
       nodes.add(
           new Node(name, home, FreePorts.next(), FreePorts.next(), new ProxyProvider(l1), program));
     }
-    genesis = Rollup.genesis(founders().stream().map(it -> Seat.of(it.home().key())).toList());
+    genesis =
+        Rollup.genesis(
+            founders().stream().map(it -> Seat.of(it.home().key())).toList(), new Coins());
     GenesisFile.write(directory.resolve("genesis.json"), genesis);
   }
 

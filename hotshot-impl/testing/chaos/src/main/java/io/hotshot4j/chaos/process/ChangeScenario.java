@@ -45,6 +45,9 @@ public enum ChangeScenario implements Choice {
         network.configure(2, ChangeParts.RETAIN);
         network.configure(3, ChangeParts.RETAIN);
       }
+      if (this == VERSION) {
+        network.processes.useProtocolVersion(1, daCommittee);
+      }
       network.start();
       ChangeParts parts = new ChangeParts(network);
       switch (this) {

@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * Four members under load, taken through stages. Each stage reports the longest pause at any node
@@ -39,12 +38,10 @@ final class Stages extends Trial {
             .toList();
     List<Program> entries =
         keys.stream().map(key -> commands.start("keygen", "--member", key)).toList();
-    Path genesis =
-        commands.write(
-            "genesis.json",
-            entries.stream()
-                .map(entry -> Commands.json(entry).toString())
-                .collect(Collectors.joining(",", "{\"chainId\":7,\"members\":[", "]}")));
+    Path genesis = setup.directory().resolve("genesis.json");
+    List<String> define = new ArrayList<>(List.of("genesis", "--out=" + genesis));
+    entries.forEach(entry -> define.add(entry.awaitSuccess().outputFile().toString()));
+    commands.start("sequencer", define).awaitSuccess();
     for (int node : processes.members()) {
       List<String> options = new ArrayList<>(transport);
       options.addAll(setup.isQuick() ? ProcessNetwork.QUICK_TIMING : List.of());

@@ -5,10 +5,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Moves a network to protocol version 2, and checks that commit votes decide its blocks. */
+/** Moves a network from protocol version 1 to 2, and checks that commit votes decide its blocks. */
 final class VersionSwitch {
   static final String VERSION_2 = "--protocol-version=2";
-  static final String COMMIT_VOTES = "--commit-votes=true";
 
   private static final String BY_COMMIT_VOTES = "hotshot_decided_by_commit_votes_total";
   private static final String HEIGHT = "hotshot_height_decided";
@@ -61,7 +60,7 @@ final class VersionSwitch {
       throw new ScenarioException("node " + node + " has decided by commit votes in version 1");
     }
     network.stop(node);
-    network.configure(node, VERSION_2, COMMIT_VOTES);
+    network.configure(node, VERSION_2);
     network.launch(List.of(node));
     // The API responds before the engine starts, and so before the member can consent.
     network.processes.api(node).awaitAnswer("/readyz");

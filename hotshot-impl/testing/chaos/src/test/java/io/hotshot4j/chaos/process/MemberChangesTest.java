@@ -24,6 +24,7 @@ class MemberChangesTest {
     figures.line("seed " + seed);
     var setup = new Setup(directory, seed, 10, true, LIMIT, figures);
     try (ChangingNetwork network = new ChangingNetwork(setup, 0, true, List.of())) {
+      network.processes.useProtocolVersion(1, 0);
       network.start();
       ChangeParts parts = new ChangeParts(network);
       parts.grow();
@@ -36,7 +37,7 @@ class MemberChangesTest {
       new Followers(network).client(1);
       network.retire(List.of(1));
 
-      kills.run(BoundaryStep.CERTIFIED, true, VersionSwitch.VERSION_2, VersionSwitch.COMMIT_VOTES);
+      kills.run(BoundaryStep.CERTIFIED, true, VersionSwitch.VERSION_2);
       VersionSwitch version = new VersionSwitch(network);
       long first = version.awaitVersion2();
       version.requireCommitVotes("after the switch");

@@ -25,7 +25,7 @@ import java.util.Optional;
 public final class ChangesFuzz {
   private static final KeyPair MEMBER = Ed25519.insecureKeyPair(0);
   private static final Genesis GENESIS =
-      Genesis.of(Committee.ofEqualStake(List.of(MEMBER.publicKey())));
+      Genesis.of(Committee.ofEqualStake(List.of(MEMBER.publicKey()))).withProtocolVersion(1);
   private static final Epochs EPOCHS = new Epochs(GENESIS, Ed25519.quorumScheme());
   private static final MembersState FIRST = MembersState.of(GENESIS, ChainFormat.BLOCK_TREE);
   private static final Change CHANGE =

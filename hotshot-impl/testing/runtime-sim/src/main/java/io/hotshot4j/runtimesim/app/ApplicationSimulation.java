@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Block timestamps come from the virtual clock. No call to the application may fail, and each
  * stage must complete without waiting for a later call. Every member stores every payload, even
  * with a {@code DispersedApplication}. A seed reproduces a run only with the same version of the
- * library. Set {@code protocolVersion(2)} before your network uses commit votes.
+ * library.
  *
  * <p>With {@link #restarted}, a {@link io.hotshot4j.api.app.DurableApplication} also keeps its
  * database while its node loses the log.
@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * <p>With snapshots, nodes take one every 10 blocks and prune. Streamed chunks must pass the
  * verifier and be equal on all nodes, and the wiped node loses power while it downloads them.
  *
- * <p>A state machine runs with the memory backend, state rules version 3 and its latest version.
+ * <p>A state machine runs with the memory backend, the newest state rules and its latest version.
  * The members take turns to sign its transactions. The simulation compares the state after the
  * genesis and after every proposed block, and each outcome with its reason or class of exception.
  * It compares results that are strings, numbers, booleans, enums, UUIDs, {@code java.time} dates
@@ -69,7 +69,7 @@ public final class ApplicationSimulation<A extends Application> {
   Optional<IntFunction<CryptoSuite>> crypto = Optional.empty();
   Duration commitTime = Duration.ZERO;
   int nodes = 4;
-  int protocolVersion = SigningDomain.PROTOCOL_VERSION;
+  int protocolVersion = SigningDomain.NEWEST_VERSION;
   @Nullable Consumer<String> log;
   private Seeds seeds = Seeds.DEFAULT;
 
@@ -125,8 +125,8 @@ public final class ApplicationSimulation<A extends Application> {
 
   /**
    * Returns a simulation of a state machine on 4 nodes that runs seeds 1 to 5. Each transaction is
-   * sent as a request that one of the members has signed. The network has state rules version 3 and
-   * the machine's latest version. States and outcomes are always compared, so {@link
+   * sent as a request that one of the members has signed. The network has the newest state rules
+   * and the machine's latest version. States and outcomes are always compared, so {@link
    * #initialState}, {@link #state} and {@link #restarted} throw an {@link IllegalStateException}.
    *
    * @param machine returns a new state machine for each start of a node
@@ -252,12 +252,13 @@ public final class ApplicationSimulation<A extends Application> {
   }
 
   /**
-   * Sets the protocol version of the genesis, 1 to 3 (default: 1). From version 2 on, commit votes
-   * are on, so a block can be decided before it has a child.
+   * Sets the protocol version, for an existing network on an earlier one (default: the newest).
+   * From version 2 on, commit votes can decide a block before it has a child.
    */
   public ApplicationSimulation<A> protocolVersion(int version) {
-    if (version < SigningDomain.PROTOCOL_VERSION || version > SigningDomain.DA_SETTLEMENT_VERSION) {
-      throw new IllegalArgumentException("protocolVersion is " + version + "; it must be 1 to 3");
+    if (version < SigningDomain.FIRST_VERSION || version > SigningDomain.NEWEST_VERSION) {
+      throw new IllegalArgumentException(
+          "protocolVersion is " + version + "; it must be 1 to " + SigningDomain.NEWEST_VERSION);
     }
     protocolVersion = version;
     return this;

@@ -64,11 +64,7 @@ final class Run<A extends Application> {
         Genesis.of(Committee.ofEqualStake(keys))
             .withInitialState(settings.initialState)
             .withProtocolVersion(settings.protocolVersion);
-    genesis =
-        settings
-            .machine
-            .map(it -> StateRules.third(plain, it.get().machineVersion()))
-            .orElse(plain);
+    genesis = settings.machine.map(it -> StateRules.newest(plain, it.get())).orElse(plain);
     List<Signer> followers =
         settings.crypto.isPresent()
             ? suites.stream().map(CryptoSuite::signer).toList()

@@ -15,9 +15,9 @@ import io.hotshot4j.runtimesim.net.SimNet;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.FakeCrypto;
 import io.hotshot4j.sim.kit.VirtualTime;
-import io.hotshot4j.state.StateRules;
 import io.hotshot4j.state.request.Applied;
 import io.hotshot4j.state.request.Request;
+import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +53,9 @@ abstract class TimedNetwork {
   }
 
   void start(int protocol, int rules) {
-    genesis = (rules == 1 ? genesis : StateRules.second(genesis)).withProtocolVersion(protocol);
+    genesis =
+        (rules == 1 ? genesis : new GenesisRulesAndMachineVersion(2, 1).applyTo(genesis))
+            .withProtocolVersion(protocol);
     universe.faults.only(List.of(), dice);
     SimNet net =
         new SimNet(universe, dice.split(), keys.stream().map(PublicKey::toPeerId).toList());

@@ -6,8 +6,8 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.Violation;
-import io.hotshot4j.state.StateRules;
 import io.hotshot4j.state.internal.exec.ExecutionVersions;
+import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +46,9 @@ final class Upgrades {
   }
 
   Genesis withFirstRules(Genesis genesis) {
-    return first.equals(SECOND_RULES) ? StateRules.second(genesis) : genesis;
+    return first.equals(SECOND_RULES)
+        ? new GenesisRulesAndMachineVersion(2, 1).applyTo(genesis)
+        : genesis;
   }
 
   private ExecutionVersions current() {

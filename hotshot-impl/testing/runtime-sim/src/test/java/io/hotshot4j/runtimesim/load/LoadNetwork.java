@@ -17,8 +17,8 @@ import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.FakeCrypto;
 import io.hotshot4j.sim.kit.Violation;
 import io.hotshot4j.sim.kit.VirtualTime;
-import io.hotshot4j.state.StateRules;
 import io.hotshot4j.state.request.Request;
+import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -80,7 +80,7 @@ final class LoadNetwork implements AutoCloseable {
     Genesis plain = Genesis.of(Committee.ofEqualStake(keys)).withProtocolVersion(workload.version);
     genesis =
         switch (workload.kind) {
-          case STATE_MACHINE -> StateRules.second(plain);
+          case STATE_MACHINE -> new GenesisRulesAndMachineVersion(2, 1).applyTo(plain);
           case STATELESS -> plain;
           default -> plain.withInitialState(Counter.INITIAL);
         };

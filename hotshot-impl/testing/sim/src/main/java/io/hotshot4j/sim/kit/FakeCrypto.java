@@ -83,7 +83,7 @@ public final class FakeCrypto implements Verifier, QuorumScheme {
       throw new IllegalArgumentException("no such key in this simulation: " + key);
     }
     long hash = mix(secret ^ statement.domain().genesis().prefix());
-    long upgrades = statement.domain().protocolVersion() - SigningDomain.PROTOCOL_VERSION;
+    long upgrades = statement.domain().protocolVersion() - SigningDomain.FIRST_VERSION;
     hash = mix(hash ^ statement.domain().chainId() ^ upgrades << 32);
     hash = mix(hash ^ statement.type().code());
     hash = mix(hash ^ statement.epoch().value());

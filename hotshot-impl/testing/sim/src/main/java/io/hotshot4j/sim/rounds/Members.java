@@ -26,7 +26,7 @@ public record Members(Genesis genesis, FakeCrypto crypto) {
     for (int i = 0; i < size; i++) {
       keys.add(crypto.createKey(i, dice));
     }
-    return new Members(Genesis.of(Committee.ofEqualStake(keys)), crypto);
+    return new Members(Genesis.of(Committee.ofEqualStake(keys)), crypto).withProtocolVersion(1);
   }
 
   /** Returns the same members in a network of this protocol version, 1 or 2. */

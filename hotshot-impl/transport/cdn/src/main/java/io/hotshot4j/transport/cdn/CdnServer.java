@@ -6,7 +6,6 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
-import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.transport.cdn.internal.server.FrameMemory;
 import io.hotshot4j.transport.cdn.internal.server.HandshakeAndEpochVerifiers;
 import io.hotshot4j.transport.cdn.internal.server.RelayServer;
@@ -54,12 +53,10 @@ public final class CdnServer implements AutoCloseable {
   public static final class Builder {
     private final CdnServerOptions options;
     private HandshakeAndEpochVerifiers verifiers;
-    private int protocolVersion;
 
     private Builder(CdnServerOptions options, HandshakeAndEpochVerifiers verifiers) {
       this.options = options;
       this.verifiers = verifiers;
-      this.protocolVersion = options.defaultVersion();
     }
 
     /** Sets the network's quorum scheme. The default is a list of the verifier's signatures. */
@@ -88,21 +85,6 @@ public final class CdnServer implements AutoCloseable {
     }
 
     /**
-     * Sets the protocol version of the genesis, if this server creates it. The default is 3 with a
-     * DA committee, and otherwise 1.
-     *
-     * @throws IllegalArgumentException unless the version is 1 to 3
-     */
-    public Builder protocolVersion(int version) {
-      if (version < SigningDomain.PROTOCOL_VERSION
-          || version > SigningDomain.DA_SETTLEMENT_VERSION) {
-        throw new IllegalArgumentException("protocol version must be 1 to 3, not " + version);
-      }
-      protocolVersion = version;
-      return this;
-    }
-
-    /**
      * Starts the server and returns once clients can connect.
      *
      * @throws IOException if the port cannot be bound; the message names the port and the cause
@@ -123,8 +105,7 @@ public final class CdnServer implements AutoCloseable {
         }
       }
       long frameBytes = FRAME_BYTES + options.nodes() * FrameMemory.BYTES_PER_MEMBER;
-      return new CdnServer(
-          RelayServer.start(options.settings(protocolVersion), verifiers, frameBytes));
+      return new CdnServer(RelayServer.start(options.settings(), verifiers, frameBytes));
     }
   }
 

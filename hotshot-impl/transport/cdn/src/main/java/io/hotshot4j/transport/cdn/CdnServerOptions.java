@@ -4,7 +4,6 @@ import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.support.internal.file.FileDescriptorBudget;
 import io.hotshot4j.transport.cdn.internal.server.ServerSettings;
 import java.net.InetAddress;
@@ -248,16 +247,6 @@ public record CdnServerOptions(
   }
 
   ServerSettings settings() {
-    return settings(defaultVersion());
-  }
-
-  int defaultVersion() {
-    return availability.isDispersed()
-        ? SigningDomain.DA_SETTLEMENT_VERSION
-        : SigningDomain.PROTOCOL_VERSION;
-  }
-
-  ServerSettings settings(int protocolVersion) {
     FileDescriptorBudget files = FileDescriptorBudget.ofProcess();
     return new ServerSettings(
         address,
@@ -267,7 +256,6 @@ public record CdnServerOptions(
         timing,
         maxTransactions,
         availability,
-        protocolVersion,
         genesis,
         application::of,
         queues.with(timeouts),

@@ -12,6 +12,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.tiers.Loopback;
 import io.hotshot4j.transport.SendResult;
@@ -213,7 +214,10 @@ class EpochsTest extends CdnTestBase {
   void anEndMayBeLongerThanAMessage() {
     CdnServer server = fixed();
     ends.then(2)
-        .then(1, 2 * EpochMessages.MAX_PIECE_BYTES / Leaf.ENCODED_LENGTH, new int[] {3})
+        .then(
+            SigningDomain.NEWEST_VERSION,
+            2 * EpochMessages.MAX_PIECE_BYTES / Leaf.ENCODED_LENGTH,
+            new int[] {3})
         .then(4);
     restarted(4, server, ends.all);
     awaitEpoch(server, ends);

@@ -8,11 +8,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hotshot4j.api.Ratio;
 import io.hotshot4j.api.Timing;
-import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.testkit.FreePorts;
 import io.hotshot4j.transport.SendResult;
@@ -70,35 +70,18 @@ class NetworkStartTest extends CdnTestBase {
   }
 
   @Test
-  void aNewNetworkCanStartInVersion2() throws IOException {
-    CdnServer.Builder builder =
-        CdnServer.builder(
-            CdnServerOptions.of(0, 1).withStartDelay(Duration.ZERO).withTimeouts(Node.QUICK),
-            Ed25519.verifier());
-    assertThrows(IllegalArgumentException.class, () -> builder.protocolVersion(0));
-    assertThrows(IllegalArgumentException.class, () -> builder.protocolVersion(4));
-    CdnServer server = closing(builder.protocolVersion(2).start());
-    assertEquals(2, node(1, server).network().genesis().protocolVersion());
+  void aNewNetworkHasTheNewestVersion() {
+    Genesis genesis = node(1, server(1, options -> options)).network().genesis();
+    assertEquals(SigningDomain.NEWEST_VERSION, genesis.protocolVersion());
   }
 
   @Test
-  void onlyANewNetworkWithADaCommitteeDefaultsToVersion3() throws IOException {
-    CdnServerOptions options =
-        CdnServerOptions.of(0, 1)
-            .withStartDelay(Duration.ZERO)
-            .withTimeouts(Node.QUICK)
-            .withAvailability(Availability.committee(1));
-    CdnServer fresh = closing(CdnServer.start(options, Ed25519.verifier()));
-    assertEquals(3, node(1, fresh).network().genesis().protocolVersion());
-
-    CdnServer explicit =
-        closing(CdnServer.builder(options, Ed25519.verifier()).protocolVersion(1).start());
-    Genesis existing = node(2, explicit).network().genesis();
-    assertEquals(1, existing.protocolVersion());
-
-    CdnServer restarted = closing(CdnServer.start(options, Ed25519.verifier()));
+  void aServerWithoutAGenesisKeepsTheVersionOfAnExistingNetwork() {
+    Genesis existing =
+        node(1, server(1, options -> options)).network().genesis().withProtocolVersion(1);
+    CdnServer restarted = server(1, options -> options);
     assertEquals(
-        existing, node(2, restarted, it -> it.withStoredGenesis(existing)).network().genesis());
+        existing, node(1, restarted, it -> it.withStoredGenesis(existing)).network().genesis());
   }
 
   @Test

@@ -7,7 +7,7 @@ import io.hotshot4j.support.internal.text.SettingName;
  */
 public final class StateAdviceNames {
   public static final SettingName ROLLUP_GENESIS =
-      new SettingName("ROLLUP_GENESIS", "Rollup.genesis(members, machine) or StateRules.third");
+      new SettingName("ROLLUP_GENESIS", "StateRules.newest or Rollup.genesis");
   public static final SettingName APPROVE_RULES = new SettingName("APPROVE_RULES", "approveRules");
   public static final SettingName APPROVE_REFUND =
       new SettingName("APPROVE_REFUND", "failL1Message");

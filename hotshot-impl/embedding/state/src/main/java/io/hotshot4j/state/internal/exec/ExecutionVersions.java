@@ -94,11 +94,11 @@ public record ExecutionVersions(int rules, int machineVersion, boolean isMigrati
 
   /** Throws unless this release and a machine can execute the blocks after this height. */
   public void requireImplementedBy(StateMachine<?> machine, BlockHeight height) {
-    if (rules > GenesisRulesAndMachineVersion.LATEST) {
+    if (rules > GenesisRulesAndMachineVersion.NEWEST) {
       throw new UnsupportedVersionFailure(
           ("The network runs state rules version %s after height %s, but this release of hotshot4j has"
                   + " only versions 1 to %s. The node's state is intact: start it again with a later release")
-              .formatted(rules, height, GenesisRulesAndMachineVersion.LATEST));
+              .formatted(rules, height, GenesisRulesAndMachineVersion.NEWEST));
     }
     if (machineVersion > machine.machineVersion()) {
       throw new UnsupportedVersionFailure(

@@ -66,10 +66,10 @@ public final class MemberDeclarationSubmitter {
 
   /** Approves the switch to a version of the state rules, unless it has been made. Any thread. */
   public void approveRules(int rules) {
-    if (rules < 2 || rules > GenesisRulesAndMachineVersion.LATEST) {
+    if (rules < 2 || rules > GenesisRulesAndMachineVersion.NEWEST) {
       throw new IllegalArgumentException(
           "this release can switch to state rules 2 to %s, not %s"
-              .formatted(GenesisRulesAndMachineVersion.LATEST, rules));
+              .formatted(GenesisRulesAndMachineVersion.NEWEST, rules));
     }
     if (rules == 2) {
       approve(1);

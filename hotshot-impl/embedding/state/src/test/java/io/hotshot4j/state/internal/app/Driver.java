@@ -35,6 +35,7 @@ import io.hotshot4j.state.internal.exec.CallResult;
 import io.hotshot4j.state.internal.exec.MemberUpgradeOrSkipConsent;
 import io.hotshot4j.state.internal.wire.SignedRequest;
 import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -47,7 +48,9 @@ import java.util.stream.Stream;
 
 /** Plays the engine for one node's application, without a cache. */
 public final class Driver {
+  /** Has the first state rules. */
   public static final Genesis GENESIS = Genesis.of(committee(4)).withMaxTransactions(100);
+
   public static final long EXPIRY = 30_000;
 
   public final Script machine;
@@ -75,6 +78,11 @@ public final class Driver {
   private final Genesis genesis;
   private long view;
   private long sequence;
+
+  /** Returns the genesis of a new network for version 1 of a machine. */
+  public static Genesis withNewestRules(Genesis genesis) {
+    return GenesisRulesAndMachineVersion.newest(1).applyTo(genesis);
+  }
 
   public Driver(int member) {
     this(member, new TestBackend(), GENESIS);

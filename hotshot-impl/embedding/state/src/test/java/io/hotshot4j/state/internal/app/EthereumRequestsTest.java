@@ -17,7 +17,6 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
 import io.hotshot4j.ethereum.internal.types.EthereumSignature;
-import io.hotshot4j.state.StateRules;
 import io.hotshot4j.state.internal.exec.MemberUpgradeOrSkipConsent;
 import io.hotshot4j.state.internal.wire.Eip712RequestCodec;
 import io.hotshot4j.state.internal.wire.SignedRequest;
@@ -29,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 class EthereumRequestsTest {
   private static final Genesis GENESIS =
-      StateRules.third(Driver.GENESIS.withMaxTransactions(10_000), 1);
+      Driver.withNewestRules(Driver.GENESIS.withMaxTransactions(10_000));
   private static final EthereumKey KEY = EthereumKey.of(Bytes.ofHex("11".repeat(32)));
   private static final Bytes ADDRESS = KEY.address().bytes();
   private static final BigInteger ORDER =

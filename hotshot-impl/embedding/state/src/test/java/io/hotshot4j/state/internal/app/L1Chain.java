@@ -7,15 +7,15 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.l1.L1Position;
-import io.hotshot4j.state.StateRules;
 import io.hotshot4j.state.internal.wire.L1EntryCodec;
 import io.hotshot4j.state.machine.StateView;
+import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import java.util.List;
 import java.util.stream.IntStream;
 
 /** A network with the second rules, whose members a test drives, and an inbox. */
 final class L1Chain {
-  static final Genesis GENESIS = StateRules.second(Driver.GENESIS);
+  static final Genesis GENESIS = new GenesisRulesAndMachineVersion(2, 1).applyTo(Driver.GENESIS);
   static final Bytes SENDER = Bytes.wrap(new byte[20]);
 
   final Genesis genesis;

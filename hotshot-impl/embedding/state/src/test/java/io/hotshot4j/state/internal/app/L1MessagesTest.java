@@ -224,7 +224,7 @@ class L1MessagesTest {
     mentions(assertThrows(DecodeException.class, () -> SignedRequest.decode(entry)), "version 2");
     DecidedBlock block = node.block(node.tip, Payload.of(List.of(entry)), Hash.ZERO);
     mentions(assertInstanceOf(Verdict.Rejected.class, join(node.validate(block))), "state rules 1");
-    mentions(node.application.l1().problem(), "StateRules.third");
+    mentions(node.application.l1().problem(), "StateRules.newest");
 
     assertFalse(hasEntry(node.next(node.approvals())));
     assertEquals(Optional.empty(), node.application.l1().problem());

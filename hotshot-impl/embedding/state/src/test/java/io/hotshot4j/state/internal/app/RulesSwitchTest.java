@@ -156,7 +156,7 @@ class RulesSwitchTest {
               script.version = 2;
               return script;
             });
-    mentions(later.application.objectionToReads(), "Rollup.genesis(members, machine)");
+    mentions(later.application.objectionToReads(), "StateRules.newest");
     mentions(assertThrows(RuntimeException.class, later::next), "cannot begin");
     DecidedBlock first = new L1Chain(genesis).validator(0).next();
     Driver.failure(later.vote(first, 0, false), "cannot begin");

@@ -15,8 +15,8 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Proposer;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.state.StateRules;
 import io.hotshot4j.state.internal.wire.SignedRequest;
+import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -120,7 +120,7 @@ class ValidationBudgetTest {
 
   @Test
   void theWorkLimitEndsADraftAndWithholdsOnlyVotes() {
-    Genesis second = StateRules.second(Driver.GENESIS);
+    Genesis second = new GenesisRulesAndMachineVersion(2, 1).applyTo(Driver.GENESIS);
     List<Transaction> calls = Collections.nCopies(10, Transaction.ofUtf8("work 240000"));
     Transaction batch =
         join(SignedRequest.sign(second.domain(), Driver.signer(9), 0, Driver.EXPIRY, calls))

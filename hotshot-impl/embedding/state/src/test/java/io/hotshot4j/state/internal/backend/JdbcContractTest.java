@@ -23,6 +23,7 @@ import io.hotshot4j.state.Backend;
 import io.hotshot4j.state.Consistency;
 import io.hotshot4j.state.Home;
 import io.hotshot4j.state.ReplicatedState;
+import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.receipt.BlockReceipt;
@@ -258,7 +259,8 @@ abstract class JdbcContractTest extends StateBackendTck {
     StateMachine<Long> counter = (state, call, block) -> Outcome.done(state.add("n", 1));
     return ReplicatedState.builder(counter, open())
         .home(home)
-        .genesis(Genesis.of(Committee.ofEqualStake(List.of(home.publicKey()))))
+        .genesis(
+            Driver.withNewestRules(Genesis.of(Committee.ofEqualStake(List.of(home.publicKey())))))
         .transport(node -> MemoryNetwork.create().endpoint(node.id()))
         .retainedReceiptBytes(250_000)
         .start();

@@ -13,7 +13,6 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.l1.L1Message;
-import io.hotshot4j.state.StateRules;
 import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.internal.app.SimulatedL1Inbox;
 import io.hotshot4j.state.internal.trie.SubtreeRef;
@@ -22,6 +21,7 @@ import io.hotshot4j.state.internal.trie.TrieNode;
 import io.hotshot4j.state.internal.wire.SignedRequest;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.StateView;
+import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -36,8 +36,8 @@ final class Chain {
       Genesis.of(
           Committee.ofEqualStake(
               IntStream.range(0, 4).mapToObj(i -> Driver.signer(i).publicKey()).toList()));
-  static final Genesis SECOND = StateRules.second(FIRST);
-  static final Genesis THIRD = StateRules.third(FIRST, 1);
+  static final Genesis SECOND = new GenesisRulesAndMachineVersion(2, 1).applyTo(FIRST);
+  static final Genesis THIRD = new GenesisRulesAndMachineVersion(3, 1).applyTo(FIRST);
   static final long EXPIRY = MemberUpgradeOrSkipConsent.expiry(0);
   static final int WALLET = 9;
   private static final Verifier KEYS = Ed25519.suite(Ed25519.insecureKeyPair(0)).verifier();

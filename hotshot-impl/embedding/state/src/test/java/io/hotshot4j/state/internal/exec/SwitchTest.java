@@ -1,7 +1,6 @@
 package io.hotshot4j.state.internal.exec;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,7 +9,6 @@ import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.state.StateRules;
 import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.internal.wire.SignedRequest;
 import io.hotshot4j.state.machine.BlockInfo;
@@ -18,6 +16,7 @@ import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.Store;
 import io.hotshot4j.storage.GenesisFile;
+import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -149,7 +148,7 @@ class SwitchTest {
   void genesisAloneNamesTheFirstVersion() {
     assertEquals(1, new Chain(Chain.FIRST, new Versioned(5)).get("first"));
     assertEquals(1, new Chain(Chain.SECOND, new Versioned(5)).get("first"));
-    Genesis later = StateRules.second(Chain.SECOND, 4);
+    Genesis later = new GenesisRulesAndMachineVersion(2, 4).applyTo(Chain.SECOND);
     assertEquals(4, new Chain(later, new Versioned(5)).get("first"));
     assertThrows(UnsupportedVersionFailure.class, () -> new Chain(later, new Versioned(3)));
   }
@@ -157,8 +156,8 @@ class SwitchTest {
   @Test
   void genesisFileNamesTheRulesBesideOtherData() {
     Genesis plain = Chain.FIRST.withApplication(Bytes.ofUtf8("other"));
-    assertFalse(GenesisFile.format(plain).contains("stateRules"));
-    Genesis named = StateRules.second(plain, 3);
+    Driver.mentions(GenesisFile.format(plain), "\"stateRules\" : 1");
+    Genesis named = new GenesisRulesAndMachineVersion(2, 3).applyTo(plain);
     assertNotEquals(plain.hash(), named.hash());
     String text = GenesisFile.format(named);
     Driver.mentions(text, "\"6f74686572\"", "\"stateRules\" : 2", "\"machineVersion\" : 3");

@@ -10,7 +10,6 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.l1.internal.BridgeAccess;
-import io.hotshot4j.state.StateRules;
 import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.internal.app.SimulatedL1Inbox;
 import io.hotshot4j.state.internal.app.TestBackend;
@@ -24,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Proofs and claims in a migration, after a restore and on a node that lags, in virtual time. */
 class BridgeReadsTest {
-  private static final Genesis GENESIS = StateRules.second(Driver.GENESIS);
+  private static final Genesis GENESIS = Driver.withNewestRules(Driver.GENESIS);
 
   private final SimulatedL1Inbox inbox =
       new SimulatedL1Inbox(GENESIS, IntStream.range(0, 4).mapToObj(Driver::signer).toList());

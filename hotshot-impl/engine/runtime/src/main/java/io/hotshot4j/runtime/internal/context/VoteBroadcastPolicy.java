@@ -13,11 +13,11 @@ import io.hotshot4j.core.Limits;
 public record VoteBroadcastPolicy(int broadcastLimit, boolean commitVotes) {
   /** The settings of a node that is not configured. */
   public static final VoteBroadcastPolicy DEFAULT =
-      new VoteBroadcastPolicy(Limits.VOTE_TO_EVERYONE_MEMBERS, false);
+      new VoteBroadcastPolicy(Limits.VOTE_TO_EVERYONE_MEMBERS, true);
 
   /** Returns the log line that says whether a member casts commit votes, and if not, why. */
   public String describe(Committee committee, int self) {
-    String none = "casts no commit votes in protocol version 2, because ";
+    String none = "casts no commit votes, because ";
     if (!commitVotes) {
       return none + "they are turned off";
     }
@@ -29,6 +29,6 @@ public record VoteBroadcastPolicy(int broadcastLimit, boolean commitVotes) {
     if (committee.isInEveryQuorum(self)) {
       return none + "it has a third of the stake or more";
     }
-    return "casts commit votes in protocol version 2";
+    return "casts commit votes";
   }
 }

@@ -77,7 +77,7 @@ public record EpochSettings(
   public static EpochSettings defaults() {
     return new EpochSettings(
         SigningDomain.highestVersion(),
-        SigningDomain.PROTOCOL_VERSION,
+        SigningDomain.FIRST_VERSION,
         DEFAULT_CHANGE_TIMEOUT,
         Optional.empty());
   }

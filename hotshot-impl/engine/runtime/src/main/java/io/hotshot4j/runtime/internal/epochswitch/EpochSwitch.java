@@ -12,7 +12,6 @@ import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.QuorumCertificate;
-import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.Recovered;
@@ -154,8 +153,7 @@ public final class EpochSwitch implements EpochChangeMessageSink {
 
   private void reportVoting(Membership membership) {
     NodeComponents own = node.components();
-    int version = Math.max(membership.protocolVersion(), own.epochSettings().allowedVersion());
-    if (version >= SigningDomain.COMMIT_VOTES_VERSION) {
+    if (membership.domain().hasCommitVotes()) {
       Committee committee = membership.committee();
       committee
           .indexOf(own.self())

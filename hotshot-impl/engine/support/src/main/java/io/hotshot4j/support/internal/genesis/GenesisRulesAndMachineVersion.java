@@ -18,8 +18,8 @@ public record GenesisRulesAndMachineVersion(int rules, int machineVersion) {
    */
   public static final GenesisRulesAndMachineVersion FIRST = new GenesisRulesAndMachineVersion(1, 1);
 
-  /** The latest version of the rules for executing a state machine that this release implements. */
-  public static final int LATEST = 3;
+  /** The newest version of the state rules, with which a new state machine starts. */
+  public static final int NEWEST = 3;
 
   /**
    * The machine version of a genesis whose author has not chosen one. It is treated as version 1.
@@ -28,6 +28,15 @@ public record GenesisRulesAndMachineVersion(int rules, int machineVersion) {
 
   private static final Bytes TAG = CanonicalWriter.tagged("hotshot4j/state-rules", 0).toBytes();
   private static final int LENGTH = TAG.length() + Long.BYTES;
+
+  /** Returns the versions with which a new network starts a machine of this version. */
+  public static GenesisRulesAndMachineVersion newest(int machineVersion) {
+    if (machineVersion < 1) {
+      throw new IllegalArgumentException(
+          "the machine version must be at least 1, not " + machineVersion);
+    }
+    return new GenesisRulesAndMachineVersion(NEWEST, machineVersion);
+  }
 
   /**
    * Returns the rules and machine version that a genesis specifies. They may be those of a later
@@ -54,7 +63,7 @@ public record GenesisRulesAndMachineVersion(int rules, int machineVersion) {
   /** Returns whether this release can start a network with these values. */
   public boolean isSupported() {
     return equals(FIRST)
-        || rules >= 2 && rules <= LATEST && machineVersion >= (rules == 2 ? 1 : UNNAMED);
+        || rules >= 2 && rules <= NEWEST && machineVersion >= (rules == 2 ? 1 : UNNAMED);
   }
 
   /** Returns a copy of a genesis that specifies these versions in place of its own. */

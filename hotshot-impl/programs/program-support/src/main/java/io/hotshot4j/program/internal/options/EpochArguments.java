@@ -1,29 +1,21 @@
 package io.hotshot4j.program.internal.options;
 
 import io.hotshot4j.api.types.Epoch;
-import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.program.internal.cli.Converters;
+import io.hotshot4j.program.internal.cli.Removed;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options for changes of members and protocol version. */
+@Removed(
+    option = "--fast-finality",
+    advice =
+        "remove it, because commit votes are on by default. If the network is still in protocol version 1,"
+            + " raise that with --protocol-version, or leave it there")
 public final class EpochArguments extends Arguments {
-  @Option(
-      names = "--fast-finality",
-      arity = "0..1",
-      fallbackValue = "true",
-      paramLabel = "BOOLEAN",
-      converter = Converters.YesNo.class,
-      description =
-          "Decide blocks sooner: cast commit votes, and allow at least protocol version 2."
-              + " Recommended for all members of a new network. Raising the version is permanent,"
-              + " and changes the JSON of proofs, so upgrade verifying clients first.")
-  private boolean fastFinality;
-
   @Option(
       names = "--protocol-version",
       defaultValue = "1",
@@ -32,20 +24,20 @@ public final class EpochArguments extends Arguments {
       description =
           "Highest protocol version to which this member lets the network move. The version rises"
               + " once all members allow it, or a quorum does and --change-patience has passed. It"
-              + " never falls. [default: the version in force; at least 2 with --fast-finality]")
+              + " never falls. [default: the version in force]")
   private int protocolVersion;
 
   @Option(
       names = "--commit-votes",
+      defaultValue = "true",
       arity = "0..1",
       fallbackValue = "true",
       paramLabel = "BOOLEAN",
       converter = Converters.YesNo.class,
       description =
-          "Whether this member casts commit votes in protocol version 2: true or false. Once a"
-              + " quorum does, blocks are final one message delay sooner. Each vote costs a"
-              + " signature and a disk sync. [default: true with --fast-finality, otherwise false]")
-  private @Nullable Boolean commitVotes;
+          "Whether this member casts commit votes, which decide blocks sooner from protocol version"
+              + " 2 on. Each costs a signature and a disk sync. [default: true]")
+  private boolean commitVotes;
 
   @Option(
       names = "--change-patience",
@@ -82,27 +74,14 @@ public final class EpochArguments extends Arguments {
    * such as {@code --recover-from}.
    */
   public EpochOptions get(StartArguments start) {
-    int least = fastFinality ? SigningDomain.COMMIT_VOTES_VERSION : SigningDomain.PROTOCOL_VERSION;
-    refuseIf(protocolVersion < least, "--protocol-version", "2 or higher");
-    refuseIf(fastFinality && Boolean.FALSE.equals(commitVotes), "--commit-votes", "true");
     return new EpochOptions(
-        Math.max(protocolVersion, least),
-        fastFinality ? Optional.of(true) : Optional.ofNullable(commitVotes),
+        protocolVersion,
+        commitVotes,
         changePatience,
         Optional.ofNullable(checkpoint),
         Optional.ofNullable(uncertifiedEnd),
         start.recoverFrom(),
         start.absent(),
         start.isFromBackups());
-  }
-
-  /** Refuses a value that contradicts {@code --fast-finality}, if the user has set it. */
-  private void refuseIf(boolean contradicts, String option, String allowed) {
-    Optional<String> given = firstSet(List.of(option));
-    if (contradicts && given.isPresent()) {
-      throw wrong(
-          "with %s, %s must be %s; change it, or remove one of the two options"
-              .formatted(firstSet(List.of("--fast-finality")).orElseThrow(), given.get(), allowed));
-    }
   }
 }

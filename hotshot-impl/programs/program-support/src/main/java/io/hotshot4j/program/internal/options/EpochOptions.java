@@ -12,8 +12,7 @@ import java.util.Optional;
  * A node's settings for changes of members and protocol version.
  *
  * @param protocolVersion the highest version to which this node lets the network move
- * @param commitVotes whether to cast the second votes that decide blocks sooner in protocol version
- *     2; empty for the library's default
+ * @param commitVotes whether to cast the second votes that decide blocks sooner
  * @param changePatience how long a change waits for all of the next members to be ready, before a
  *     quorum of them is enough
  * @param checkpoint a block that the chain must contain
@@ -25,7 +24,7 @@ import java.util.Optional;
  */
 public record EpochOptions(
     int protocolVersion,
-    Optional<Boolean> commitVotes,
+    boolean commitVotes,
     Duration changePatience,
     Optional<Checkpoint> checkpoint,
     Optional<Epoch> uncertifiedEnd,
@@ -40,7 +39,8 @@ public record EpochOptions(
     } else {
       recoverFrom.ifPresent(block -> node.recoverJointly(block.height(), block.leaf(), absent));
     }
-    commitVotes.ifPresent(node::commitVotes);
-    return node.protocolVersion(protocolVersion).changePatience(changePatience);
+    return node.protocolVersion(protocolVersion)
+        .commitVotes(commitVotes)
+        .changePatience(changePatience);
   }
 }

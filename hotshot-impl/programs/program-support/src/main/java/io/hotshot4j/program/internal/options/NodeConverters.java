@@ -75,7 +75,7 @@ public final class NodeConverters {
   public static final class ProtocolVersion implements ITypeConverter<Integer> {
     @Override
     public Integer convert(String value) {
-      long version = Converters.number(value, SigningDomain.PROTOCOL_VERSION, Integer.MAX_VALUE);
+      long version = Converters.number(value, SigningDomain.FIRST_VERSION, Integer.MAX_VALUE);
       if (version > SigningDomain.highestVersion()) {
         throw new TypeConversionException(
             "version %d needs a newer release; the highest that this one implements is %d"

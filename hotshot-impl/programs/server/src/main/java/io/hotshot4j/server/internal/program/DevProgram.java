@@ -9,6 +9,7 @@ import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.cli.Converters;
 import io.hotshot4j.program.internal.cli.LogLevel;
 import io.hotshot4j.program.internal.cli.Programs;
+import io.hotshot4j.program.internal.cli.Removed;
 import io.hotshot4j.program.internal.cli.Subcommand;
 import io.hotshot4j.program.internal.http.PortFault;
 import io.hotshot4j.program.internal.members.GenesisFile;
@@ -41,6 +42,9 @@ import picocli.CommandLine.ParameterException;
     description =
         "Starts anvil as L1, deploys the contracts, runs four members and funds test accounts, all"
             + " on 127.0.0.1. Ctrl-C stops it, and deletes its state unless --state is given.")
+@Removed(
+    option = "--fast-finality",
+    advice = "remove it, because a new network has the newest protocol version")
 final class DevProgram extends Subcommand {
   private static final int MEMBERS = 4;
   private static final int PORTS = 1 + 2 * MEMBERS;
@@ -95,9 +99,6 @@ final class DevProgram extends Subcommand {
           "Run this program on a copy of --state, which stays unchanged. One member executes all old blocks again,"
               + " and the network switches to this program's machine version and migrates.")
   private boolean rehearses;
-
-  @Option(names = "--fast-finality", description = "Pass this option to 'genesis' and 'run'.")
-  private boolean fastFinality;
 
   @Option(
       names = "--log-level",
@@ -191,8 +192,7 @@ final class DevProgram extends Subcommand {
         IntStream.rangeClosed(1, MEMBERS)
             .mapToObj(n -> Seat.of(NodeHome.of(state.home(n)).key()))
             .toList();
-    Genesis genesis =
-        Rollup.genesis(seats, rollup.machine()).withProtocolVersion(fastFinality ? 2 : 1);
+    Genesis genesis = Rollup.genesis(seats, rollup.machine());
     Files.writeString(state.genesis(), GenesisFile.format(genesis));
     tell("deploying the contracts");
     String payer = DevL1.secret(PAYER).toHex();
@@ -248,7 +248,6 @@ final class DevProgram extends Subcommand {
           "--home=" + state.home(n),
           "--genesis=" + state.genesis(),
           "--retain=all",
-          "--fast-finality=" + fastFinality,
           "--bridge=" + bridge,
           "--l1-provider=" + l1.url(),
           "--l1-public-url=" + l1.url(),

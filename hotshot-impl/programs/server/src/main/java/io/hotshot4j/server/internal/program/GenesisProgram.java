@@ -1,81 +1,32 @@
 package io.hotshot4j.server.internal.program;
 
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.node.members.ChangeFile;
-import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.node.members.Seat;
-import io.hotshot4j.program.internal.ProgramException;
-import io.hotshot4j.program.internal.commands.StateProgram;
-import io.hotshot4j.program.internal.members.GenesisFile;
+import io.hotshot4j.program.internal.cli.Removed;
+import io.hotshot4j.program.internal.commands.NewGenesisProgram;
 import io.hotshot4j.rollup.Rollup;
 import io.hotshot4j.state.machine.StateMachine;
-import io.hotshot4j.support.internal.text.FailureText;
-import java.io.IOException;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** Writes the genesis of a new network. */
 @Command(
     name = "${bundle:program} genesis",
     description =
-        "Writes the genesis of a new network, with a random chain id and this program's machine"
+        "Writes the genesis of a new network, with a random chain id, the newest protocol version and state rules and this program's machine"
             + " version, and prints its hash. Run it once, and give the file to every node. Never overwrites a file.")
-final class GenesisProgram extends StateProgram {
+@Removed(
+    option = "--fast-finality",
+    advice = "remove it, because a new network has the newest protocol version")
+final class GenesisProgram extends NewGenesisProgram {
   private final StateMachine<?> machine;
-
-  @Parameters(
-      paramLabel = "ENTRY.json",
-      arity = "1..*",
-      description = "One file for each member, as printed by '${bundle:keys} --member'.")
-  private List<Path> entries = new ArrayList<>();
-
-  @Option(
-      names = "--out",
-      paramLabel = "FILE",
-      description = "File to create. [default: genesis.json]")
-  private Path file = Path.of("genesis.json");
-
-  @Option(
-      names = "--fast-finality",
-      description = "Start in protocol version 2, for fast finality.")
-  private boolean fastFinality;
 
   GenesisProgram(StateMachine<?> machine) {
     this.machine = machine;
   }
 
   @Override
-  protected void run() {
-    List<Seat> seats = entries.stream().map(ChangeFile::readEntry).toList();
-    if (seats.stream().anyMatch(seat -> seat.address().isEmpty())) {
-      throw new ProgramException(
-          "every member needs an Ethereum address: use the entries that %s prints"
-              .formatted(names().command("keys --member")));
-    }
-    Genesis genesis = Rollup.genesis(seats, machine).withProtocolVersion(fastFinality ? 2 : 1);
-    try {
-      Files.writeString(
-          file,
-          GenesisFile.format(genesis),
-          StandardOpenOption.CREATE_NEW,
-          StandardOpenOption.SYNC);
-    } catch (FileAlreadyExistsException e) {
-      throw new ProgramException(
-          file
-              + " already exists, and a network has only one genesis: for another network, use --out");
-    } catch (IOException e) {
-      throw new ProgramException("cannot write " + file + ": " + FailureText.describe(e), e);
-    }
-    if (new Roster(seats).toleratedFaults() == 0) {
-      tell("warning: this network tolerates no fault; four members with equal stakes tolerate one");
-    }
-    say(genesis.hash().toString());
+  protected Genesis genesis(List<Seat> seats) {
+    return Rollup.genesis(seats, machine);
   }
 }

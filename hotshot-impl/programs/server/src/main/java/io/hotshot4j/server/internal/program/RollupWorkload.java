@@ -28,7 +28,7 @@ import java.util.Optional;
 final class RollupWorkload implements WarmUpWorkload, NodeExtension {
   @Override
   public Client start(Network network) throws IOException, InterruptedException {
-    Genesis genesis = StateRules.third(network.genesis(), 1);
+    Genesis genesis = StateRules.newest(network.genesis(), new SampleMachine());
 
     var token = new LoopbackToken();
     List<LoopbackClient> clients = new ArrayList<>();

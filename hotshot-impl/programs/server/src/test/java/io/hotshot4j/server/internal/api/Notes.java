@@ -72,7 +72,9 @@ final class Notes implements StateMachine<Long> {
   static ReplicatedState<Long> node(StateBackend backend, long receiptBytes) {
     KeyPair key = Ed25519.generate();
     return ReplicatedState.builder(new Notes(), backend)
-        .genesis(StateRules.third(Genesis.of(Committee.ofEqualStake(List.of(key.publicKey()))), 1))
+        .genesis(
+            StateRules.newest(
+                Genesis.of(Committee.ofEqualStake(List.of(key.publicKey()))), new Notes()))
         .crypto(Ed25519.suite(key))
         .storage(MemoryStorage.create())
         .transport(self -> MemoryNetwork.create().endpoint(self.id()))

@@ -13,6 +13,8 @@ import ch.qos.logback.classic.util.ContextInitializer;
 import ch.qos.logback.core.joran.spi.JoranException;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
@@ -30,6 +32,7 @@ import io.hotshot4j.state.internal.app.StateAdviceNames;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.typed.Counters;
+import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.text.SettingName;
 import io.hotshot4j.testkit.FreePorts;
@@ -205,16 +208,12 @@ class CommandsTest {
   }
 
   @Test
-  void fastFinalityIsAnOptionOfTheGenesisAndOfTheNodes() throws IOException {
+  void aNewGenesisHasTheNewestVersions() throws IOException {
     setUp("a");
-    succeed("genesis --fast-finality --out ~/fast.json ~/a.json");
-    assertEquals(1, GenesisFile.read(directory.resolve("genesis.json")).protocolVersion());
-    assertEquals(2, GenesisFile.read(directory.resolve("fast.json")).protocolVersion());
-    environment.put("ROLLUP_FAST_FINALITY", "true");
-    refused(
-        2,
-        "ROLLUP_FAST_FINALITY), --commit-votes must be true",
-        "run --home ~/a --genesis ~/fast.json --commit-votes=false");
+    Genesis genesis = GenesisFile.read(directory.resolve("genesis.json"));
+    assertEquals(SigningDomain.NEWEST_VERSION, genesis.protocolVersion());
+    assertEquals(
+        GenesisRulesAndMachineVersion.NEWEST, GenesisRulesAndMachineVersion.of(genesis).rules());
   }
 
   @Test

@@ -19,6 +19,7 @@ import io.hotshot4j.state.StateRules;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.storage.StorageView;
+import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import io.hotshot4j.support.internal.warmup.WarmUpWorkload;
 import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.memory.MemoryNetwork;
@@ -48,7 +49,9 @@ class RollupWorkloadTest {
           (RollupApi) owned.stream().filter(RollupApi.class::isInstance).findAny().orElseThrow();
       try (var anonymous = new LoopbackClient(api.port())) {
         byte[] request =
-            SampleMachine.request(StateRules.third(genesis, 1), 0).encoded().toByteArray();
+            SampleMachine.request(StateRules.newest(genesis, new SampleMachine()), 0)
+                .encoded()
+                .toByteArray();
         assertEquals(Optional.empty(), anonymous.post("/v0/requests", request));
       }
       client.submit(0);
@@ -86,7 +89,10 @@ class RollupWorkloadTest {
     StateBuilder<Integer> builder =
         ReplicatedState.builder(machine, Backend.memory())
             .home(home)
-            .genesis(Genesis.of(Committee.ofEqualStake(List.of(NodeHome.of(home).publicKey()))))
+            .genesis(
+                GenesisRulesAndMachineVersion.newest(1)
+                    .applyTo(
+                        Genesis.of(Committee.ofEqualStake(List.of(NodeHome.of(home).publicKey())))))
             .transport(node -> MemoryNetwork.create().endpoint(node.id()))
             .warmUp();
     try (var node = (overHttp ? builder.with(new RollupWorkload()) : builder).start()) {

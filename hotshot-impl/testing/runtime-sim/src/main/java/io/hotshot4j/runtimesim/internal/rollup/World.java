@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.ethereum.L1Connection;
@@ -19,7 +20,7 @@ import io.hotshot4j.runtimesim.kit.Universe;
 import io.hotshot4j.settlement.StakeTable;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.Violation;
-import io.hotshot4j.state.StateRules;
+import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -113,8 +114,11 @@ final class World {
     Genesis latest =
         Rollup.genesis(seats, workload.machine(1))
             .withChainId(1)
-            .withProtocolVersion(1 + dice.below(2));
-    genesis = plan.events().contains(Event.RULES_SWITCH) ? StateRules.second(latest) : latest;
+            .withProtocolVersion(1 + dice.below(SigningDomain.NEWEST_VERSION));
+    genesis =
+        plan.events().contains(Event.RULES_SWITCH)
+            ? new GenesisRulesAndMachineVersion(2, 1).applyTo(latest)
+            : latest;
     bridge =
         EthereumAddress.parse(
             Rollup.deploy(

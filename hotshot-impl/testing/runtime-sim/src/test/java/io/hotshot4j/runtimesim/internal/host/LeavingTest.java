@@ -23,11 +23,11 @@ import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.FreshSeeds;
 import io.hotshot4j.state.ReplicatedState;
-import io.hotshot4j.state.StateRules;
 import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.Store;
+import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -47,7 +47,8 @@ class LeavingTest {
   private static final List<KeyPair> KEYS =
       IntStream.range(0, 6).mapToObj(Ed25519::insecureKeyPair).toList();
   private static final Genesis GENESIS =
-      StateRules.second(Settlement.genesis(KEYS.stream().limit(4).map(Seat::of).toList()));
+      GenesisRulesAndMachineVersion.newest(1)
+          .applyTo(Settlement.genesis(KEYS.stream().limit(4).map(Seat::of).toList()));
 
   private record Counter(int machineVersion) implements StateMachine<Long> {
     @Override

@@ -54,7 +54,8 @@ class SimHostTest {
 
   /** Four members of a rollup, of which the first posts its states. */
   private static final class Network {
-    final Genesis genesis = Rollup.genesis(KEYS.stream().map(Seat::of).toList()).withChainId(7);
+    final Genesis genesis =
+        Rollup.genesis(KEYS.stream().map(Seat::of).toList(), COUNTER).withChainId(7);
     final Map<Integer, Rollup<Long>> nodes = new TreeMap<>();
     final SimScheduler time;
     final SimHosts hosts;

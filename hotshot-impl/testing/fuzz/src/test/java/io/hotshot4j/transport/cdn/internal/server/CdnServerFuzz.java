@@ -276,7 +276,8 @@ public final class CdnServerFuzz {
   private static byte[] twoEnds() {
     List<PublicKey> founders =
         List.of(Samples.KEYS.get(0).publicKey(), Samples.KEYS.get(3).publicKey());
-    Genesis genesis = Genesis.of(Committee.ofEqualStake(founders)).withChainId(7);
+    Genesis genesis =
+        Genesis.of(Committee.ofEqualStake(founders)).withProtocolVersion(1).withChainId(7);
     CanonicalWriter seed = new CanonicalWriter(2048);
     for (int i = 1; i <= 2; i++) {
       EpochEnd end = CdnMessagesFuzz.end(Membership.of(genesis), i);

@@ -246,7 +246,6 @@ final class GenesisAndStartRules {
         Genesis.of(committee)
             .withApplication(options.application().apply(committee, data))
             .withChainId(chainId)
-            .withProtocolVersion(options.protocolVersion())
             .withMaxTransactions(options.maxTransactions())
             .withAvailability(options.availability());
     chain = EpochChainSummary.of(founded, verifiers);

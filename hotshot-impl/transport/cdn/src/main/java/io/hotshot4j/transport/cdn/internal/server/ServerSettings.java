@@ -17,7 +17,6 @@ import java.util.function.IntFunction;
 /**
  * The values of a {@code CdnServerOptions}, which documents and validates them.
  *
- * @param protocolVersion the version of a genesis that the server creates
  * @param connections the limits for a committee of a given size
  */
 public record ServerSettings(
@@ -28,7 +27,6 @@ public record ServerSettings(
     Timing timing,
     int maxTransactions,
     Availability availability,
-    int protocolVersion,
     Optional<Genesis> genesis,
     BiFunction<Committee, List<Bytes>, Bytes> application,
     LinkSettings link,

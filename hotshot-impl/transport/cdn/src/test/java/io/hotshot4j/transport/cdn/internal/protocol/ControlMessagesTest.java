@@ -33,7 +33,10 @@ class ControlMessagesTest {
   private static final String NONCE_HEX =
       "78377b525757b494427f89014f97d79928f3938d14eb51e20fb5dec9834eb304";
   private static final Genesis GENESIS =
-      Genesis.of(Committee.ofEqualStake(List.of(KEY))).withChainId(9).withMaxTransactions(77);
+      Genesis.of(Committee.ofEqualStake(List.of(KEY)))
+          .withProtocolVersion(1)
+          .withChainId(9)
+          .withMaxTransactions(77);
   private static final String GENESIS_HEX =
       "0000000000000009"
           + "00000001"

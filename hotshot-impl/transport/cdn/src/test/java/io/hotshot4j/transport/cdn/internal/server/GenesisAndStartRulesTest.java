@@ -50,7 +50,6 @@ class GenesisAndStartRulesTest {
             Timing.defaults(),
             500,
             availability,
-            1,
             fixed,
             application::of,
             new LinkSettings(Duration.ZERO, Duration.ZERO, Duration.ZERO, 0, 0),

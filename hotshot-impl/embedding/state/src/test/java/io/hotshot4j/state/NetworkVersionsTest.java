@@ -1,0 +1,75 @@
+package io.hotshot4j.state;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.SigningDomain;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.state.machine.Outcome;
+import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
+import io.hotshot4j.transport.memory.MemoryNetwork;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A new network has the newest versions, and an existing one keeps its own. */
+@Timeout(120)
+class NetworkVersionsTest {
+  private static final Transaction CALL = Transaction.ofUtf8("call");
+  private static final StateMachine<Long> COUNTER =
+      (state, call, block) -> Outcome.done(state.add("n", 1));
+
+  @Test
+  @Tag("slow")
+  void aLocalClusterRunsWhatProductionRuns() {
+    try (LocalCluster<Long> cluster = LocalCluster.start(4, COUNTER)) {
+      Genesis genesis = cluster.genesis();
+      assertEquals(StateRules.newest(Genesis.of(genesis.committee()), COUNTER), genesis);
+      assertEquals(SigningDomain.NEWEST_VERSION, genesis.protocolVersion());
+      ReplicatedState<Long> node = cluster.node(0);
+      assertEquals(GenesisRulesAndMachineVersion.NEWEST, node.summary().rules());
+      for (int i = 0; node.engine().epochStatus().decidedByCommitVotes() == 0; i++) {
+        assertTrue(i < 50, "no block was decided by commit votes");
+        node.execute(CALL).join();
+      }
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void aProgramThatComputesItsGenesisIsSentToTheStoredOne(@TempDir Path home) {
+    Committee members = Committee.ofEqualStake(List.of(NodeHome.of(home).publicKey()));
+    Genesis computed = StateRules.newest(Genesis.of(members), COUNTER);
+    try (var node =
+        builder(home, StartMode.FOUNDING).genesis(computed.withProtocolVersion(2)).start()) {
+      node.execute(CALL).join();
+    }
+
+    Path stored = home.resolve("genesis.json");
+    var changed = builder(home, StartMode.EXISTING).genesis(computed);
+    String refusal = assertThrows(HotShotException.class, changed::start).toString();
+    assertTrue(refusal.contains("load the stored " + stored), refusal);
+
+    try (var node = builder(home, StartMode.EXISTING).genesis(stored).start()) {
+      assertEquals(2, node.execute(CALL).join().result());
+      assertEquals(2, node.engine().epochStatus().membership().protocolVersion());
+    }
+  }
+
+  private static StateBuilder<Long> builder(Path home, StartMode mode) {
+    return ReplicatedState.builder(COUNTER, Backend.memory())
+        .home(home)
+        .options(options -> options.withStartMode(mode))
+        .transport(run -> MemoryNetwork.create().endpoint(run.id()));
+  }
+}
