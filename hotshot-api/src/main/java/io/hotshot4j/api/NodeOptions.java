@@ -12,10 +12,13 @@ import java.time.Duration;
  * @param verifyThreads the number of signature verification threads, 0 to 64; 0 verifies on the
  *     replica thread, which is fastest on up to 4 cores
  * @param retainedBlocks the number of decided blocks to keep below the last applied one, {@link
- *     #RETAIN_ALL} or {@link #AUTOMATIC}. With snapshots, all blocks above the latest snapshot are
- *     also kept
- * @param snapshotEvery the number of blocks between application snapshots, or {@link #AUTOMATIC}; 0
- *     disables snapshots. Some are skipped if a state that is streamed in chunks is large
+ *     #RETAIN_ALL} or {@link #AUTOMATIC}. The node also keeps the blocks that its next start needs:
+ *     those above its latest snapshot or, without snapshots, above the application's {@linkplain
+ *     io.hotshot4j.api.app.Application#durableHeight durable state}. It refuses to prune for an
+ *     application that has neither
+ * @param snapshotEvery the number of blocks between application snapshots, or {@link #AUTOMATIC}.
+ *     With 0, snapshots are automatic if the node needs them to prune, and otherwise off. Some are
+ *     skipped if a state that is streamed in chunks is large
  * @param maxSnapshotBytes the size limit for snapshots taken or restored from a peer; the heap must
  *     be able to hold a few snapshots of this size. It does not apply to streamed snapshots
  * @param retrieval whether to fetch missing payloads of decided blocks from peers, if payloads are
@@ -39,9 +42,7 @@ public record NodeOptions(
    * Automatic retention is not available with dispersed payloads.
    *
    * <p>The node retains the blocks of the last hour, up to 1 GiB or a quarter of the free disk
-   * space, and in any case the last 64 MiB, and without snapshots the last 10,000 blocks. An
-   * application that starts without state is restored from the stored snapshot, even if all blocks
-   * are still there; with an explicit snapshot interval, only once there are more than 10,000.
+   * space, and in any case the last 64 MiB, and without snapshots the last 10,000 blocks.
    *
    * <p>It takes a snapshot once the blocks since the last one have about 2 to 4 times that
    * snapshot's size, and otherwise hourly, but never for less than 8 MiB of blocks.
@@ -158,7 +159,7 @@ public record NodeOptions(
   }
 
   /**
-   * Returns a copy with this snapshot interval, in blocks; 0 disables snapshots.
+   * Returns a copy with this snapshot interval, in blocks.
    *
    * <p>Use the same interval on all members, so that they can continue each other's streamed
    * downloads. Other downloads start again after a failure. If the state is streamed in chunks and

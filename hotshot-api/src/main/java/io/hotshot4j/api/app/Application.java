@@ -21,8 +21,8 @@ import org.jspecify.annotations.NullUnmarked;
  *   <li>Building blocks: {@link #build(BuildContext, BlockStamp) build}, {@link #commit}.
  *   <li>Admitting transactions: {@link #objectionTo}, {@link #objectionToPending}, {@link
  *       #quotaKey}, {@link #screening}.
- *   <li>Durable state: {@link #onStart}, {@link #stateCommitmentAtStart}, {@link
- *       #oldestNeededBlock}. See also {@link DurableApplication}.
+ *   <li>Durable state: {@link #onStart}, {@link #stateCommitmentAtStart}, {@link #durableHeight},
+ *       {@link #oldestNeededBlock}. See also {@link DurableApplication}.
  *   <li>Members: {@link #setProposerSchedule}, {@link #setEpochHistory}, {@link #committee}.
  *   <li>Slow blocks: {@link #validateForVote}, {@link #validationSpread}.
  *   <li>Health: {@link #unreadyReason}.
@@ -60,7 +60,8 @@ import org.jspecify.annotations.NullUnmarked;
  * <h2>Wrappers</h2>
  *
  * <p>An application that wraps another must forward the optional methods too, including {@code
- * setProposerSchedule}, {@code build(context, stamp)} and {@code unreadyReason}.
+ * setProposerSchedule}, {@code build(context, stamp)} and {@code unreadyReason}. Only one that
+ * rebuilds state of its own from the blocks must not forward {@code durableHeight}.
  */
 public interface Application {
   /**
@@ -136,13 +137,29 @@ public interface Application {
   }
 
   /**
+   * Returns the height that {@link #onStart} would return after a power failure now, or empty, the
+   * default, if the state does not survive a restart. Without snapshots, the node prunes no block
+   * at or above it.
+   *
+   * <p>Called only if the node prunes and has no snapshot interval. The first call precedes {@link
+   * #onStart}, on the thread that starts the node, and tells only whether the result is empty.
+   * Later calls run on the application thread between two blocks, when the retention has passed the
+   * last result, and take at most 1% of that thread's time. If one fails, the node keeps its
+   * blocks.
+   */
+  default Optional<BlockHeight> durableHeight() {
+    return Optional.empty();
+  }
+
+  /**
    * Returns the lowest height that the application may still read from the node's log, or empty,
    * the default, if it needs no block once {@link #onDecide} has completed. The node prunes no
-   * block at or above it, whatever {@link io.hotshot4j.api.NodeOptions#retainedBlocks} allows.
+   * block at or above it, whatever {@link io.hotshot4j.api.NodeOptions#retainedBlocks} allows. If
+   * it is at or below the stored snapshot, an application without state gets all blocks at a start,
+   * as long as the log has them, instead of that snapshot.
    *
-   * <p>Called before the log is pruned or replaced at a start from a database, which precedes
-   * {@link #onStart}, and concurrently with the other methods. It must not block, because consensus
-   * waits for it.
+   * <p>Called before the log is pruned, and at a start, possibly before {@link #onStart}. It runs
+   * concurrently with the other methods, and must not block, because consensus waits for it.
    */
   default Optional<BlockHeight> oldestNeededBlock() {
     return Optional.empty();

@@ -31,12 +31,13 @@ import java.util.Optional;
 public interface DurableApplication extends Application {
   /**
    * Returns the state in the database, or empty if that has none. If the genesis declares a state,
-   * report it at height 0. The database must store each block's effects and its height in one
-   * transaction. Derive the commitment from the stored state itself: a copy of the value in a block
-   * header would hide damage, or a forged database.
+   * report it at height 0: without one, the node starts only from a snapshot. The database must
+   * store each block's effects and its height in one transaction. Derive the commitment from the
+   * stored state itself: a copy of the value in a block header would hide damage, or a forged
+   * database.
    *
-   * <p>Called at the start, before any snapshot is fetched and before {@link #onStart}. It must not
-   * change the state.
+   * <p>Called at the start, before any snapshot is fetched and before {@link #onStart}, and by
+   * {@link #durableHeight}. It must not change the state.
    */
   Optional<DurableState> durableState();
 
@@ -44,6 +45,15 @@ public interface DurableApplication extends Application {
   @Override
   default BlockHeight onStart(BlockHeight lastDecided) {
     return durableState().map(DurableState::height).orElse(BlockHeight.GENESIS);
+  }
+
+  /**
+   * Returns the height of {@link #durableState}, or 0. Override it if that method is slow, because
+   * no block is applied meanwhile.
+   */
+  @Override
+  default Optional<BlockHeight> durableHeight() {
+    return Optional.of(durableState().map(DurableState::height).orElse(BlockHeight.GENESIS));
   }
 
   /** Returns the commitment of {@link #durableState}. */

@@ -40,8 +40,8 @@ public interface SnapshotApplication extends Application {
   /**
    * Returns the commitment to the state in a snapshot, as {@link #restore} would, without restoring
    * it. It must be computed from the bytes. The node stores, offers and prunes below only a
-   * snapshot whose commitment is the one in its block's header. The default returns empty: the node
-   * then warns once, and trusts its own snapshots.
+   * snapshot whose commitment is the one in its block's header. An empty result rejects the
+   * snapshot.
    *
    * <p>Called on any thread, possibly before {@link #onStart}. It must not use or change the
    * application's state.
@@ -50,9 +50,7 @@ public interface SnapshotApplication extends Application {
    * @param snapshot the result of {@link #snapshot}, or untrusted bytes from a peer
    * @throws DecodeException if the bytes do not encode a state
    */
-  default Optional<Hash> snapshotCommitment(Block at, Bytes snapshot) throws DecodeException {
-    return Optional.empty();
-  }
+  Optional<Hash> snapshotCommitment(Block at, Bytes snapshot) throws DecodeException;
 
   /**
    * Checks a peer's snapshot before the node stores or restores it. Use it for data that the state

@@ -31,8 +31,8 @@
  * be decided more than once}, so an application that must not execute it twice needs replay
  * protection in its state, such as a sequence number for each sender.
  *
- * <p>{@code durableState}, {@code onStart}, {@code build}, {@code validate}, {@code
- * validateForVote}, {@code onDecide}, {@code committee}, {@code objectionToPending}, {@code
+ * <p>{@code durableState}, {@code durableHeight}, {@code onStart}, {@code build}, {@code validate},
+ * {@code validateForVote}, {@code onDecide}, {@code committee}, {@code objectionToPending}, {@code
  * snapshot}, {@code checkSnapshot}, {@code openSnapshot} and {@code restore} are called on the
  * application thread, one at a time; the stages they return may complete on any thread. {@code
  * commit}, {@code effective}, {@code quotaKey}, {@code snapshotVerifier}, {@code objectionTo},

@@ -81,9 +81,9 @@ public final class LocalNetwork implements AutoCloseable {
 
   static NodeOptions options() {
     // snippet:snapshots
-    NodeOptions options = NodeOptions.defaults().withSnapshotEvery(10).withRetainedBlocks(4);
+    NodeOptions options = NodeOptions.defaults().withRetainedBlocks(4);
     // end:snapshots
-    return options;
+    return options.withSnapshotEvery(10);
   }
 
   CdnNode member(int index) {

@@ -393,7 +393,8 @@ final class PerRunComponentFactory<R> implements NodeExtension {
     if (options.startMode() == StartMode.FOUNDING && notFounding.isPresent()) {
       throw new HotShotException(notFounding.get());
     }
-    if (hasDurableLog) {
+    // With Members, the engine takes snapshots whenever it prunes.
+    if (hasDurableLog && run.find(Members.class).isEmpty()) {
       // Sync state writes to disk if the log is pruned without snapshots. Evaluate that lazily,
       // because a later extension may still change the options.
       VersionedStore versions = Objects.requireNonNull(opened).application().decided().versions();

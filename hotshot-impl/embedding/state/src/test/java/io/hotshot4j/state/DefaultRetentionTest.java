@@ -82,11 +82,11 @@ class DefaultRetentionTest implements StateMachine<Long> {
     }
     try (var member = node("member").options(it -> it.withRetainedBlocks(10_000)).start()) {
       assertEquals(count, count(member));
-      assertEquals(2, initialized.get(), "an explicit retention replays all blocks");
+      assertEquals(1, initialized.get(), "also with an explicit retention");
     }
     try (var member = node("member").options(it -> it.withSnapshotEvery(100)).start()) {
       assertEquals(count, count(member));
-      assertEquals(3, initialized.get(), "so does an explicit interval, on a short chain");
+      assertEquals(1, initialized.get(), "and with an explicit interval");
     }
   }
 }

@@ -78,7 +78,7 @@ class PowerLossTest {
       node.execute(Transaction.ofUtf8("tick")).join();
       var state = (StateApplication<?>) application.join();
       state.decided().versions().flush();
-      assertEquals(releasesBlocks, state.oldestNeededBlock().orElseThrow().value() > 0);
+      assertEquals(releasesBlocks, state.durableHeight().orElseThrow().value() > 0);
     }
   }
 }

@@ -24,6 +24,7 @@ import io.hotshot4j.storage.MemoryStorage;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -55,6 +56,11 @@ class DispersedSnapshotsTest {
     public CompletionStage<Bytes> snapshot(DecidedBlock at) {
       taken.add(at);
       return state;
+    }
+
+    @Override
+    public Optional<Hash> snapshotCommitment(Block at, Bytes snapshot) {
+      return Optional.of(at.header().stateCommitment());
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.BlockHeight;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -20,6 +21,11 @@ class Ledger implements Application {
   @Override
   public BlockHeight onStart(BlockHeight lastDecided) {
     return new BlockHeight(Math.min(height, lastDecided.value()));
+  }
+
+  @Override
+  public Optional<BlockHeight> durableHeight() {
+    return Optional.of(new BlockHeight(height));
   }
 
   @Override

@@ -64,6 +64,11 @@ class Roster extends DispersedLedger {
     }
 
     @Override
+    public Optional<Hash> snapshotCommitment(Block at, Bytes snapshot) {
+      return Optional.of(Hash.of(snapshot.toByteArray()));
+    }
+
+    @Override
     public CompletionStage<Hash> restore(Block at, Bytes snapshot) {
       height = at.height().value();
       restoredAt = height;

@@ -155,6 +155,11 @@ class SnapshotJoinTest {
       }
 
       @Override
+      public Optional<Hash> snapshotCommitment(Block at, Bytes snapshot) throws DecodeException {
+        return tally.snapshotCommitment(at, snapshot);
+      }
+
+      @Override
       public CompletionStage<Hash> restore(Block at, Bytes snapshot) {
         return tally.restore(at, snapshot);
       }
@@ -190,7 +195,7 @@ class SnapshotJoinTest {
     liar(2, request -> Optional.of(SnapshotResponse.NONE));
     Answers answers = answers(lie);
     ScriptedPeer<SnapshotRequest> liar = liar(3, answers);
-    Tally tally = new Tally();
+    Tally tally = new RejectingLate();
     start(OBSERVER, tally, storage(OBSERVER));
     assertJoined(tally);
     assertTrue(liar.asked > 0, "it was asked");
@@ -213,18 +218,19 @@ class SnapshotJoinTest {
     liar(2, request -> Optional.of(SnapshotResponse.NONE));
     Answers answers = answers(Lie.WRONG_STATE);
     liar(3, answers);
-    Tally tally =
-        new Tally() {
-          @Override
-          public Optional<Hash> snapshotCommitment(Block at, Bytes snapshot)
-              throws DecodeException {
-            return Optional.of(State.of(snapshot).commitment());
-          }
-        };
+    Tally tally = new Tally();
     start(OBSERVER, tally, storage(OBSERVER));
     assertJoined(tally);
     assertTrue(answers.chunks > 0, "it was downloaded");
     assertEquals(1, tally.restores.get());
+  }
+
+  /** Finds a false snapshot only when it is to restore it. */
+  private static final class RejectingLate extends Tally {
+    @Override
+    public Optional<Hash> snapshotCommitment(Block at, Bytes snapshot) {
+      return Optional.of(at.header().stateCommitment());
+    }
   }
 
   private Answers answers(Lie lie) {
@@ -427,7 +433,7 @@ class SnapshotJoinTest {
     offerNone(3);
     liar(3, answers(Lie.WRONG_STATE));
     ConsensusStorage storage = holding(Bytes.ofUtf8("damaged"));
-    Tally tally = new Tally();
+    Tally tally = new RejectingLate();
     start(OBSERVER, tally, storage);
     Bytes left = storage.snapshot().orElseThrow();
     assertThrows(DecodeException.class, () -> SnapshotWithBlockRecord.decode(left));
@@ -440,7 +446,7 @@ class SnapshotJoinTest {
       liar(member, request -> Optional.of(SnapshotResponse.NONE));
     }
     liar(3, answers(Lie.WRONG_STATE));
-    Tally tally = new Tally();
+    Tally tally = new RejectingLate();
     ConsensusStorage storage = storage(OBSERVER);
     start(OBSERVER, tally, storage);
     assertEquals(1, tally.restores.get());

@@ -1,6 +1,5 @@
 package io.hotshot4j.runtime;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -32,9 +31,7 @@ import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
 import io.hotshot4j.runtime.internal.snapshot.InMemorySnapshotManager;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotManager;
 import io.hotshot4j.storage.MemoryStorage;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,8 +43,6 @@ import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.ResourceLock;
-import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -186,7 +181,7 @@ class SnapshotsTest {
             () -> now,
             troubles::add);
     IOException refusal = assertThrows(IOException.class, () -> snapshots.replaceBy(ofAnother(40)));
-    assertEquals("the storage does not support snapshots", refusal.getMessage());
+    assertTrue(String.valueOf(refusal.getMessage()).contains("does not keep snapshots"));
   }
 
   /** Somebody asks while the application looks at one of another member, which it then refuses. */
@@ -203,11 +198,11 @@ class SnapshotsTest {
   }
 
   @Test
-  void withoutSnapshotsNothingIsNeeded() {
+  void withoutSnapshotsEveryBlockIsNeeded() {
     SnapshotManager snapshots = snapshots(NodeOptions.defaults());
     apply(snapshots, 1, 35, 0);
     assertEquals(0, tally.snapshots.get());
-    assertEquals(Long.MAX_VALUE, snapshots.neededFrom());
+    assertEquals(0, snapshots.neededFrom());
   }
 
   @Test
@@ -462,20 +457,19 @@ class SnapshotsTest {
   }
 
   @Test
-  @ResourceLock(Resources.GLOBAL)
-  void anApplicationWithoutTheCheckPrunesAndIsWarnedOnce() {
-    PrintStream before = System.err;
-    ByteArrayOutputStream logged = new ByteArrayOutputStream();
+  void aSnapshotWithoutACommitmentIsNeitherStoredNorPrunedBelow() {
+    tally =
+        new Tally() {
+          @Override
+          public Optional<Hash> snapshotCommitment(Block at, Bytes snapshot) {
+            return Optional.empty();
+          }
+        };
     SnapshotManager snapshots = everyTen();
-    System.setErr(new PrintStream(logged, true, UTF_8));
-    try {
-      apply(snapshots, 1, 30, 0);
-    } finally {
-      System.setErr(before);
-    }
-    assertEquals(30, snapshots.neededFrom());
-    assertEquals(
-        1, logged.toString(UTF_8).lines().filter(it -> it.contains("snapshotCommitment")).count());
+    apply(snapshots, 1, 30, 0);
+    assertEquals(0, snapshots.neededFrom());
+    assertEquals(Optional.empty(), snapshots.load());
+    assertTrue(troubles.get(0).contains("returned no commitment"), troubles::toString);
   }
 
   /** An application without the check has stored it. Its first read after the start may fail. */

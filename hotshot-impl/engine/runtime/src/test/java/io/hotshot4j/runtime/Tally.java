@@ -16,6 +16,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -112,6 +113,11 @@ class Tally implements SnapshotApplication {
   public CompletionStage<Bytes> snapshot(DecidedBlock at) {
     snapshots.incrementAndGet();
     return CompletableFuture.completedStage(state.snapshot());
+  }
+
+  @Override
+  public Optional<Hash> snapshotCommitment(Block at, Bytes snapshot) throws DecodeException {
+    return Optional.of(State.of(snapshot).commitment());
   }
 
   @Override

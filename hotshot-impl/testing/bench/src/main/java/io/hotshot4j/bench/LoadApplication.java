@@ -9,8 +9,10 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.api.types.View;
 import io.hotshot4j.bench.load.LoadTransaction;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
@@ -28,6 +30,12 @@ final class LoadApplication implements DispersedApplication {
     this.node = node;
     this.payload = payload;
     this.decidedHere = decidedHere;
+  }
+
+  /** It has no state and never restarts, so the node may prune without snapshots. */
+  @Override
+  public Optional<BlockHeight> durableHeight() {
+    return Optional.of(new BlockHeight(View.MAX_VALUE));
   }
 
   @Override

@@ -8,9 +8,6 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
-import io.hotshot4j.api.app.SnapshotApplication;
-import io.hotshot4j.api.types.Block;
-import io.hotshot4j.api.types.Bytes;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -87,19 +84,6 @@ class ArchitectureTest {
             HostRules.onlyNamedClassesUseEthereumKeys(ROOT),
             SignatureRules.exportedSignaturesAreOurs(ROOT))
         .map(rule -> dynamic(rule, () -> rule.allowEmptyShould(false).check(LIBRARY)));
-  }
-
-  /** The default turns off the check, so a wrapper that inherits it hides the application's. */
-  @Test
-  void everySnapshotApplicationHasItsSnapshotsChecked() {
-    List<String> unchecked =
-        LIBRARY.stream()
-            .filter(type -> !type.isInterface() && type.isAssignableTo(SnapshotApplication.class))
-            .filter(
-                type -> type.tryGetMethod("snapshotCommitment", Block.class, Bytes.class).isEmpty())
-            .map(JavaClass::getName)
-            .toList();
-    assertEquals(List.of(), unchecked, "implement or forward snapshotCommitment");
   }
 
   @Test

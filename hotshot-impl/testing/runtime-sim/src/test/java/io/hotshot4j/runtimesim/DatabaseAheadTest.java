@@ -113,6 +113,11 @@ class DatabaseAheadTest {
     }
 
     @Override
+    public Optional<Hash> snapshotCommitment(Block at, Bytes snapshot) {
+      return Optional.of(at.header().stateCommitment());
+    }
+
+    @Override
     public CompletionStage<Hash> restore(Block at, Bytes snapshot) {
       throw new AssertionError("it has restored a snapshot");
     }

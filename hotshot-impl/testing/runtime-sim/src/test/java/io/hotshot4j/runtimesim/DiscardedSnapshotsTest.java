@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.hotshot4j.api.storage.ForwardingStorage;
 import io.hotshot4j.api.storage.SnapshotStore;
 import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import java.io.IOException;
 import java.util.List;
@@ -16,9 +17,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DiscardedSnapshotsTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void aStorageThatDropsSnapshotsIsReportedOnce(boolean keeps) {
+  void aStorageThatDropsSnapshotsIsReportedAndNotPruned(boolean keeps) {
     try (QuietNetwork network = new QuietNetwork(1, 4, 4, Availability.ALL, 1)) {
-      network.options = network.options.withSnapshotEvery(4);
+      network.options = network.options.withSnapshotEvery(4).withRetainedBlocks(4);
       for (int i = 0; i < 4; i++) {
         network.machine(i).ledger = network.new SnapshotLedger();
       }
@@ -39,14 +40,15 @@ class DiscardedSnapshotsTest {
               };
       network.start(0, 1, 2, 3);
       List<String> troubles = network.troublesOf(0);
-      for (int i = 0; i < 12; i++) {
+      for (int i = 0; i < 40; i++) {
         network.decide(0);
       }
 
       assertEquals(
-          keeps ? 0 : 1,
-          troubles.stream().filter(it -> it.contains("does not keep snapshots")).count(),
+          !keeps,
+          troubles.stream().anyMatch(it -> it.contains("does not keep snapshots")),
           troubles.toString());
+      assertEquals(!keeps, network.node(0).decided(new BlockHeight(1)).isPresent());
     }
   }
 }

@@ -98,6 +98,11 @@ class RecordInDoubtTest {
     }
 
     @Override
+    public Optional<Hash> snapshotCommitment(Block at, Bytes snapshot) {
+      return Optional.of(STATE);
+    }
+
+    @Override
     public CompletionStage<Hash> restore(Block at, Bytes snapshot) {
       height = at.height().value();
       return CompletableFuture.completedStage(STATE);

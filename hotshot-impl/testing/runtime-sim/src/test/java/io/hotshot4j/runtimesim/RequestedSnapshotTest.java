@@ -17,6 +17,7 @@ import io.hotshot4j.api.types.Hash;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -47,6 +48,11 @@ class RequestedSnapshotTest {
       assertEquals(blocks.lastKey(), at.height().value());
       taken.add(at.height().value());
       return content;
+    }
+
+    @Override
+    public Optional<Hash> snapshotCommitment(Block at, Bytes snapshot) {
+      return Optional.of(at.header().stateCommitment());
     }
 
     @Override

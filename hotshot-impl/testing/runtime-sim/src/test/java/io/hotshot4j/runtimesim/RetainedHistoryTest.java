@@ -432,6 +432,11 @@ class RetainedHistoryTest extends HistoryFixture {
     }
 
     @Override
+    public Optional<Hash> snapshotCommitment(Block at, Bytes snapshot) {
+      return Optional.of(Hash.of(snapshot.toByteArray()));
+    }
+
+    @Override
     public CompletionStage<Hash> restore(Block at, Bytes snapshot) {
       return restored;
     }

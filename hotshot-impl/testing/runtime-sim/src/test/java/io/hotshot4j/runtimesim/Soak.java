@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
- * Runs consecutive seeds, each once with changes of members and once with a slow or failing
- * application. The script {@code soak} starts it.
+ * Runs consecutive seeds, each once with changes of members, once with a slow or failing
+ * application, and once with an operator who prunes. The script {@code soak} starts it.
  */
 public final class Soak {
   private static final int PROGRESS_EVERY = 250;
@@ -41,6 +41,12 @@ public final class Soak {
             if (underLoad.isPresent()) {
               failed.set(true);
               System.out.println(underLoad.get());
+            }
+            Optional<String> ofPruning = PruningRun.violation(first + i);
+            tally.addPruningRun(ofPruning.isPresent());
+            if (ofPruning.isPresent()) {
+              failed.set(true);
+              System.out.println(ofPruning.get());
             }
             if ((i + 1) % PROGRESS_EVERY == 0 && i + 1 < seeds) {
               System.out.println(tally.totals());

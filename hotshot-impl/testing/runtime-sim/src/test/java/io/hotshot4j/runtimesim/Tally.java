@@ -37,6 +37,11 @@ final class Tally {
     add("runs with a slow or failing application", 1);
   }
 
+  synchronized void addPruningRun(boolean hasViolation) {
+    add("violations", hasViolation ? 1 : 0);
+    add("runs with an operator who prunes", 1);
+  }
+
   private void add(String what, long count) {
     totals.merge(what, count, Long::sum);
   }

@@ -51,7 +51,7 @@ record JoinedChunks(StreamingSnapshotApplication target) implements InvocationHa
                 join(target.openSnapshot((DecidedBlock) arguments[0])));
         case "canSnapshot" -> true;
         case "checkSnapshot" -> CompletableFuture.allOf(); // Restoring runs the verifier.
-        case "snapshotCommitment" -> Optional.empty();
+        case "snapshotCommitment" -> commitment((Block) arguments[0], (Bytes) arguments[1]);
         case "restore" -> restore((Block) arguments[0], split((Bytes) arguments[1]));
         default -> method.invoke(target, arguments);
       };
@@ -85,16 +85,30 @@ record JoinedChunks(StreamingSnapshotApplication target) implements InvocationHa
     return chunks;
   }
 
+  /** Returns the header's commitment if the verifier accepts the chunks, and otherwise empty. */
+  private Optional<Hash> commitment(Block at, Bytes joined) {
+    try {
+      var unused = verified(at, split(joined));
+      return Optional.of(at.header().stateCommitment());
+    } catch (DecodeException refusal) {
+      return Optional.empty();
+    }
+  }
+
   private CompletionStage<Hash> restore(Block at, List<Bytes> chunks) throws DecodeException {
-    Hash commitment = at.header().stateCommitment();
-    SnapshotVerifier verifier = target.snapshotVerifier(commitment);
+    Queue<Bytes> verified = verified(at, chunks);
+    return target
+        .restore(at, () -> Optional.ofNullable(verified.poll()))
+        .thenApply(done -> at.header().stateCommitment());
+  }
+
+  private Queue<Bytes> verified(Block at, List<Bytes> chunks) throws DecodeException {
+    SnapshotVerifier verifier = target.snapshotVerifier(at.header().stateCommitment());
     Queue<Bytes> verified = new ArrayDeque<>();
     for (Bytes chunk : chunks) {
       verified.add(chunk);
       if (verifier.accept(chunk)) {
-        return target
-            .restore(at, () -> Optional.ofNullable(verified.poll()))
-            .thenApply(done -> commitment);
+        return verified;
       }
     }
     throw new DecodeException("the verifier expects more chunks");

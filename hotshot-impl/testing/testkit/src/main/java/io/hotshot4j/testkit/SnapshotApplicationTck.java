@@ -77,10 +77,10 @@ public abstract class SnapshotApplicationTck extends ApplicationFixture {
   void roundTrip() throws Exception {
     for (Checkpoint each : chain(PER_BLOCK)) {
       SnapshotApplication fresh = fresh();
-      fresh
-          .snapshotCommitment(each.block(), each.snapshot())
-          .ifPresent(it ->
-              assertEquals(each.commitment(), it, "the result of snapshotCommitment at " + each));
+      assertEquals(
+          Optional.of(each.commitment()),
+          fresh.snapshotCommitment(each.block(), each.snapshot()),
+          "the result of snapshotCommitment at " + each);
       assertEquals(each.commitment(), restore(fresh, each), "the result of restore at " + each);
       fresh.onStart(each.block().height());
       assertEquals(each.state(), state(fresh), "the state restored at " + each);
@@ -220,7 +220,7 @@ public abstract class SnapshotApplicationTck extends ApplicationFixture {
     follow(behind, chain.subList(BEHIND, BLOCKS));
   }
 
-  /** Returns whether snapshotCommitment is implemented and returns the header's commitment. */
+  /** Returns whether snapshotCommitment returns the header's commitment. */
   private static boolean passesCheck(
       SnapshotApplication application, Checkpoint at, Bytes snapshot) {
     try {

@@ -103,6 +103,11 @@ class OwnPoolTest {
     }
 
     @Override
+    public Optional<Hash> snapshotCommitment(Block at, Bytes snapshot) {
+      return Optional.of(hash(snapshot));
+    }
+
+    @Override
     public CompletionStage<Hash> restore(Block at, Bytes snapshot) {
       if (hash(snapshot).equals(at.header().stateCommitment())) {
         install(at, snapshot);

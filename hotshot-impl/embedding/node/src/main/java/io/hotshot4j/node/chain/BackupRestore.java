@@ -62,7 +62,6 @@ record BackupRestore(
                     home.path(),
                     reader
                         .extra(ChainFileFormat.SNAPSHOT)
-                        .filter(any -> reader.first > 1)
                         .flatMap(it -> StoredSnapshot.of(it).certifiedTree(reader.epochs)));
                 // Write the key last, so that an interrupted restore never leaves only the key: a
                 // node that finds nothing else behaves as a new one.

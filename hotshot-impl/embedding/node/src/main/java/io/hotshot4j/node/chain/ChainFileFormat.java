@@ -1,5 +1,6 @@
 package io.hotshot4j.node.chain;
 
+import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.app.StreamingSnapshotApplication;
 import io.hotshot4j.api.types.Genesis;
 import java.nio.ByteBuffer;
@@ -61,7 +62,7 @@ final class ChainFileFormat {
   private ChainFileFormat() {}
 
   /** Returns the maximum size of a record's data, or 0 for an unknown type. */
-  static long limit(byte type, Genesis genesis, ChainToolSettings settings) {
+  static long limit(Kind kind, byte type, Genesis genesis, ChainToolSettings settings) {
     // Allows twice the payload limit, because a block record may hold an erasure-coded share and
     // its proof, which are together shorter than twice the payload.
     long block = 2L * genesis.maxBlockBytes() + MAX_BESIDE_PAYLOAD;
@@ -70,7 +71,9 @@ final class ChainFileFormat {
       case PIECE -> PIECE_BYTES;
       case KEY -> 1 << 16;
       case BLOCK, CERTIFIED -> block;
-      case SNAPSHOT -> block + settings.maxSnapshotBytes;
+      case SNAPSHOT ->
+          block
+              + (kind == Kind.BACKUP ? NodeOptions.MOST_SNAPSHOT_BYTES : settings.maxSnapshotBytes);
       case END, END_SIGNATURES -> (long) genesis.maxBlockBytes() + MAX_ABOUT_ENDS;
       case CHUNK -> StreamingSnapshotApplication.MAX_CHUNK_BYTES;
       default -> 0;

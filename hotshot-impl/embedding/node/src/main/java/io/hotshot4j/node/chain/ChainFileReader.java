@@ -301,7 +301,8 @@ final class ChainFileReader {
     try {
       type = in.readByte();
       int length = in.readInt();
-      long limit = known == null ? MAX_GENESIS_BYTES : ChainFileFormat.limit(type, known, settings);
+      long limit =
+          known == null ? MAX_GENESIS_BYTES : ChainFileFormat.limit(kind, type, known, settings);
       if (limit == 0) {
         throw damaged("a record of type " + type + " is unknown to this version");
       }

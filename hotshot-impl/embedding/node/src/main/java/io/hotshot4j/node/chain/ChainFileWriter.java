@@ -23,6 +23,7 @@ final class ChainFileWriter {
   private final DataOutputStream out;
   private final Genesis genesis;
   private final ChainToolSettings settings;
+  private ChainFileFormat.Kind kind = ChainFileFormat.Kind.EXPORT;
   private long written;
 
   ChainFileWriter(OutputStream out, Genesis genesis, ChainToolSettings settings) {
@@ -32,6 +33,7 @@ final class ChainFileWriter {
   }
 
   void begin(ChainFileFormat.Kind kind, long first, long last) throws IOException {
+    this.kind = kind;
     out.write(kind.magic());
     Bytes text = Bytes.ofUtf8(GenesisFile.format(genesis));
     record(
@@ -78,7 +80,7 @@ final class ChainFileWriter {
 
   /** Writes a record. Throws if it exceeds the size that a reader accepts. */
   void record(byte type, Bytes data) throws IOException {
-    long limit = ChainFileFormat.limit(type, genesis, settings);
+    long limit = ChainFileFormat.limit(kind, type, genesis, settings);
     if (data.length() > limit) {
       throw new NodeException(ChainFileFormat.tooLong(type, data.length(), limit));
     }

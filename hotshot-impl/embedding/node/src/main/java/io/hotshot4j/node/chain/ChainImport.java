@@ -73,7 +73,7 @@ final class ChainImport {
   private CompletableFuture<Void> written = CompletableFuture.completedFuture(null);
   private List<WriteBatch.DecidedRecord> unproven = new ArrayList<>();
 
-  /** The snapshot that a node needs to begin with the file's first block, until it is stored. */
+  /** The file's snapshot, if a node needs it to start, until it is stored. */
   private Optional<StoredSnapshot> snapshot = Optional.empty();
 
   /**
@@ -256,7 +256,9 @@ final class ChainImport {
         file.first == 1
             ? Optional.of(file.genesis.block())
             : stored(file.first - 1).map(ChainBlock::block);
-    if (parent.isEmpty()) {
+    if (file.first == 1 && file.kind == ChainFileFormat.Kind.BACKUP) {
+      snapshot = file.extra(ChainFileFormat.SNAPSHOT).map(StoredSnapshot::of);
+    } else if (parent.isEmpty()) {
       // The file's snapshot is usable if the storage is empty, or already has the file's first
       // block, as after an interrupted import of the same file.
       boolean begins = present == 0 || stored(file.first).isPresent();

@@ -12,6 +12,7 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.node.chain.StoredChainView.WithSnapshot;
 import io.hotshot4j.storage.StorageView;
 import io.hotshot4j.support.internal.file.OwnerOnlyFileCreator;
 import java.io.BufferedOutputStream;
@@ -81,7 +82,11 @@ public final class ChainTools {
     return this;
   }
 
-  /** Sets the node's {@link NodeOptions#maxSnapshotBytes}, if it is not the default. */
+  /**
+   * Sets the size limit for the snapshot in an export, which an import must hold in memory although
+   * it is untrusted. The default is that of {@link NodeOptions#maxSnapshotBytes}. A backup may have
+   * a snapshot of any size.
+   */
   public ChainTools maxSnapshotBytes(int bytes) {
     settings.maxSnapshotBytes =
         NodeOptions.defaults().withMaxSnapshotBytes(bytes).maxSnapshotBytes();
@@ -130,13 +135,13 @@ public final class ChainTools {
   }
 
   /**
-   * Durably writes a new file with the genesis, the blocks, the snapshot of a pruned chain, the
-   * other files that a node cannot rebuild, and the directory {@code extensions/}. It omits the
-   * private key, the record of what the node has signed, pending transactions and {@linkplain
-   * #unknownFiles unknown files}.
+   * Durably writes a new file with the genesis, the blocks, the latest snapshot, the other files
+   * that a node cannot rebuild, and the directory {@code extensions/}. It omits the private key,
+   * the record of what the node has signed, pending transactions and {@linkplain #unknownFiles
+   * unknown files}.
    */
   public ChainReport backup(Path file) {
-    return write(file, export -> export.backup(false));
+    return write(file, WithSnapshot.ALWAYS, export -> export.backup(false));
   }
 
   /**
@@ -145,7 +150,7 @@ public final class ChainTools {
    * NodeHome} was given its password.
    */
   public ChainReport backupWithKey(Path file) {
-    return write(file, export -> export.backup(true));
+    return write(file, WithSnapshot.ALWAYS, export -> export.backup(true));
   }
 
   /**
@@ -182,7 +187,7 @@ public final class ChainTools {
    * @param to the last height; the highest stored height if empty
    */
   public ChainReport export(Path file, OptionalLong from, OptionalLong to) {
-    return write(file, export -> export.export(from, to));
+    return write(file, WithSnapshot.IF_PRUNED, export -> export.export(from, to));
   }
 
   /**
@@ -192,7 +197,8 @@ public final class ChainTools {
       throws IOException {
     try {
       OutputStream buffered = new BufferedOutputStream(out, 1 << 20);
-      ChainReport report = write(buffered, export -> export.export(from, to));
+      ChainReport report =
+          write(buffered, WithSnapshot.IF_PRUNED, export -> export.export(from, to));
       buffered.flush();
       return report;
     } catch (BlockPrunedException e) {
@@ -223,18 +229,19 @@ public final class ChainTools {
         });
   }
 
-  private ChainReport write(Path file, Writing writing) {
+  private ChainReport write(Path file, WithSnapshot snapshot, Writing writing) {
     AtomicReference<ChainReport> report = new AtomicReference<>();
     return run(
         ATTEMPTS,
         () -> {
-          OwnerOnlyFileCreator.write(file, out -> report.set(write(out, writing)));
+          OwnerOnlyFileCreator.write(file, out -> report.set(write(out, snapshot, writing)));
           return Objects.requireNonNull(report.get());
         });
   }
 
-  private ChainReport write(OutputStream out, Writing writing) throws IOException {
-    try (StoredChainView state = StoredChainView.open(home, settings)) {
+  private ChainReport write(OutputStream out, WithSnapshot snapshot, Writing writing)
+      throws IOException {
+    try (StoredChainView state = StoredChainView.open(home, settings, snapshot)) {
       return writing.with(new ChainExport(state, settings, out));
     }
   }

@@ -2,6 +2,7 @@ package io.hotshot4j.node.chain;
 
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.node.chain.StoredChainView.WithSnapshot;
 import io.hotshot4j.support.internal.thread.Parallel;
 import java.io.IOException;
 import java.util.List;
@@ -20,7 +21,7 @@ final class HomeVerifier {
 
   static ChainReport run(NodeHome home, ChainToolSettings settings, Consumer<String> repairs)
       throws IOException {
-    try (StoredChainView state = StoredChainView.open(home, settings)) {
+    try (StoredChainView state = StoredChainView.open(home, settings, WithSnapshot.ALWAYS)) {
       ChainReport report = run(state, settings);
       if (!home.isInUse()) {
         state.storage.state().notes().forEach(repairs);
@@ -56,7 +57,7 @@ final class HomeVerifier {
       throw state.fault(last, "it has no proof of finality");
     }
     state.readChunks(settings, (offset, chunk) -> {});
-    checkSnapshot(state, settings);
+    requireSnapshot(state, settings);
     AuxiliaryFileChecks.check(
         StoredChainView.signed(state.storage),
         state.home,
@@ -67,26 +68,14 @@ final class HomeVerifier {
     return new DefaultChainReport(first, last, bytes);
   }
 
-  /**
-   * Throws if a pruned chain lacks a required snapshot, or if an unpruned chain's snapshot lacks a
-   * valid certificate for its settlement tree (the Merkle tree of blocks that members sign for L1).
-   * An unpruned chain needs no snapshot, but its node serves the snapshot to others.
-   */
-  private static void checkSnapshot(StoredChainView state, ChainToolSettings settings)
+  /** Throws if a pruned chain lacks a required snapshot. */
+  private static void requireSnapshot(StoredChainView state, ChainToolSettings settings)
       throws IOException {
-    if (state.storage.snapshot().isEmpty() && state.first() > 1 && settings.needsSnapshot) {
+    if (state.snapshot.isEmpty() && state.first() > 1 && settings.needsSnapshot) {
       throw new IOException(
           state.home.consensus().resolve("snapshot")
               + " is missing, although old blocks are pruned. Start the node, which takes a new"
               + " snapshot; if it refuses to start, restore a backup");
-    }
-    if (state.first() == 1 && state.epochs.latest().hasSettlementTree()) {
-      state
-          .storage
-          .snapshot()
-          .map(StoredSnapshot::of)
-          .filter(it -> it.block().height().value() <= state.last())
-          .ifPresent(it -> it.certifiedTree(state.epochs));
     }
   }
 

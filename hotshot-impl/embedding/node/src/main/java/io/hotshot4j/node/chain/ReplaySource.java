@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.node.chain.StoredChainView.WithSnapshot;
 import io.hotshot4j.support.internal.lifecycle.CloseableStack;
 import java.io.IOException;
 import java.io.InputStream;
@@ -37,7 +38,8 @@ record ReplaySource(
   static ReplaySource open(Path path, ChainToolSettings settings, CloseableStack files)
       throws IOException {
     if (Files.isDirectory(path)) {
-      StoredChainView home = files.add(StoredChainView.open(NodeHome.of(path), settings));
+      StoredChainView home =
+          files.add(StoredChainView.open(NodeHome.of(path), settings, WithSnapshot.IF_PRUNED));
       return new ReplaySource(
           home.genesis,
           home.epochs,
@@ -53,7 +55,7 @@ record ReplaySource(
         file.epochs,
         file.first,
         file.last,
-        file.extra(ChainFileFormat.SNAPSHOT).map(StoredSnapshot::of),
+        file.extra(ChainFileFormat.SNAPSHOT).filter(any -> file.first > 1).map(StoredSnapshot::of),
         height -> block(file, height),
         () -> {
           // The chunks follow the blocks, so they need a pass of their own.

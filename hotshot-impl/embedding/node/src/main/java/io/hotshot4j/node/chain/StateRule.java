@@ -16,7 +16,7 @@ public interface StateRule {
    *
    * @param parent the block before the first one, if it is known
    * @param snapshot the untrusted {@linkplain io.hotshot4j.runtime.StoredRecords#snapshot snapshot
-   *     record} of one of the blocks, if the chain is pruned
+   *     record} of one of the blocks, if there is one
    * @throws DecodeException if the snapshot is invalid
    */
   Function<Block, Optional<String>> begin(

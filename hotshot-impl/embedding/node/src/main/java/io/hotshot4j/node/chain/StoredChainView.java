@@ -38,10 +38,7 @@ final class StoredChainView implements Closeable {
   /** The verified epochs, which may reach further than the blocks. */
   final Epochs epochs;
 
-  /**
-   * The snapshot if the chain is pruned, and otherwise empty, because the blocks alone can then
-   * rebuild the state.
-   */
+  /** The snapshot of one of the blocks, if there is one and it was asked for. */
   final Optional<StoredSnapshot> snapshot;
 
   /**
@@ -75,12 +72,21 @@ final class StoredChainView implements Closeable {
             file.isPresent() ? Files.newInputStream(file.get()) : InputStream.nullInputStream());
   }
 
+  /** When a view includes the node's snapshot. */
+  enum WithSnapshot {
+    /** As a start needs it: an application may be unable to replay an old block. */
+    ALWAYS,
+
+    /** Only if the blocks do not begin at height 1. */
+    IF_PRUNED
+  }
+
   /**
    * Opens the chain as it is now.
    *
    * @throws NodeException if there is no chain, or it cannot be read
    */
-  static StoredChainView open(NodeHome home, ChainToolSettings settings) {
+  static StoredChainView open(NodeHome home, ChainToolSettings settings, WithSnapshot wanted) {
     Optional<String> unfinished = home.requireReadable().unfinishedImport();
     if (unfinished.isPresent()) {
       throw new NodeException(unfinished.get());
@@ -92,9 +98,13 @@ final class StoredChainView implements Closeable {
       StorageView storage = null;
       try {
         StorageView view = storage = view(home);
+        boolean isPruned = EpochEndReader.first(view) > 1;
+        // Ignores a snapshot below the first block, which a node with durable state has outgrown.
         Optional<StoredSnapshot> latest =
-            EpochEndReader.first(view) > 1
-                ? view.snapshot().map(StoredSnapshot::of)
+            isPruned || wanted == WithSnapshot.ALWAYS
+                ? view.snapshot()
+                    .map(StoredSnapshot::of)
+                    .filter(it -> it.block().height().value() >= EpochEndReader.first(view))
                 : Optional.empty();
         // Pick a snapshot whose block is in this storage view. The latest may be newer than the
         // view, but the one from the previous attempt is not.
@@ -104,7 +114,8 @@ final class StoredChainView implements Closeable {
                 .filter(it -> it.block().height().value() <= EpochEndReader.last(view))
                 .findFirst();
         earlier = latest;
-        if (latest.isEmpty() || usable.isPresent()) {
+        // A snapshot that stays above the chain is a peer's, whose restore was interrupted.
+        if (latest.isEmpty() || usable.isPresent() || !isPruned && attempt == ATTEMPTS) {
           StoredChainView state = new StoredChainView(home, genesis, settings, view, usable);
           storage = null;
           return state;

@@ -1,7 +1,6 @@
 package io.hotshot4j.node.members;
 
 import io.hotshot4j.api.HotShotNode;
-import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.BlockStamp;
 import io.hotshot4j.api.app.DispersedApplication;
@@ -23,7 +22,6 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.l1.L1Source;
-import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.node.internal.MemberKeyParser;
@@ -195,16 +193,6 @@ public final class Members implements NodeExtension {
     return inner instanceof SnapshotApplication whole
         ? new SnapshotMembersApplication(whole, host)
         : new MembersApplication(inner, host);
-  }
-
-  @Override
-  public NodeOptions options(NodeRun run, NodeOptions options) {
-    if (options.retainedBlocks() != NodeOptions.RETAIN_ALL && options.snapshotEvery() == 0) {
-      throw new NodeException(
-          "a node that changes members needs the blocks since its last snapshot: set"
-              + " NodeOptions.withSnapshotEvery, or retain all blocks");
-    }
-    return options;
   }
 
   @Override

@@ -104,6 +104,12 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
         new MembersStateLoader.StateAtHeight(0, MembersState.of(host.genesis(), host.format()));
   }
 
+  /** Returns empty, because a start rebuilds the members' state from a snapshot or the blocks. */
+  @Override
+  public final Optional<BlockHeight> durableHeight() {
+    return Optional.empty();
+  }
+
   @Override
   public final void setEpochHistory(EpochHistory history) {
     epochs = history;

@@ -43,6 +43,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.BeforeEach;
@@ -82,6 +83,12 @@ class ChainToolsTest {
       return height;
     }
 
+    /** Stands for a database, so that the node can prune without snapshots. */
+    @Override
+    public Optional<BlockHeight> durableHeight() {
+      return Optional.of(height);
+    }
+
     @Override
     public CompletionStage<Verdict> validate(ProposedBlock block) {
       long before = block.parentState().reference() instanceof Long known ? known : count;
@@ -100,6 +107,11 @@ class ChainToolsTest {
     public CompletionStage<Bytes> snapshot(DecidedBlock at) {
       byte[] padded = Arrays.copyOf(Bytes.ofLong(count).toByteArray(), 3 << 20);
       return CompletableFuture.completedStage(Bytes.wrap(padded));
+    }
+
+    @Override
+    public Optional<Hash> snapshotCommitment(Block at, Bytes snapshot) {
+      return Optional.of(hash(snapshot.slice(0, Long.BYTES).toLong()));
     }
 
     @Override
@@ -211,9 +223,32 @@ class ChainToolsTest {
     Path other = temporary.resolve("other");
     assertRefused(
         "the configured maximum for a snapshot",
-        () -> tools(home).maxSnapshotBytes(1).backup(other));
+        () ->
+            tools(home)
+                .maxSnapshotBytes(1)
+                .export(other, OptionalLong.empty(), OptionalLong.empty()));
     assertRefused("belongs to another application", () -> ChainTools.of(home).backup(other));
     assertTrue(Files.notExists(other));
+  }
+
+  @Test
+  @Tag("slow")
+  void aBackupHasASnapshotOfAnySizeUnlessTheLogIsPrunedAboveIt() throws IOException {
+    try (HotShotNode node = start(home, new Counter(), NodeOptions.defaults())) {
+      add(node);
+      node.takeSnapshot().toCompletableFuture().join();
+    }
+    Path unpruned = temporary.resolve("unpruned");
+    tools(home).maxSnapshotBytes(1).backup(unpruned);
+    assertEquals(1, tools(empty).maxSnapshotBytes(1).restore(unpruned).chain().first());
+    Path name = Path.of("snapshot");
+    assertEquals(
+        -1, Files.mismatch(home.consensus().resolve(name), empty.consensus().resolve(name)));
+
+    runUntilPruned(PRUNING);
+    NodeHome later = NodeHome.of(temporary.resolve("later"));
+    assertTrue(tools(later).restore(file).chain().first() > 1);
+    assertTrue(Files.notExists(later.consensus().resolve(name)));
   }
 
   private void decideABlock() throws IOException {

@@ -91,6 +91,11 @@ class ReplayTest {
     }
 
     @Override
+    public Optional<Hash> snapshotCommitment(Block at, Bytes snapshot) {
+      return Optional.of(hash(snapshot.toLong()));
+    }
+
+    @Override
     public CompletionStage<Hash> restore(Block at, Bytes snapshot) {
       count = snapshot.toLong();
       height = at.height();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.Role;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DecidedBlock;
@@ -19,7 +20,6 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.node.Node;
-import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.nio.file.Path;
@@ -152,7 +152,7 @@ class ReplacedMemberTest {
   @Test
   void pruningNeedsSnapshots() {
     Node.Builder node = builder(homes.get(0)).options(it -> it.withRetainedBlocks(10));
-    Exception refusal = assertThrows(NodeException.class, node.with(Members.create())::start);
-    assertTrue(String.valueOf(refusal.getMessage()).contains("withSnapshotEvery"));
+    Exception refusal = assertThrows(HotShotException.class, node.with(Members.create())::start);
+    assertTrue(String.valueOf(refusal.getMessage()).contains("Members always needs snapshots"));
   }
 }

@@ -194,6 +194,11 @@ final class SampleNode {
     }
 
     @Override
+    public Optional<Hash> snapshotCommitment(Block at, Bytes snapshot) throws DecodeException {
+      return Optional.of(BlockTree.decode(snapshot).root());
+    }
+
+    @Override
     public CompletionStage<Hash> restore(Block at, Bytes snapshot) {
       BlockTree tree = treeBelow(at.height().value());
       return snapshot.equals(tree.encoded()) && tree.root().equals(at.header().stateCommitment())

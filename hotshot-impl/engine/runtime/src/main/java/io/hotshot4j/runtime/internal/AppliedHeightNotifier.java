@@ -10,6 +10,7 @@ import io.hotshot4j.runtime.internal.epochswitch.PendingEpochChangeTracker;
 import io.hotshot4j.runtime.internal.health.StallDetector;
 import io.hotshot4j.runtime.internal.loop.VoteBackpressure;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /** Records the applied height, and notifies the parts that depend on it. */
 final class AppliedHeightNotifier implements DecidedBlockApplier.Listener {
@@ -18,6 +19,7 @@ final class AppliedHeightNotifier implements DecidedBlockApplier.Listener {
   private final StallDetector stalls;
   private final PendingEpochChangeTracker change;
   private final VoteBackpressure votes;
+  private final Consumer<BlockHeight> betweenBlocks;
   private final BlockHeight replayTo;
   private final CompletableFuture<Void> replayed = new CompletableFuture<>();
   private volatile BlockHeight applied;
@@ -28,6 +30,7 @@ final class AppliedHeightNotifier implements DecidedBlockApplier.Listener {
       StallDetector stalls,
       PendingEpochChangeTracker change,
       VoteBackpressure votes,
+      Consumer<BlockHeight> betweenBlocks,
       BlockHeight applied,
       BlockHeight replayTo) {
     this.node = node;
@@ -35,6 +38,7 @@ final class AppliedHeightNotifier implements DecidedBlockApplier.Listener {
     this.stalls = stalls;
     this.change = change;
     this.votes = votes;
+    this.betweenBlocks = betweenBlocks;
     this.applied = applied;
     this.replayTo = replayTo;
     if (!replayTo.isAfter(applied)) {
@@ -69,6 +73,7 @@ final class AppliedHeightNotifier implements DecidedBlockApplier.Listener {
     applied = height;
     votes.onApplied(height);
     application.onApplied(height);
+    betweenBlocks.accept(height);
     if (!replayed.isDone() && !replayTo.isAfter(height)) {
       replayed.complete(null);
     }

@@ -54,6 +54,7 @@ import io.hotshot4j.runtime.internal.payload.PayloadAndShareCache;
 import io.hotshot4j.runtime.internal.payload.RetrievalSink;
 import io.hotshot4j.runtime.internal.pool.PendingReceipts;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
+import io.hotshot4j.runtime.internal.pruning.DurableHeightTracker;
 import io.hotshot4j.runtime.internal.pruning.PruningRule;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.repair.BlockRepairRequestForwarder;
@@ -185,6 +186,7 @@ final class CompositionRoot {
     final ApplicationLane application;
     final VoteBackpressure votes;
     final StallDetector stalls;
+    final DurableHeightTracker durable;
     final AppliedHeightNotifier applied;
     final DecidedBlockApplier cursor;
     final PeerProgressClaims positions;
@@ -224,9 +226,10 @@ final class CompositionRoot {
                       app.screening()
                           .map(it ->
                               new PreValidationTaskRunner(it, lane, blockWorkers.executor()))));
+      boolean isEmpty = base.startup.resumesOnEmptyDatabase(height, log);
       var setting =
           new StartupAppStateChainCheck(node, log)
-              .run(height, base.startup.knownCommitment(), lane);
+              .run(height, base.startup.knownCommitment(), isEmpty, lane);
       var execution = new ApplicationDivergenceCheck(mode.execution(), states, lane, setting);
 
       var named = new NextCommitteeQuery(app, own.crypto().verifier(), node.reporter()::trouble);
@@ -266,9 +269,14 @@ final class CompositionRoot {
               application.outage(),
               change::status,
               due -> change.book().proposal(due.committee()).isPresent());
+      durable = new DurableHeightTracker(app, node::nanoTime, node.reporter()::trouble);
+      SnapshotManager snapshots = base.startup.snapshots();
+      // Peers that restore a node's snapshot need the blocks above it, whatever state is durable.
+      Consumer<BlockHeight> followDurable =
+          at -> durable.update(snapshots.isScheduled() ? 0 : snapshots.retainedFrom(at));
       applied =
           new AppliedHeightNotifier(
-              node, application, stalls, change, votes, height, log.lastDecided());
+              node, application, stalls, change, votes, followDurable, height, log.lastDecided());
       boolean repairsPruned = base.startup.replacesLostSnapshot();
       cursor =
           new DecidedBlockApplier(
@@ -345,7 +353,9 @@ final class CompositionRoot {
               loop,
               () ->
                   PruningRule.keptFrom(
-                      retainedFrom.getAsLong(), snapshots.neededFrom(), node.epochs().neededFrom()),
+                      retainedFrom.getAsLong(),
+                      Math.max(snapshots.neededFrom(), applying.durable.height()),
+                      node.epochs().neededFrom()),
               epochSwitch::onDurable);
       snapshotSync =
           new SnapshotSync(

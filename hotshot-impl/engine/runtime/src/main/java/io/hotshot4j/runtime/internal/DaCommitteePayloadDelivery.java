@@ -129,8 +129,7 @@ record DaCommitteePayloadDelivery(
    */
   private void snapshot(FinalBlock applied, BlockHeight decided) {
     Block block = applied.block();
-    if (node.components().options().snapshotEvery() > 0
-        && node.epochs().history().at(block.height()).hasSettlementTree()) {
+    if (snapshots.isScheduled() && node.epochs().history().at(block.height()).hasSettlementTree()) {
       snapshots.onApplied(new DecidedBlock(block, Payload.EMPTY, applied.proof()), decided);
     }
   }

@@ -47,12 +47,13 @@ import java.util.function.Supplier;
  * and then {@link #bind}. With {@link #application}, the node waits for the server. To keep
  * deciding while the server is down or writes fail, use {@code new
  * SequencerApplication(store.writer(log, true))}. The node's log then keeps every block that the
- * database lacks, whatever its retention, and grows until the writes succeed. With a {@link
- * PayloadLog}, it keeps all blocks that the database retains.
+ * database lacks, and grows until the writes succeed. With a {@link PayloadLog}, it keeps all
+ * blocks that the database retains.
  *
- * <p>An application that wraps {@link SequencerApplication} must forward {@code oldestNeededBlock}.
- * Describe the database's retention with {@code NodeBuilder.retainedHistory}, so that a member on a
- * new disk fetches those blocks again. They arrive after the start: wait while {@code
+ * <p>A node that prunes needs a {@link ForgettingSequencer}, because the database may lose its last
+ * writes. An application that wraps it must forward {@code oldestNeededBlock}. Describe the
+ * database's retention with {@code NodeBuilder.retainedHistory}, so that a member on a new disk
+ * fetches those blocks again. They arrive after the start: wait while {@code
  * HotShotNode.isFetchingHistory} is true, and keep {@code oldestNeededBlock} below them meanwhile.
  *
  * <p>Opening a damaged database replaces its files, and the node refills it. After damage is found

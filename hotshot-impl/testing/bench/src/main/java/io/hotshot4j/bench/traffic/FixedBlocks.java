@@ -6,12 +6,15 @@ import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.api.types.View;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
@@ -37,6 +40,12 @@ final class FixedBlocks implements Application {
     this.transactions = transactions;
     this.transactionBytes = transactionBytes;
     this.decided = decided;
+  }
+
+  /** It has no state and never restarts, so the node may prune without snapshots. */
+  @Override
+  public Optional<BlockHeight> durableHeight() {
+    return Optional.of(new BlockHeight(View.MAX_VALUE));
   }
 
   /** What is submitted goes first, and instead of one of the others. */

@@ -9,10 +9,12 @@ import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.bench.traffic.Traffic.Count;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -46,6 +48,11 @@ class ForwardGuardTest {
     @Override
     public Application application(int node, Application blocks) {
       return new Application() {
+        @Override
+        public Optional<BlockHeight> durableHeight() {
+          return blocks.durableHeight();
+        }
+
         @Override
         public CompletionStage<BlockDraft> build(BuildContext context) {
           return blocks.build(context);

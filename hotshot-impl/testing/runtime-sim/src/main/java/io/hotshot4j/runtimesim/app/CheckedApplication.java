@@ -8,7 +8,9 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.DurableApplication;
 import io.hotshot4j.api.app.DurableState;
 import io.hotshot4j.api.app.ProposedBlock;
+import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.app.StateRef;
+import io.hotshot4j.api.app.StreamingSnapshotApplication;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.app.VoteContext;
 import io.hotshot4j.api.types.Block;
@@ -23,6 +25,9 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.runtimesim.app.History.Objection;
 import io.hotshot4j.runtimesim.app.History.Seen;
 import io.hotshot4j.support.internal.chain.ForwardingApplication;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -35,6 +40,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Passes a node's calls on to the embedder's application and checks the answers. Stages are awaited
@@ -58,6 +64,30 @@ class CheckedApplication extends ForwardingApplication implements DurableApplica
     this.application = application;
     this.member = member;
     this.history = history;
+  }
+
+  /**
+   * Returns a view that is a {@link DurableApplication} only if the wrapped application is. A node
+   * takes an empty {@code durableState} for an empty database.
+   */
+  final Application withInterfacesOfInner() {
+    Class<?>[] kinds =
+        Stream.of(
+                Application.class,
+                DurableApplication.class,
+                SnapshotApplication.class,
+                StreamingSnapshotApplication.class)
+            .filter(kind -> kind.isInstance(this) && kind.isInstance(application))
+            .toArray(Class<?>[]::new);
+    InvocationHandler forward =
+        (proxy, method, arguments) -> {
+          try {
+            return method.invoke(this, arguments);
+          } catch (InvocationTargetException e) {
+            throw e.getTargetException();
+          }
+        };
+    return (Application) Proxy.newProxyInstance(getClass().getClassLoader(), kinds, forward);
   }
 
   @Override
@@ -89,9 +119,7 @@ class CheckedApplication extends ForwardingApplication implements DurableApplica
 
   @Override
   public Optional<DurableState> durableState() {
-    return application instanceof DurableApplication durable
-        ? call("durableState", member.height(), durable::durableState)
-        : Optional.empty();
+    return call("durableState", member.height(), ((DurableApplication) application)::durableState);
   }
 
   @Override

@@ -45,7 +45,9 @@ final class CheckedSnapshotApplication extends CheckedApplication implements Sna
     long height = at.height().value();
     Optional<Hash> answer =
         call("snapshotCommitment", height, () -> application.snapshotCommitment(at, snapshot));
-    answer.ifPresent(it -> compareWithHeader("snapshotCommitment", it, at));
+    answer.ifPresentOrElse(
+        it -> compareWithHeader("snapshotCommitment", it, at),
+        () -> member.broke(Rule.A5, height, "snapshotCommitment returned no commitment"));
     return answer;
   }
 

@@ -1,6 +1,5 @@
 package io.hotshot4j.runtimesim.app;
 
-import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.StreamingSnapshotApplication;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
@@ -53,7 +52,7 @@ final class CheckedStateMachine<R> implements StateMachine<R> {
   }
 
   /** Adds the checks to the application that runs this machine. */
-  Application checking(StreamingSnapshotApplication application) {
+  CheckedApplication checking(StreamingSnapshotApplication application) {
     return new CheckedStreamingApplication(application, member, history) {
       @Override
       void beforeBlock(Hash parent, View view) {

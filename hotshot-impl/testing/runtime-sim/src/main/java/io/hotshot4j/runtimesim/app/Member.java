@@ -74,23 +74,24 @@ final class Member<A extends Application> {
     }
     run.history.restarts += starts++ > 0 ? 1 : 0;
     Application checked =
-        run.settings.machine.isPresent() ? nextMachine() : checking(nextApplication());
+        (run.settings.machine.isPresent() ? nextMachine() : checking(nextApplication()))
+            .withInterfacesOfInner();
     SimProcess parts =
         new SimProcess(universe, dice, run.net, index, clock, platter, () -> crash(true));
     running = parts;
     parts.scheduling.onHostThread("start-" + index, () -> start(checked, parts));
   }
 
-  private Application checking(Application plain) {
-    if (plain instanceof StreamingSnapshotApplication able) {
-      return new CheckedStreamingApplication(able, this, run.history);
-    }
-    return plain instanceof SnapshotApplication able
-        ? new CheckedSnapshotApplication(able, this, run.history)
-        : new CheckedApplication(plain, this, run.history);
+  private CheckedApplication checking(Application plain) {
+    return switch (plain) {
+      case StreamingSnapshotApplication able ->
+          new CheckedStreamingApplication(able, this, run.history);
+      case SnapshotApplication able -> new CheckedSnapshotApplication(able, this, run.history);
+      default -> new CheckedApplication(plain, this, run.history);
+    };
   }
 
-  private Application nextMachine() {
+  private CheckedApplication nextMachine() {
     CheckedStateMachine<?> checked =
         new CheckedStateMachine<>(run.settings.machine.orElseThrow().get(), this, run.history);
     StateApplication<?> next =

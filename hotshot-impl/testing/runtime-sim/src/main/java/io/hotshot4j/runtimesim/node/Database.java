@@ -8,6 +8,9 @@ import java.util.TreeSet;
 
 /** What an application has kept: its state after each height. Survives the process. */
 final class Database {
+  /** The number of blocks that a power failure may undo. */
+  static final int MAX_UNSYNCED = 5;
+
   /** The heights whose payloads have not been delivered. */
   final NavigableSet<Long> missing = new TreeSet<>();
 

@@ -246,7 +246,7 @@ public final class Host {
       losePower();
     }
     if (universe.faults.strikes(Fault.APPLICATION_FORGETS, 1, dice)) {
-      database.forget(dice.below(6));
+      database.forget(dice.below(Database.MAX_UNSYNCED + 1));
     }
     tamper();
     startLater();

@@ -77,6 +77,11 @@ class SimApp implements DurableApplication {
         .map(it -> new DurableState(new BlockHeight(it.height()), it.last()));
   }
 
+  @Override
+  public Optional<BlockHeight> durableHeight() {
+    return Optional.of(new BlockHeight(Math.max(0, database.height() - Database.MAX_UNSYNCED)));
+  }
+
   /** Reports none, so that the runs cover the start without this check. */
   @Override
   public Optional<Hash> stateCommitmentAtStart() {

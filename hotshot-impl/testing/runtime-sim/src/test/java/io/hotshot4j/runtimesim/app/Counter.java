@@ -31,6 +31,7 @@ class Counter implements Application {
     CLAIMS_UNDECIDED_BLOCKS,
     RESTORES_ONLY_THE_HEIGHT,
     SNAPSHOT_IS_STALE,
+    CHECKS_NOTHING,
     CHECKS_ANOTHER_STATE,
     OBJECTS_FOR_A_WHILE,
     OBJECTS_TO_ALL,
@@ -131,7 +132,7 @@ class Counter implements Application {
     @Override
     public Optional<Hash> snapshotCommitment(Block at, Bytes snapshot) {
       long offered = Long.parseLong(snapshot.utf8());
-      return defect == Defect.SNAPSHOT_IS_STALE
+      return defect == Defect.CHECKS_NOTHING
           ? Optional.empty()
           : Optional.of(commitment(defect == Defect.CHECKS_ANOTHER_STATE ? offered + 1 : offered));
     }

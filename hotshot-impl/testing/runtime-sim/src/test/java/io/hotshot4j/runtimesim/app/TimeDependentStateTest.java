@@ -21,6 +21,7 @@ import io.hotshot4j.api.types.Proposer;
 import io.hotshot4j.api.types.ProposerSchedule;
 import io.hotshot4j.runtimesim.app.ApplicationSimulation.Result;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -99,6 +100,11 @@ class TimeDependentStateTest {
     @Override
     public CompletionStage<Bytes> snapshot(DecidedBlock at) {
       return completedStage(Bytes.ofUtf8(Long.toString(digest)));
+    }
+
+    @Override
+    public Optional<Hash> snapshotCommitment(Block at, Bytes snapshot) {
+      return Optional.of(Counter.commitment(Long.parseLong(snapshot.utf8())));
     }
 
     @Override

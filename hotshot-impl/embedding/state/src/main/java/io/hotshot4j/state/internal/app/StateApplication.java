@@ -391,8 +391,17 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   }
 
   @Override
-  public Optional<BlockHeight> oldestNeededBlock() {
+  public Optional<BlockHeight> durableHeight() {
     return Optional.of(versions.recoverableHeight());
+  }
+
+  /**
+   * Keeps the blocks above the last flush, so that a restart need not restore a snapshot. A backend
+   * without blocks starts faster from one.
+   */
+  @Override
+  public Optional<BlockHeight> oldestNeededBlock() {
+    return durableHeight().filter(it -> it.isAfter(BlockHeight.GENESIS));
   }
 
   @Override

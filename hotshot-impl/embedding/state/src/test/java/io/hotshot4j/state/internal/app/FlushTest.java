@@ -41,7 +41,7 @@ class FlushTest {
 
   /** Starts after a crash, and replays the blocks that the node has asked the log to keep. */
   private void restart(BackendBatchSettings batching, long heights) {
-    BlockHeight needed = node.application.oldestNeededBlock().orElseThrow();
+    BlockHeight needed = node.application.durableHeight().orElseThrow();
     node = new Driver(0, node.backend, GENESIS);
     versions().retain(new VersionRetention(heights, AMPLE));
     versions().writeBehind(batching, () -> {});
@@ -61,10 +61,11 @@ class FlushTest {
     extend("add a 1");
     node.backend.syncs = false;
     extend("add a 2");
+    assertEquals(Optional.of(new BlockHeight(1)), node.application.durableHeight());
     assertEquals(Optional.of(new BlockHeight(1)), node.application.oldestNeededBlock());
     node = new Driver(0, node.backend, GENESIS);
     versions().syncIf(() -> true);
-    assertEquals(Optional.of(BlockHeight.GENESIS), node.application.oldestNeededBlock());
+    assertEquals(Optional.of(BlockHeight.GENESIS), node.application.durableHeight());
   }
 
   private VersionedStore.Pin pin(long height) {

@@ -5,6 +5,7 @@ import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DispersedApplication;
+import io.hotshot4j.api.app.DurableApplication;
 import io.hotshot4j.api.app.DurableState;
 import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.app.StreamingSnapshotApplication;
@@ -17,6 +18,7 @@ import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.core.internal.BlockPacing;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
+import io.hotshot4j.runtime.internal.health.WatchedApplication;
 import io.hotshot4j.runtime.internal.payload.PayloadAssignment;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.pruning.BlockRetentionPolicy;
@@ -195,18 +197,55 @@ public record NodeComponents(
         : application instanceof SnapshotApplication;
   }
 
-  /** Why the node cannot continue its chain from a later snapshot, if so. */
-  public Optional<String> objectionToSnapshots() {
-    boolean retainsAll = options.retainedBlocks() == NodeOptions.RETAIN_ALL;
+  /**
+   * Returns the options, with automatic snapshots if the node could not prune without them.
+   *
+   * @throws HotShotException if the node is to prune, but could not restart afterwards
+   */
+  public NodeOptions optionsForPruning() {
+    if (options.retainedBlocks() == NodeOptions.RETAIN_ALL
+        || options.snapshotEvery() > 0
+        || hasDurableState()) {
+      return options;
+    }
+    Optional<String> objection = objectionToTakingSnapshots();
+    if (objection.isPresent()) {
+      throw new HotShotException(
+          ("%s is set, but the node could not restart after pruning: %s, and the application reports"
+                  + " no durable state. Remove the setting, implement snapshots, or implement"
+                  + " DurableApplication or durableHeight if a database has the state. Wrappers must"
+                  + " forward these, and Members always needs snapshots")
+              .formatted(SettingName.RETENTION, objection.get()));
+    }
+    return options.withSnapshotEvery(NodeOptions.AUTOMATIC);
+  }
+
+  private boolean hasDurableState() {
+    // Avoids the default method of a DurableApplication, which may hash the whole state.
+    return application instanceof DurableApplication
+            && !WatchedApplication.overrides(application, "durableHeight")
+        || application.durableHeight().isPresent();
+  }
+
+  private Optional<String> objectionToTakingSnapshots() {
     if (!supportsSnapshots()) {
       return Optional.of(
           application instanceof StreamingSnapshotApplication
               ? "its storage does not support streamed snapshots"
-              : "its application does not support snapshots"
-                  + (retainsAll ? ", and " + SettingName.RETENTION + " is not set" : ""));
+              : "its application does not support snapshots");
     }
-    if (assignment.isDispersed() && application instanceof StreamingSnapshotApplication) {
-      return Optional.of("streamed snapshots are not supported with dispersed payloads");
+    return assignment.isDispersed() && application instanceof StreamingSnapshotApplication
+        ? Optional.of("streamed snapshots are not supported with dispersed payloads")
+        : Optional.empty();
+  }
+
+  /** Why the node cannot continue its chain from a later snapshot, if so. */
+  public Optional<String> objectionToSnapshots() {
+    boolean retainsAll = options.retainedBlocks() == NodeOptions.RETAIN_ALL;
+    Optional<String> objection = objectionToTakingSnapshots();
+    if (objection.isPresent()) {
+      return objection.map(
+          it -> retainsAll ? it + ", and " + SettingName.RETENTION + " is not set" : it);
     }
     if (!storage.canBeginAnew()) {
       return Optional.of("its storage does not support beginAnew");

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 public record WatchedApplication(
     Object target, CallbackTracker callbacks, StepTimer steps, FailureStackLog stacks)
     implements InvocationHandler {
-  /** The methods that examine transactions and change no decided state. */
+  /** The methods that examine transactions or snapshots, and change no decided state. */
   private static final Set<String> READ_ONLY =
       Set.of(
           "build",
@@ -46,7 +46,8 @@ public record WatchedApplication(
           "commit",
           "objectionTo",
           "objectionToPending",
-          "quotaKey");
+          "quotaKey",
+          "snapshotCommitment");
 
   /** The methods whose failure stops the node, which then logs the stack. */
   private static final Set<String> FATAL =

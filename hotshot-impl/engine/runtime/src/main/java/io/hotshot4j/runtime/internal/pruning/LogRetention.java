@@ -13,11 +13,8 @@ public final class LogRetention {
   /** The size of a block without its payload: its header, certificate and commit proof. */
   public static final long BLOCK_BYTES = 1 << 10;
 
-  /**
-   * The number of blocks that an application may have to replay at startup. Without snapshots, at
-   * least this many are kept whatever their size, because peers need them.
-   */
-  public static final long REPLAYED_BLOCKS = 10_000;
+  /** The number of blocks that are kept without snapshots, because peers need them. */
+  private static final long MIN_BLOCKS = 10_000;
 
   /** The number of bytes of recent blocks that are kept whatever their age. */
   private static final long MIN_BYTES = 64 << 20;
@@ -37,7 +34,7 @@ public final class LogRetention {
   private volatile long keptFrom;
 
   public LogRetention(LongSupplier freeBytes, boolean hasSnapshots) {
-    this.minBlocks = hasSnapshots ? 0 : REPLAYED_BLOCKS;
+    this.minBlocks = hasSnapshots ? 0 : MIN_BLOCKS;
     this.freeBytes = freeBytes;
   }
 

@@ -7,9 +7,13 @@ import io.hotshot4j.api.types.BlockHeight;
 public final class PruningRule {
   private PruningRule() {}
 
-  /** Returns the lowest height that the retention, snapshots or ends of epochs still need. */
-  public static long keptFrom(long retained, long neededBySnapshots, long neededByEpochs) {
-    return Math.min(retained, Math.min(neededBySnapshots, neededByEpochs));
+  /**
+   * Returns the lowest height that the retention, the next start or the ends of epochs still need.
+   *
+   * @param restartsFrom the height of a checked snapshot or of the application's durable state
+   */
+  public static long keptFrom(long retained, long restartsFrom, long neededByEpochs) {
+    return Math.min(retained, Math.min(restartsFrom, neededByEpochs));
   }
 
   /** Lowers the first height of the configured retention to what the application still needs. */

@@ -1,6 +1,7 @@
 /**
  * Decides which blocks the log keeps. {@code blocklog.BlockLogWriter} deletes the others, and
- * {@code snapshot.SnapshotManager} reports which blocks its snapshots replace.
+ * {@code snapshot.SnapshotManager} reports which blocks its snapshots replace. A block is deleted
+ * only if a checked snapshot or the application's durable state lets the node restart without it.
  *
  * <p>Threads: see each class.
  */

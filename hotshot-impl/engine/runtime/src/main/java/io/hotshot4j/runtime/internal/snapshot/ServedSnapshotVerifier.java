@@ -11,9 +11,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies the snapshot files that this node serves, after a peer has asked for a snapshot. They
- * have no checksums, so they are read through the application's verifier. On the loop of {@link
- * StreamedSnapshotManager}.
+ * Verifies the snapshot files that this node serves, after a peer has asked for a snapshot or
+ * before the log is pruned below one. They have no checksums, so they are read through the
+ * application's verifier. On the loop of {@link StreamedSnapshotManager}.
  */
 final class ServedSnapshotVerifier {
   private static final long MIN_REST_NANOS = 10_000_000_000L;

@@ -20,13 +20,11 @@ import io.hotshot4j.runtime.internal.pruning.LogRetention;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
 import io.hotshot4j.support.internal.text.FailureText;
-import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -39,8 +37,6 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract sealed class SnapshotManager
     permits InMemorySnapshotManager, StreamedSnapshotManager {
-  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(SnapshotManager.class);
-
   /**
    * The minimum time for which a snapshot is still served after a peer has asked for it, even if a
    * newer one exists.
@@ -91,8 +87,6 @@ public abstract sealed class SnapshotManager
   /** Whether the next load must check the snapshot that an earlier run stored. Guarded by this. */
   private boolean isUnchecked;
 
-  private final AtomicBoolean hasWarnedOfNoCheck = new AtomicBoolean();
-
   /** Heights of snapshots handed out, and until when the blocks above them are needed. */
   private final ConcurrentSkipListMap<Long, Long> handedOut = new ConcurrentSkipListMap<>();
 
@@ -108,7 +102,8 @@ public abstract sealed class SnapshotManager
   /** The last problem that was reported, which explains why a requested snapshot has failed. */
   volatile String lastTrouble = "the snapshot was discarded";
 
-  private final AtomicBoolean isStorageChecked = new AtomicBoolean();
+  /** Whether the storage has been seen to keep a snapshot. Guarded by this. */
+  private boolean isStorageChecked;
 
   /**
    * The number of blocks between a failed snapshot and its retry, or 0 before the first failure for
@@ -159,14 +154,9 @@ public abstract sealed class SnapshotManager
     }
   }
 
-  /**
-   * Returns whether an application without state should restore the stored snapshot at startup,
-   * even if it could replay all blocks from the genesis. Automatic retention keeps far more blocks
-   * than a start should replay.
-   */
-  public final boolean skipsReplay(BlockHeight lastDecided) {
-    return retainedBlocks == NodeOptions.AUTOMATIC
-        && (every == NodeOptions.AUTOMATIC || lastDecided.value() > LogRetention.REPLAYED_BLOCKS);
+  /** Returns whether the node takes snapshots by itself. */
+  public final boolean isScheduled() {
+    return every > 0;
   }
 
   /** Returns the lowest height that the configured retention keeps. Any thread. */
@@ -249,9 +239,9 @@ public abstract sealed class SnapshotManager
   /** Throws unless the file that a stored record refers to is complete. */
   abstract void requireFile(SnapshotWithBlockRecord.Chunks file) throws IOException;
 
-  /** Returns whether the stored snapshot has turned out to be damaged. Any thread. */
-  boolean isDamaged() {
-    return false;
+  /** Returns whether the stored snapshot's file, if it has one, is verified. Any thread. */
+  boolean isFileVerified() {
+    return true;
   }
 
   /** Called with the record that the storage holds, after it has been read or written. */
@@ -292,7 +282,7 @@ public abstract sealed class SnapshotManager
     }
     if (isUnchecked && loaded.isPresent()) {
       isUnchecked = false;
-      // A streamed snapshot was verified as it was written, and may be too large to read again.
+      // A streamed snapshot may be large, so it is verified in the background.
       loaded.filter(record -> record.chunks().isEmpty()).ifPresent(this::checkStored);
     }
     keptHeight = heightOf(loaded); // Follows the check, because neededFrom takes no lock.
@@ -317,19 +307,15 @@ public abstract sealed class SnapshotManager
 
   /**
    * Throws unless a snapshot that is not streamed can be restored and holds the state that its
-   * block commits to. If the application cannot tell, warns once instead. Any thread.
+   * block commits to. Any thread.
    */
   final void requireCommitment(Block at, Bytes state) throws DecodeException {
     Optional<Hash> actual = wholeSnapshots().snapshotCommitment(at, state);
-    if (actual.isPresent() && !actual.get().equals(at.header().stateCommitment())) {
-      throw new DecodeException("its state does not match its block's state commitment");
+    if (actual.isEmpty()) {
+      throw new DecodeException("the application's snapshotCommitment returned no commitment");
     }
-    if (actual.isEmpty() && !hasWarnedOfNoCheck.getAndSet(true)) {
-      LOG.get()
-          .warn(
-              "this node cannot check its snapshots, so pruning may delete the only blocks from"
-                  + " which the state can be rebuilt. Implement"
-                  + " SnapshotApplication.snapshotCommitment, and forward it in every wrapper");
+    if (!actual.get().equals(at.header().stateCommitment())) {
+      throw new DecodeException("its state does not match its block's state commitment");
     }
   }
 
@@ -354,26 +340,12 @@ public abstract sealed class SnapshotManager
       SnapshotDiskSpaceCheck.require(disk.get(), encoded.length(), encoded.length());
     }
     keep(record, encoded);
-    if (disk.isEmpty() && !isStorageChecked.getAndSet(true)) {
-      reportIfDiscarded();
+    // The default methods of ConsensusStorage discard snapshots silently.
+    if (!isStorageChecked && storage.snapshot().isEmpty()) {
+      throw new IOException(
+          "the storage does not keep snapshots (implement ConsensusStorage.keepSnapshot and snapshot)");
     }
-  }
-
-  /**
-   * Logs a problem if the storage has no snapshot although one was just written. The default
-   * methods of {@code ConsensusStorage} discard snapshots silently.
-   */
-  private void reportIfDiscarded() {
-    try {
-      if (storage.snapshot().isEmpty()) {
-        trouble.accept(
-            "the storage does not keep snapshots, so this node cannot serve or restore one. Implement"
-                + " ConsensusStorage.keepSnapshot and snapshot, or set NodeOptions.withSnapshotEvery to 0");
-      }
-    } catch (IOException e) {
-      // Ignored: a read error shows that the storage implements snapshots, which is all that is
-      // checked here. The next load reports the error.
-    }
+    isStorageChecked = true;
   }
 
   /** Stores a snapshot without a check of free space. Any thread. */
@@ -420,9 +392,6 @@ public abstract sealed class SnapshotManager
       throws IOException {
     Optional<SnapshotWithBlockRecord> before = load();
     store(record);
-    if (storage.snapshot().isEmpty()) {
-      throw new IOException("the storage does not support snapshots");
-    }
     replacedBy = record.block().height().value();
     return before;
   }
@@ -467,12 +436,13 @@ public abstract sealed class SnapshotManager
         .orElse(NONE);
   }
 
-  /** Returns the lowest height that a peer may need after a snapshot from this node. Any thread. */
+  /**
+   * Returns the lowest height that this node or a peer needs after a restore of one of this node's
+   * snapshots, or 0 without a checked snapshot. Any thread.
+   */
   public long neededFrom() {
-    if (every == 0) {
-      return Long.MAX_VALUE;
-    }
-    long needed = isDamaged() ? NONE : keptHeight;
+    long kept = keptHeight; // Read first: the file of a snapshot is known before its height.
+    long needed = isFileVerified() ? kept : NONE;
     long now = nanoTime.getAsLong();
     handedOut.values().removeIf(until -> now >= until);
     Map.Entry<Long, Long> lowest = handedOut.firstEntry();

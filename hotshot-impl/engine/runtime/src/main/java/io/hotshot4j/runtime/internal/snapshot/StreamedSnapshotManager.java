@@ -66,6 +66,9 @@ public final class StreamedSnapshotManager extends SnapshotManager {
   /** How many snapshots have been begun. On the application lane. */
   private long attempts;
 
+  /** The last file that {@link #verifyStored} has asked to verify. On the application lane. */
+  private Optional<SnapshotFileName> verifying = Optional.empty();
+
   private record SnapshotInProgress(
       DecidedBlock at, ChunkFile file, SnapshotChunks chunks, Bytes attachment, long begunNanos) {}
 
@@ -125,8 +128,8 @@ public final class StreamedSnapshotManager extends SnapshotManager {
   }
 
   @Override
-  boolean isDamaged() {
-    return offers.withdrawnFile().isPresent();
+  boolean isFileVerified() {
+    return offers.withdrawnFile().isEmpty() && offers.unverifiedFile().isEmpty();
   }
 
   @Override
@@ -202,6 +205,9 @@ public final class StreamedSnapshotManager extends SnapshotManager {
   @Override
   CompletionStage<Void> takeIfDue(DecidedBlock block, BlockHeight decided) {
     applied = block.height().value();
+    if (retainedFrom(block.height()) > 0) {
+      verifyStored();
+    }
     boolean urgent = isUrgent(block) && !isTaking();
     if (isDue(block, decided, urgent)) {
       boolean isRetry = claim(block, urgent);
@@ -210,6 +216,19 @@ public final class StreamedSnapshotManager extends SnapshotManager {
       }
     }
     return CompletableFuture.completedFuture(null);
+  }
+
+  /**
+   * Has the stored snapshot verified, unless this run has written or read all of it. An earlier
+   * run's file may be damaged, or come from a backup that was restored without a verifier.
+   */
+  private void verifyStored() {
+    Optional<SnapshotFileName> file = offers.unverifiedFile();
+    if (file.isPresent() && !file.equals(verifying)) {
+      verifying = file;
+      checks.request();
+      loop.wake();
+    }
   }
 
   @Override
@@ -292,7 +311,9 @@ public final class StreamedSnapshotManager extends SnapshotManager {
         file.append(chunk.get());
         return false;
       }
-      write(file.finish(at.block(), at.proof(), at.payload().encoded()).with(current.attachment()));
+      var record = file.finish(at.block(), at.proof(), at.payload().encoded());
+      offers.onVerified(file.name());
+      write(record.with(current.attachment()));
       if (file.position() >= REPORT_BYTES) {
         info.accept(
             "took the snapshot at height %s (%d bytes) in %d ms"
@@ -373,7 +394,11 @@ public final class StreamedSnapshotManager extends SnapshotManager {
 
   private Bytes read(ChunkFile file) throws IOException {
     try {
-      return file.read();
+      Bytes chunk = file.read();
+      if (file.isComplete()) {
+        offers.onVerified(file.name());
+      }
+      return chunk;
     } catch (IOException e) {
       if (offers.withdraw(file.name())) {
         onLost();

@@ -12,8 +12,10 @@ import io.hotshot4j.runtime.internal.record.SnapshotFileName;
 import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +58,9 @@ final class StreamedSnapshotServer {
 
   /** The stored snapshot, while its file cannot be verified. */
   private @Nullable SnapshotWithBlockRecord withdrawn;
+
+  /** Files that have passed the verifier in this run. */
+  private final Set<SnapshotFileName> verified = new HashSet<>();
 
   private static final class Held {
     final SnapshotWithBlockRecord record;
@@ -103,14 +108,23 @@ final class StreamedSnapshotServer {
     boolean isWithdrawn = latest != null && isIn(latest, withdrawnFile().orElse(null));
     withdrawn = isWithdrawn ? latest : null;
     latest = isWithdrawn ? null : latest;
+    record.ifPresent(it -> verified.removeIf(file -> file.height() < it.block().height().value()));
+  }
+
+  /** Returns the file of the latest snapshot, unless it has passed the verifier in this run. */
+  synchronized Optional<SnapshotFileName> unverifiedFile() {
+    return Optional.ofNullable(latest)
+        .map(record -> record.chunks().orElseThrow().name())
+        .filter(file -> !verified.contains(file));
   }
 
   synchronized Optional<SnapshotFileName> withdrawnFile() {
     return Optional.ofNullable(withdrawn).map(record -> record.chunks().orElseThrow().name());
   }
 
-  /** Resumes serving a snapshot file that had seemed damaged, now that it has been verified. */
+  /** Records that a file has passed the verifier, and serves it again if it had seemed damaged. */
   synchronized void onVerified(SnapshotFileName file) {
+    verified.add(file);
     if (withdrawn != null && isIn(withdrawn, file)) {
       latest = withdrawn;
       withdrawn = null;

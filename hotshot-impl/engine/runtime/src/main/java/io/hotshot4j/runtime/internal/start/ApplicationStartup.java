@@ -1,6 +1,7 @@
 package io.hotshot4j.runtime.internal.start;
 
 import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DurableApplication;
 import io.hotshot4j.api.app.DurableState;
@@ -71,6 +72,9 @@ public final class ApplicationStartup {
    */
   private Optional<DurableState> database = Optional.empty();
 
+  /** Whether the application's {@code durableState} has reported no state. */
+  private boolean isDatabaseEmpty;
+
   /** The objection to the last offer that the latest search for a snapshot has checked. */
   private volatile Optional<String> ignored = Optional.empty();
 
@@ -94,6 +98,7 @@ public final class ApplicationStartup {
 
   private SnapshotManager newSnapshots(Lane io) {
     ConsensusStorage storage = components.storage();
+    NodeOptions options = components.optionsForPruning();
     int chunkBytes = node.net().codec().limits().chunkBytes();
     Optional<SnapshotStore> store = storage.snapshotStore();
     if (components.application() instanceof StreamingSnapshotApplication able
@@ -103,7 +108,7 @@ public final class ApplicationStartup {
               storage,
               store.get(),
               able,
-              components.options(),
+              options,
               chunkBytes,
               node.scheduling(),
               node.reporter()::info,
@@ -115,7 +120,7 @@ public final class ApplicationStartup {
     return new InMemorySnapshotManager(
         storage,
         components.application(),
-        components.options(),
+        options,
         chunkBytes,
         applicationLane,
         io,
@@ -160,14 +165,7 @@ public final class ApplicationStartup {
         node.await(
             CompletableFuture.supplyAsync(durable::durableState, applicationLane::execute),
             "The node cannot start");
-    if (state.isEmpty() && !components.genesis().initialState().equals(Hash.ZERO)) {
-      node.reporter()
-          .warn(
-              "the genesis declares an initial state, but the application's durableState reports"
-                  + " none, so the node cannot check its database. Members that start on empty"
-                  + " databases can decide a wrong state. Load the agreed state before the start,"
-                  + " and report it at height 0");
-    }
+    isDatabaseEmpty = state.isEmpty();
     state
         .filter(it -> it.height().equals(BlockHeight.GENESIS))
         .ifPresent(it ->
@@ -177,6 +175,15 @@ public final class ApplicationStartup {
       database = state;
     }
     return state.filter(it -> it.height().isAfter(last) && !mayBeRestoredUpTo(it.height(), last));
+  }
+
+  /**
+   * Returns whether the application would execute block 1 on a database that has reported no state,
+   * now that it resumes at this height.
+   */
+  public boolean resumesOnEmptyDatabase(BlockHeight applied, BlockLogReader log) {
+    boolean awaitsSnapshot = hasChain && !log.keeps(applied.next()) && replacesLostSnapshot();
+    return isDatabaseEmpty && applied.equals(BlockHeight.GENESIS) && !awaitsSnapshot;
   }
 
   /** Returns the application's state commitment, if it need not be asked for again. */
@@ -532,7 +539,7 @@ public final class ApplicationStartup {
     // still report its earlier height.
     boolean isMissing =
         begunAt.isAfter(kept) || lastDecided.isAfter(kept) && !log.keeps(kept.next());
-    boolean skipsReplay = kept.equals(BlockHeight.GENESIS) && snapshots.skipsReplay(lastDecided);
+    boolean skipsReplay = kept.equals(BlockHeight.GENESIS) && skipsReplay();
     BlockHeight applied = isMissing || skipsReplay ? restored(kept, lastDecided) : kept;
     snapshots.resumeRetention(applied, log);
     snapshots.start(applied);
@@ -540,6 +547,16 @@ public final class ApplicationStartup {
       node.announce("replaying the blocks from %s to %s".formatted(applied.next(), lastDecided));
     }
     return applied;
+  }
+
+  /**
+   * Returns whether an application without state gets the stored snapshot, even if the log has all
+   * blocks. A replay takes longer, and fails if an old block has depended on a value from outside.
+   */
+  private boolean skipsReplay() {
+    return snapshots.keptHeight() > 0
+        && components.application().oldestNeededBlock().stream()
+            .allMatch(needed -> needed.value() > snapshots.keptHeight());
   }
 
   /** Restores the stored snapshot if it is ahead of the application, and returns the height. */

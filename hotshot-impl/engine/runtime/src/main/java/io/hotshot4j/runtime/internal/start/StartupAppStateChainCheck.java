@@ -1,6 +1,7 @@
 package io.hotshot4j.runtime.internal.start;
 
 import io.hotshot4j.api.DivergenceException;
+import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
@@ -24,18 +25,23 @@ public record StartupAppStateChainCheck(NodeContext node, BlockLogReader log) {
    *
    * @param applied the height at which the application resumes
    * @param known the commitment, if the application has already reported it
+   * @param isDatabaseEmpty whether it resumes at height 0 on a database that has reported no state
    * @throws DivergenceException if the application reports the commitment to another state
+   * @throws HotShotException if it has no state although the genesis declares one
    */
   public ApplicationDivergenceCheck.Setting run(
-      BlockHeight applied, Optional<Hash> known, Lane applicationLane) {
+      BlockHeight applied, Optional<Hash> known, boolean isDatabaseEmpty, Lane applicationLane) {
     CompletableFuture<Optional<Hash>> asked =
         CompletableFuture.supplyAsync(
             () -> known.or(node.components().application()::stateCommitmentAtStart),
             applicationLane::execute);
+    Optional<Hash> state =
+        node.await(asked, "The node cannot start without the commitment of its state");
+    if (state.isEmpty() && isDatabaseEmpty) {
+      requireNoInitialState();
+    }
     PossiblyAppliedBlocks appliedRange =
-        node.await(asked, "The node cannot start without the commitment of its state")
-            .flatMap(reported -> verify(applied, reported))
-            .orElseGet(this::unverified);
+        state.flatMap(reported -> verify(applied, reported)).orElseGet(this::unverified);
     TimeLimitedDecidedBlockValidator validations =
         new TimeLimitedDecidedBlockValidator(node.scheduling(), node::fail);
     node.onClose(validations::close);
@@ -47,6 +53,25 @@ public record StartupAppStateChainCheck(NodeContext node, BlockLogReader log) {
         validations,
         node.reporter()::trouble,
         node::fail);
+  }
+
+  /**
+   * Throws if the genesis declares a state: members on empty databases could decide a wrong one.
+   */
+  private void requireNoInitialState() {
+    Hash expected = node.components().genesis().initialState();
+    if (!expected.equals(Hash.ZERO)) {
+      throw new HotShotException(
+          ("The genesis declares the initial state %s, but the application's durableState reports"
+                  + " none. Check the path of its database. Load the agreed state and report it at"
+                  + " height 0, or use a copy of another node's database%s")
+              .formatted(
+                  expected,
+                  node.components().supportsSnapshots()
+                      ? ". A node with empty storage can also start from a snapshot, once a member"
+                          + " that has one is reachable"
+                      : ""));
+    }
   }
 
   /** Throws unless a state at height 0 is the one that the genesis declares, if it declares one. */

@@ -64,6 +64,11 @@ public abstract class ForwardingApplication implements Application {
   }
 
   @Override
+  public Optional<BlockHeight> durableHeight() {
+    return inner.durableHeight();
+  }
+
+  @Override
   public Optional<BlockHeight> oldestNeededBlock() {
     return inner.oldestNeededBlock();
   }

@@ -59,6 +59,8 @@ class MessagesTest {
           "keepsEnds",
           "oldestNeededBlock",
           "durableState reports",
+          "durableHeight",
+          "snapshotCommitment",
           "SnapshotApplication",
           "DispersedApplication",
           "implement DurableApplication",
