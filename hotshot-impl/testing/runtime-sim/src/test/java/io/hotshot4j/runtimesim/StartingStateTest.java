@@ -3,6 +3,7 @@ package io.hotshot4j.runtimesim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.DurableApplication;
 import io.hotshot4j.api.app.DurableState;
@@ -159,6 +160,22 @@ class StartingStateTest {
     assertStarts(MEMBER, restarted);
     assertEquals(needsBlocks ? 1 : snapshot + 1, restarted.first);
     assertEquals(3, restarted.count);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aNewArchiveStartsFromASnapshotOnlyIfNoMemberHasTheBlocks(boolean isPruned) {
+    NodeOptions archiving = network.options;
+    network.options = archiving.withSnapshotEvery(10).withRetainedBlocks(isPruned ? 4 : 1_000);
+    assertStarts(MEMBER, new PrunedCounter.Whole());
+    decide(40);
+    assertEquals(isPruned, hasPruned());
+    network.options = archiving;
+    network.machine(OBSERVER).history = Optional.of((block, latest) -> true);
+    var archive = new PrunedCounter.Whole();
+    assertStarts(OBSERVER, archive);
+    network.require("the catch-up", () -> archive.count == 40);
+    assertEquals(isPruned, network.node(OBSERVER).decided(new BlockHeight(1)).isEmpty());
   }
 
   /** The file may be damaged, or come from a backup that nothing has verified. */

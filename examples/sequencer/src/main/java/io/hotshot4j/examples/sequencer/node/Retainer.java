@@ -78,9 +78,9 @@ final class Retainer implements AutoCloseable {
   }
 
   /**
-   * Returns whether the node's application must support snapshots: if the node prunes, or already
-   * has a snapshot, as after an import from a pruned node. Its blocks may then not start at height
-   * 1.
+   * Returns whether a node that executes blocks must support snapshots, as other sequencers always
+   * do: if it prunes, or already has a snapshot, as after an import from a pruned node. Its blocks
+   * may then not start at height 1.
    */
   static boolean needsSnapshots(SequencerSettings settings, Optional<NodeHome> state) {
     return !settings.retention().isAll()

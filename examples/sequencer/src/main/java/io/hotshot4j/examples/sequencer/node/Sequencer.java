@@ -85,7 +85,7 @@ public final class Sequencer implements AutoCloseable {
       database.pruner().retain(settings.retention());
       database.expect(
           state.map(StoredChain::heightOf).orElse(() -> 0),
-          Retainer.needsSnapshots(settings, state));
+          execution.isEmpty() || Retainer.needsSnapshots(settings, state));
       SequencerExtension participation =
           new SequencerExtension(settings, identity, state, database, payloads, gateway, execution);
       identity.genesis().ifPresent(participation::learn);

@@ -211,9 +211,7 @@ final class SequencerExtension implements NodeExtension {
     if (execution.isPresent()) {
       return execution.get().begin(run, gateway::roster);
     }
-    return Retainer.needsSnapshots(settings, state)
-        ? new ForgettingSequencer(decideLog()).ignoreHeaderData()
-        : new SequencerApplication(decideLog()).ignoreHeaderData();
+    return new ForgettingSequencer(decideLog()).ignoreHeaderData();
   }
 
   private StoredChain storedChain(NodeRun run, Optional<Path> treeFile) {
@@ -267,7 +265,7 @@ final class SequencerExtension implements NodeExtension {
 
     // Register the writer again, so that it is closed before the engine closes the log.
     run.own(writer);
-    if (Retainer.needsSnapshots(settings, state)) {
+    if (execution.isEmpty() || Retainer.needsSnapshots(settings, state)) {
       run.own(requireNonNull(retainer).begin(node, storedChain(run, Optional.empty())));
     }
     treeCheck.ifPresent(check -> run.own(check.begin(this::confirmTree)));

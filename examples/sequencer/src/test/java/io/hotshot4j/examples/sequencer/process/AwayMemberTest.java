@@ -72,6 +72,13 @@ class AwayMemberTest {
       String last = network.api(AWAY).submit(1, "after");
       network.api(2).awaitTransaction(last);
       network.api(AWAY).awaitTransaction(last);
+
+      // A new node needs no --retain to start from a snapshot.
+      int observer = network.add();
+      network.start(observer);
+      network.awaitReady(observer);
+      network.api(observer).awaitTransaction(last);
+      assertEquals(404, status(network, observer, left - 1));
     }
   }
 }

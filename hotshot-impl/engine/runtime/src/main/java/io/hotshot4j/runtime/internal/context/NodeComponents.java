@@ -208,7 +208,7 @@ public record NodeComponents(
         || hasDurableState()) {
       return options;
     }
-    Optional<String> objection = objectionToTakingSnapshots();
+    Optional<String> objection = objectionToSnapshotFormat();
     if (objection.isPresent()) {
       throw new HotShotException(
           ("%s is set, but the node could not restart after pruning: %s, and the application reports"
@@ -227,7 +227,7 @@ public record NodeComponents(
         || application.durableHeight().isPresent();
   }
 
-  private Optional<String> objectionToTakingSnapshots() {
+  private Optional<String> objectionToSnapshotFormat() {
     if (!supportsSnapshots()) {
       return Optional.of(
           application instanceof StreamingSnapshotApplication
@@ -241,16 +241,26 @@ public record NodeComponents(
 
   /** Why the node cannot continue its chain from a later snapshot, if so. */
   public Optional<String> objectionToSnapshots() {
-    boolean retainsAll = options.retainedBlocks() == NodeOptions.RETAIN_ALL;
-    Optional<String> objection = objectionToTakingSnapshots();
-    if (objection.isPresent()) {
-      return objection.map(
-          it -> retainsAll ? it + ", and " + SettingName.RETENTION + " is not set" : it);
+    Optional<String> objection = objectionToFirstSnapshot();
+    if (options.retainedBlocks() != NodeOptions.RETAIN_ALL) {
+      return objection;
     }
-    if (!storage.canBeginAnew()) {
-      return Optional.of("its storage does not support beginAnew");
-    }
-    return retainsAll ? Optional.of("it is configured to retain all blocks") : Optional.empty();
+    String unset = ", and " + SettingName.RETENTION + " is not set";
+    return Optional.of(objection.orElse("it would have to delete its blocks") + unset);
+  }
+
+  /** Why a running node that has no blocks, and so can lose none, cannot use a snapshot, if so. */
+  public Optional<String> objectionToFirstSnapshot() {
+    return objectionToSnapshotFormat()
+        .or(() ->
+            storage.canBeginAnew()
+                ? Optional.empty()
+                : Optional.of("its storage does not support beginAnew"));
+  }
+
+  /** Whether the application keeps all blocks, so that a snapshot is only its last resort. */
+  public boolean isArchive() {
+    return options.retainedBlocks() == NodeOptions.RETAIN_ALL && history.isPresent();
   }
 
   /** Fails if the components and settings are incompatible. */

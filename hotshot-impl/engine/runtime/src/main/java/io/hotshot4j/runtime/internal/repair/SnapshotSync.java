@@ -90,7 +90,10 @@ public final class SnapshotSync {
   /** Looks for a snapshot, because no peer has the blocks above a height. On the replica thread. */
   public void seek(BlockHeight decided) {
     readiness.onPruned(decided);
-    if (objection.isPresent()) {
+    boolean losesNothing =
+        decided.equals(BlockHeight.GENESIS)
+            && node.components().objectionToFirstSnapshot().isEmpty();
+    if (objection.isPresent() && !losesNothing) {
       // If the height has changed since the last call, blocks are still arriving: do not warn.
       if (sought.equals(Optional.of(decided))) {
         tell(decided, "cannot continue from a snapshot: " + objection.get());

@@ -273,7 +273,10 @@ public final class ApplicationStartup {
       return Optional.empty();
     }
     Optional<BlockHeight> begun = snapshotJoin(last).beginWithStored();
-    begun = begun.or(() -> beginFromMembers(last, optional));
+    // A new archive asks for the blocks first, and for a snapshot once all members lack them.
+    if (!components.isArchive() || last.isAfter(BlockHeight.GENESIS) || snapshots.isUnreadable()) {
+      begun = begun.or(() -> beginFromMembers(last, optional));
+    }
     if (begun.isPresent()) {
       kept = Optional.empty();
       begunAt = begun.get();
