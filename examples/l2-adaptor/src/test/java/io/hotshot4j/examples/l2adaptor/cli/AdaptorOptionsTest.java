@@ -36,7 +36,7 @@ class AdaptorOptionsTest {
           Map.entry("--l1-inbox", ADDRESS),
           Map.entry("--l1-provider", "http://a:1,http://b:2"),
           Map.entry("--l2-provider", "http://a:1"),
-          Map.entry("--log-file", "a"),
+          Map.entry("--log-file", "/a"),
           Map.entry("--log-file-size", "7M"),
           Map.entry("--log-files", "7"),
           Map.entry("--log-format", "json"),
@@ -49,8 +49,8 @@ class AdaptorOptionsTest {
           Map.entry("--sequencer-url", "https://a:1,http://b:2"),
           Map.entry("--stake-table", ADDRESS),
           Map.entry("--stake-urls", "private"),
-          Map.entry("--storage", "a"),
-          Map.entry("--submit-token-file", "a"),
+          Map.entry("--storage", "/a"),
+          Map.entry("--submit-token-file", "/a"),
           Map.entry("--trusted-proxies", "10.0.0.0/8,127.0.0.1"));
 
   @TempDir Path directory;

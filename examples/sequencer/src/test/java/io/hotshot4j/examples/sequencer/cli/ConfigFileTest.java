@@ -50,39 +50,6 @@ class ConfigFileTest {
     assertEquals(8, port(Map.of(variable, ""), "--config=" + file, "--" + name + "=given"));
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "storage = statecommit-votes = true",
-        "storage = 'state'commit-votes = true",
-        "storage = state commit-votes = true # now",
-        "log-file = Commit-Votes = true",
-        "host = aport = 9",
-      })
-  void aSettingThatWasJoinedToALineIsRefused(String line) throws IOException {
-    Files.writeString(file, "port = 8\n" + line);
-    assertRefused(file + " line 2 ends in another setting", Map.of(), "--config=" + file);
-  }
-
-  @Test
-  void aVariableThatWasJoinedToAnotherIsRefused() {
-    assertRefused(
-        "ESPRESSO_SEQUENCER_STORAGE ends in another setting",
-        Map.of("ESPRESSO_SEQUENCER_STORAGE", "/stateESPRESSO_SEQUENCER_COMMIT_VOTES=true"));
-  }
-
-  @Test
-  void aJoinedNameIsAcceptedInQuotesOrIfItHoldsState() throws IOException {
-    Path joined = directory.resolve("statecommit-votes = true");
-    Files.writeString(file, "port = 8\nstorage = '" + joined + "'");
-    assertEquals(8, port(Map.of(), "--config=" + file));
-    Files.writeString(file, "port = 8\nstorage = " + joined);
-    Files.createDirectory(joined);
-    assertRefused("ends in another setting", Map.of(), "--config=" + file);
-    Files.createDirectory(joined.resolve("consensus"));
-    assertEquals(8, port(Map.of(), "--config=" + file));
-  }
-
   private static void assertRefused(
       String reason, Map<String, String> environment, String... arguments) {
     String message =

@@ -203,7 +203,10 @@ class OptionVariablesTest {
     if (option.spec().findOption(ServiceArguments.CONFIG) == null) {
       return;
     }
-    List<String> values = values(option.option());
+    // A relative path in a file would depend on the working directory.
+    String root =
+        option.spec().findOption(option.option()).paramLabel().matches("FILE|DIR") ? "/" : "";
+    List<String> values = values(option.option()).stream().map(root::concat).toList();
     Path file = directory.resolve("settings.conf");
     Files.writeString(file, option.option().substring(2) + " = " + values.get(0) + "\n");
     Map<String, String> variable = Map.of(option.variable(), values.get(1));

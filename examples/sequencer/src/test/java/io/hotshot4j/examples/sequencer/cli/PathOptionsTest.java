@@ -29,15 +29,15 @@ class PathOptionsTest {
             Map.of(
                 "HOME", home.toString(),
                 "ESPRESSO_SEQUENCER_CONFIG", "\"$HOME/s.conf\"",
-                "ESPRESSO_SEQUENCER_TLS_CERTIFICATE", "${sys:user.dir}/c",
-                "ESPRESSO_SEQUENCER_GENESIS", "~/g.json # ours"));
+                "ESPRESSO_SEQUENCER_TLS_CERTIFICATE", "${HOME}/c",
+                "ESPRESSO_SEQUENCER_GENESIS", "~/g.json"));
     program.parseArgs(arguments("--storage=~/state/"));
     SequencerSettings settings = program.<SequencerProgram>getCommand().settings();
     assertEquals(Optional.of(home.resolve("state")), settings.storage());
     assertEquals(Optional.of(home.resolve("g.json")), settings.genesis());
     assertEquals(Optional.of(key), settings.key());
     assertEquals(home.resolve("a ; b"), value(program, "--tls-key"));
-    assertEquals(Path.of("c").toAbsolutePath(), value(program, "--tls-certificate"));
+    assertEquals(home.resolve("c"), value(program, "--tls-certificate"));
   }
 
   @Test
@@ -51,7 +51,7 @@ class PathOptionsTest {
   void aMisspeltVariableGivesNoNewKey() {
     Run run = run(Map.of("ESPRESSO_SEQUENCER_KEY_FILE", "k.pem"), "--storage=" + home);
     assertEquals(2, run.exitCode());
-    assertOneLine(run, "ESPRESSO_SEQUENCER_KEY_FILE", "set ESPRESSO_SEQUENCER_KEY instead");
+    assertOneLine(run, "ESPRESSO_SEQUENCER_KEY_FILE", "did you mean ESPRESSO_SEQUENCER_KEY?");
     assertFalse(Files.exists(home.resolve("key.pem")));
   }
 

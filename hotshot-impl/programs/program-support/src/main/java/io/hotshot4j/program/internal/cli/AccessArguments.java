@@ -18,7 +18,6 @@ public final class AccessArguments {
   @Spec(Spec.Target.MIXEE)
   private @Nullable CommandSpec spec;
 
-  @NotEmpty
   @Option(
       names = "--tls-certificate",
       paramLabel = "FILE",
@@ -28,14 +27,12 @@ public final class AccessArguments {
               + " plain HTTP]")
   private @Nullable Path certificate;
 
-  @NotEmpty
   @Option(
       names = "--tls-key",
       paramLabel = "FILE",
       description = "PEM file with the certificate's private key, such as certbot's privkey.pem.")
   private @Nullable Path key;
 
-  @NotEmpty
   @Option(
       names = "--submit-tokens",
       paramLabel = "FILE",

@@ -75,6 +75,7 @@ public final class Programs {
     sources.convertPaths(program);
     VariableNames.describe(program.getCommandSpec(), names, variables);
     return program
+        .setExpandAtFiles(false)
         .setDefaultValueProvider(sources)
         .setExecutionStrategy(Programs::execute)
         .setParameterExceptionHandler((error, arguments) -> programs.explain(error, arguments))
@@ -221,9 +222,6 @@ public final class Programs {
       message += sources.place(option).map(place -> " (from " + place + ")").orElse("");
     }
     String first = message.lines().findFirst().orElse("");
-    if (Stream.of(arguments).anyMatch(argument -> argument.startsWith("@"))) {
-      first += " (an @file must have one option per line, in UTF-8 without a byte order mark)";
-    }
     CommandLine commandLine = error.getCommandLine();
     String line = first + "; see --help";
     LogOutput.inTime(() -> say(commandLine, line));
@@ -237,7 +235,8 @@ public final class Programs {
     return variable.isEmpty() ? name : name + " (or " + variable + ")";
   }
 
-  private static boolean names(OptionSpec option, String argument) {
+  /** Returns whether an argument is one of an option's names, with or without a value. */
+  static boolean names(OptionSpec option, String argument) {
     return Stream.of(option.names())
         .anyMatch(name ->
             name.startsWith("--")

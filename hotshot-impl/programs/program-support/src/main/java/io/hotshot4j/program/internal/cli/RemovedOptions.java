@@ -1,5 +1,6 @@
 package io.hotshot4j.program.internal.cli;
 
+import io.hotshot4j.program.internal.ProgramException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -8,17 +9,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 
 /** Refuses the options that a command has marked as {@link Removed}. */
 final class RemovedOptions {
-  private final CommandSpec command;
-
   /** The advice for each option, by its name without dashes. */
   private final Map<String, String> advice = new TreeMap<>();
 
   RemovedOptions(CommandSpec command, ProgramNames names) {
-    this.command = command;
     marks(command).forEach(it -> advice.put(it.option().substring(2), names.fill(it.advice())));
   }
 
@@ -37,7 +34,7 @@ final class RemovedOptions {
   }
 
   /**
-   * Throws if a removed option is set.
+   * Throws a {@link ProgramException} if a removed option is set.
    *
    * @param prefixes the prefixes of the command's variables
    */
@@ -64,8 +61,7 @@ final class RemovedOptions {
                       .or(() -> file.findEmpty(name))
                       .map(setting -> name + " in " + setting.place()));
       if (use.isPresent()) {
-        throw new ParameterException(
-            command.commandLine(), use.get() + " is no longer supported: " + advice.get(name));
+        throw new ProgramException(use.get() + " is no longer supported: " + advice.get(name));
       }
     }
   }

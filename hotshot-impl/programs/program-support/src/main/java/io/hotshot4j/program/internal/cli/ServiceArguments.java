@@ -111,9 +111,7 @@ public final class ServiceArguments {
     }
     LogOutput.reopenOnHangup();
     Programs.handleUncaught();
-    CommandSpec spec = Objects.requireNonNull(program);
     LOG.info("hotshot4j {} on Java {}", Version.current(), Runtime.version());
-    LOG.info("settings: {}", Sources.inForce(spec));
-    Sources.warnings(spec).forEach(LOG::warn);
+    LOG.info("settings: {}", Sources.inForce(Objects.requireNonNull(program)));
   }
 }

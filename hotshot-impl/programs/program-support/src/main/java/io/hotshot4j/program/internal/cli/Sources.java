@@ -3,18 +3,16 @@ package io.hotshot4j.program.internal.cli;
 import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.file.FileFaults;
 import io.hotshot4j.program.internal.text.Urls;
-import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.Stack;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,9 +35,9 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
   private static final String ENVIRONMENT = "environment";
 
   /**
-   * The delimiter in {@code TAG + option name + TAG + path}, the form in which a path from the
-   * environment or the configuration file reaches its converter. Picocli does not tell a converter
-   * where a value is from. No argument or path can contain this character.
+   * The start of {@code TAG + option name}, which a path's converter gets in place of a value from
+   * the environment or the configuration file. Picocli does not tell a converter where a value is
+   * from. No argument can contain this character.
    */
   private static final String TAG = "\0";
 
@@ -48,7 +46,6 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
   private final Map<String, String> environment;
   private final UserPaths paths;
   private ConfigFile file = ConfigFile.NONE;
-  private boolean hasJoinedStorage;
 
   /**
    * Creates the resolver of a program's option values.
@@ -58,7 +55,7 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
   Sources(ProgramNames names, Map<String, String> variables, Map<String, String> environment) {
     this.programNames = names;
     this.variables = variables;
-    this.environment = environment;
+    this.environment = Kubernetes.withoutServices(environment, variables.values());
     this.paths = new UserPaths(environment, Path.of(""));
   }
 
@@ -70,27 +67,15 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
   }
 
   private UserPaths.Written written(CommandSpec program, String value) {
-    if (!value.startsWith(TAG)) {
-      return UserPaths.Written.argument(value);
-    }
-    String[] parts = value.split(TAG, 3);
-    UserPaths.Written given = written(program.findOption(parts[1])).orElseThrow();
-    // Picocli has replaced each ${NAME} by now, with the word null if the variable is not set.
-    boolean lacksVariable =
-        parts[2].split("null", -1).length > given.text().split("null", -1).length;
-    return lacksVariable
-        ? given
-        : new UserPaths.Written(parts[2], given.mayHaveComment(), given.file());
+    return value.startsWith(TAG)
+        ? written(program.findOption(value.substring(1))).orElseThrow()
+        : UserPaths.Written.argument(value);
   }
 
   private Optional<UserPaths.Written> written(OptionSpec option) {
     return fromEnvironment(option)
-        .map(value -> new UserPaths.Written(value, true, Optional.empty()))
-        .or(() ->
-            fromFile(option)
-                .map(line ->
-                    new UserPaths.Written(
-                        line.value(), !line.isQuoted(), Optional.of(line.file()))));
+        .map(UserPaths.Written::variable)
+        .or(() -> fromFile(option).map(UserPaths.Written::setting));
   }
 
   private static boolean isPath(OptionSpec option) {
@@ -112,153 +97,74 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
         .orElse(names);
   }
 
-  /** Reads the configuration file before any default value is needed. */
+  /** Checks the variables and reads the configuration file, before any default value is needed. */
   @Override
   public boolean preprocess(
-      Stack<String> arguments,
+      Stack<String> stack,
       CommandSpec program,
       @Nullable ArgSpec argument,
       Map<String, Object> info) {
+    List<String> arguments = List.copyOf(stack.reversed());
     file = ConfigFile.NONE;
-    hasJoinedStorage = false;
-    OptionSpec config = program.findOption(ServiceArguments.CONFIG);
-    RemovedOptions removed = new RemovedOptions(program, programNames);
-    boolean isHelp = arguments.stream().anyMatch(word -> asksForHelp(program, word));
-    if (config != null && !isHelp) {
-      List<String> names =
-          program.options().stream()
-              .filter(option -> isSetting(option) && !option.equals(config))
-              .map(Sources::name)
-              .toList();
+    if (arguments.stream().noneMatch(word -> asksForHelp(program, word))) {
+      RemovedOptions removed = new RemovedOptions(program, programNames);
+      KnownVariables known = new KnownVariables(variables, programNames);
       try {
-        given(arguments)
-            .map(UserPaths.Written::argument)
-            .or(() -> written(config))
-            .ifPresent(path -> file = ConfigFile.read(paths.path(path), names, removed.names()));
-      } catch (TypeConversionException e) {
-        throw new ParameterException(
-            program.commandLine(), "Invalid value for option '--config': " + e.getMessage(), e);
+        readFile(program, arguments, removed.names());
+        removed.refuse(arguments, known.prefixes(), environment, file);
+        known.check(environment);
       } catch (ProgramException e) {
         throw new ParameterException(program.commandLine(), FileFaults.explain(e), e);
       }
-      program.options().forEach(option -> refuseEmpty(option, arguments));
-      refuseJoinedLines(program, names);
+      program.options().forEach(option -> refuseEmptyPath(option, arguments));
     }
-    if (!isHelp) {
-      removed.refuse(
-          arguments, KnownVariables.prefixes(variables.values(), programNames), environment, file);
-    }
-    List<String> inOrder = new ArrayList<>(arguments);
-    Collections.reverse(inOrder);
     program
         .options()
-        .forEach(option -> SecretOptions.check(option, inOrder, written(option), paths));
+        .forEach(option -> SecretOptions.check(option, arguments, written(option), paths));
     return false;
   }
 
-  /**
-   * Refuses an option value that ends in another setting, as after appending to a file that has no
-   * final newline. A data directory that already has such a name is accepted, because it holds the
-   * newest record of what the node has signed.
-   */
-  private void refuseJoinedLines(CommandSpec program, List<String> names) {
-    Pattern joined =
-        Pattern.compile(
-            "(?i:%s)\\s+=\\s*\\S|(?:%s)="
-                .formatted(
-                    String.join("|", names),
-                    variables.isEmpty()
-                        ? "(?!)"
-                        : String.join("|", variables.values()).replace(" or ", "|")));
-    for (OptionSpec option : program.options()) {
-      Optional<UserPaths.Written> value = written(option).filter(UserPaths.Written::mayHaveComment);
-      if (value.isEmpty() || !joined.matcher(value.get().text()).find()) {
-        continue;
-      }
-      if (!option.type().equals(Storage.class) || !paths.holdsState(value.get())) {
-        throw new ParameterException(
-            program.commandLine(),
-            "the value of %s in %s ends in another setting: put each setting on its own line, or quote the value in the file of --config"
-                .formatted(name(option), place(option).orElseThrow()));
-      }
-      hasJoinedStorage = true;
+  private void readFile(CommandSpec program, List<String> arguments, Set<String> removed) {
+    OptionSpec config = program.findOption(ServiceArguments.CONFIG);
+    if (config == null) {
+      return;
+    }
+    List<String> names =
+        program.options().stream()
+            .filter(option -> isSetting(option) && !option.equals(config))
+            .map(Sources::name)
+            .toList();
+    try {
+      given(arguments)
+          .map(UserPaths.Written::argument)
+          .or(() -> written(config))
+          .ifPresent(path -> file = ConfigFile.read(paths.path(path), names, removed));
+    } catch (TypeConversionException e) {
+      throw new ProgramException("Invalid value for option '--config': " + e.getMessage(), e);
     }
   }
 
   /**
-   * Refuses an empty value for a {@code NotEmpty} option, so that a template whose variable was not
-   * filled in cannot turn a protection off.
+   * Refuses a path that is only set to the empty string, as by a template that was not filled in.
+   * The default would turn a protection off, or give the node another key or data directory.
    */
-  private void refuseEmpty(OptionSpec option, List<String> arguments) {
-    String name = option.longestName();
-    if (!isMarked(option, NotEmpty.class)
-        || defaultValue(option) != null
-        || arguments.stream().anyMatch(word -> word.equals(name) || word.startsWith(name + "="))) {
+  private void refuseEmptyPath(OptionSpec option, List<String> arguments) {
+    if (!isPath(option)
+        || value(option) != null
+        || arguments.stream().anyMatch(word -> Programs.names(option, word))) {
       return;
     }
-    Optional<String> place = emptyPlace(option);
+    Optional<String> place =
+        environment.containsKey(variable(option))
+            ? Optional.of("the environment variable " + variable(option))
+            : file.findEmpty(name(option)).map(setting -> name(option) + " in " + setting.place());
     if (place.isPresent()) {
       throw new ParameterException(
           option.command().commandLine(),
-          place.get() + " is empty: name a file, or remove it to run without " + name);
+          place.get()
+              + " is empty: name a path, or remove it to run without "
+              + option.longestName());
     }
-  }
-
-  /**
-   * Returns, for a message, the environment variable or configuration line that sets an option to
-   * the empty string, if any. Call it only for an option that has no other value.
-   */
-  private Optional<String> emptyPlace(OptionSpec option) {
-    return environment.containsKey(variable(option))
-        ? Optional.of("the environment variable " + variable(option))
-        : file.findEmpty(name(option)).map(setting -> name(option) + " in " + setting.place());
-  }
-
-  /** Returns a warning for each setting that is accepted, but is probably a mistake. */
-  static List<String> warnings(CommandSpec program) {
-    if (!(program.defaultValueProvider() instanceof Sources sources)) {
-      return List.of();
-    }
-    List<String> warnings = new ArrayList<>();
-    Optional<Path> unanchored = sources.unanchoredStorage(program);
-    if (unanchored.isPresent()) {
-      warnings.add(
-          "storage in the configuration file is relative to the working directory, so a start from"
-              + " elsewhere would not find this state: set it to "
-              + unanchored.get().toAbsolutePath());
-    }
-    if (sources.hasJoinedStorage) {
-      warnings.add(
-          "the name of the data directory ends in a setting that was joined to its line, and that"
-              + " setting has no effect. Keep this directory: quote its name, and add the setting"
-              + " on a new line. Never return to the earlier directory: its safety record is old,"
-              + " so the member could vote twice");
-    }
-    program.options().stream()
-        .filter(option -> isPath(option) && option.getValue() == null)
-        .flatMap(option -> sources.emptyPlace(option).stream())
-        .map(place -> place + " is empty, so the default applies; fill it in or remove it")
-        .forEach(warnings::add);
-    return warnings;
-  }
-
-  /**
-   * Returns the data directory if the configuration file gives it relative to the working
-   * directory, so that a start from elsewhere would not find it.
-   */
-  private Optional<Path> unanchoredStorage(CommandSpec program) {
-    OptionSpec option = program.findOption("--storage");
-    if (option == null
-        || program.commandLine().getParseResult().hasMatchedOption(option)
-        || !(option.getValue() instanceof Storage storage)) {
-      return Optional.empty();
-    }
-    UserPaths.Written written = written(option).orElseThrow();
-    return storage.directory().filter(path -> paths.dependsOnWorkingDirectory(written, path));
-  }
-
-  private static boolean isMarked(OptionSpec option, Class<? extends Annotation> mark) {
-    return option.userObject() instanceof AnnotatedElement field && field.isAnnotationPresent(mark);
   }
 
   private static boolean asksForHelp(CommandSpec program, String word) {
@@ -274,19 +180,15 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
     return option.longestName().replaceFirst("^--", "");
   }
 
-  /**
-   * Returns the value of {@code --config} on the command line.
-   *
-   * @param arguments the command line, in reverse order
-   */
+  /** Returns the value of {@code --config} on the command line. */
   private static Optional<String> given(List<String> arguments) {
-    for (int i = arguments.size() - 1; i >= 0; i--) {
+    for (int i = 0; i < arguments.size(); i++) {
       String word = arguments.get(i);
       if (word.startsWith(ServiceArguments.CONFIG + "=")) {
         return Optional.of(word.substring(ServiceArguments.CONFIG.length() + 1));
       }
-      if (word.equals(ServiceArguments.CONFIG) && i > 0) {
-        return Optional.of(arguments.get(i - 1));
+      if (word.equals(ServiceArguments.CONFIG) && i + 1 < arguments.size()) {
+        return Optional.of(arguments.get(i + 1));
       }
     }
     return Optional.empty();
@@ -295,9 +197,13 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
   @Override
   public @Nullable String defaultValue(ArgSpec argument) {
     String value = value(argument);
-    return value != null && argument instanceof OptionSpec option && isPath(option)
-        ? TAG + option.longestName() + TAG + value
-        : value;
+    if (value == null) {
+      return null;
+    }
+    // Picocli replaces ${NAME} in a default value, and $$ by $.
+    return argument instanceof OptionSpec option && isPath(option)
+        ? TAG + option.longestName()
+        : value.replace("$", "$$");
   }
 
   private @Nullable String value(ArgSpec argument) {
@@ -377,7 +283,10 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
         SecretOptions.isPasswordFile(option)
             && option.getValue() instanceof Path path
             && !Files.exists(path);
-    return isMarked(option, Secret.class) || mayBePassword
+    boolean isSecret =
+        option.userObject() instanceof AnnotatedElement field
+            && field.isAnnotationPresent(Secret.class);
+    return isSecret || mayBePassword
         ? "(secret)"
         : Urls.origins(value.replaceAll("\\p{Cntrl}", " "));
   }

@@ -1,44 +1,54 @@
 package io.hotshot4j.program.internal.cli;
 
-import com.google.common.base.CharMatcher;
 import io.hotshot4j.program.internal.file.Directories;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * Converts every path that a program takes. A path that exists exactly as written is used as it is.
- * Any other is read as a shell would read it, and is refused if that is ambiguous.
+ * Converts every path that a program takes. Straight quotes are removed, and {@code ~} and
+ * variables are replaced. Other syntax is refused, unless it is part of a name that exists. Files
+ * never choose between two meanings: a path that has two is refused, because the wrong data
+ * directory would give a node a new identity.
  */
 final class UserPaths {
-  private static final Pattern QUOTED =
-      Pattern.compile(
-          "(?:\"([^\"]*)\"|'([^']*)'|\u201c(.*)\u201d|\u2018(.*)\u2019)(?:\\s*(?:#|;|//).*)?");
-  private static final Pattern OPEN_QUOTE = Pattern.compile("^[\"'\u201c\u2018]");
-  private static final Pattern COMMENT = Pattern.compile("(?:^|\\s+)(?:#|;|//)(?:\\s.*)?$");
-  private static final Pattern PERHAPS_COMMENT = Pattern.compile("(?:^|\\s)[#;]|#\\s");
-  private static final Pattern HOME = Pattern.compile("^~([A-Za-z_][\\w-]*)?(?=/|$)");
+  private static final Pattern QUOTED = Pattern.compile("([\"'])((?:(?!\\1).)*)\\1");
   private static final Pattern VARIABLE =
-      Pattern.compile("\\$\\{([A-Za-z_]\\w*)}|(?<![\\p{L}\\p{N}])\\$([A-Za-z_]\\w*)");
+      Pattern.compile("\\$\\{([A-Za-z_]\\w*)}|(?<![\\p{L}\\p{N}$}])\\$([A-Za-z_]\\w*)");
+
+  /** Matches syntax that is not supported, and characters that get into a name by accident. */
+  private static final Pattern STRAY =
+      Pattern.compile("(?U)^[\\s\"'\u201c\u2018~@]|\\s$|\\\\ |[$\\p{Cntrl}\ufffd]");
+
+  /** Matches a comment or a further setting at the end of a line. */
+  private static final Pattern LINE_END =
+      Pattern.compile("(?:^|\\s+|(?<=/))(?:[#;]|//(?!\\S)).*|#\\s.*|=.*");
 
   /**
-   * A path as the user wrote it, before quotes are removed and variables are expanded.
+   * A path as the user wrote it.
    *
-   * @param mayHaveComment whether it is the unquoted rest of a line that no shell has read
+   * @param isArgument whether it is from the command line
+   * @param isQuoted whether its configuration file had it in quotes
    * @param file the configuration file that it is from
    */
-  record Written(String text, boolean mayHaveComment, Optional<Path> file) {
+  record Written(String text, boolean isArgument, boolean isQuoted, Optional<Path> file) {
     static Written argument(String text) {
-      return new Written(text, false, Optional.empty());
+      return new Written(text, true, false, Optional.empty());
+    }
+
+    static Written variable(String text) {
+      return new Written(text, false, false, Optional.empty());
+    }
+
+    static Written setting(ConfigFile.Setting line) {
+      return new Written(line.value(), false, line.isQuoted(), Optional.of(line.file()));
     }
   }
 
@@ -52,160 +62,134 @@ final class UserPaths {
   }
 
   /**
-   * Converts the user's text to a path. A relative path from a configuration file is resolved
-   * against the working directory, unless it exists only in that file's directory.
+   * Converts the user's text to a path.
    *
    * @throws TypeConversionException if the text is empty, ambiguous or not a valid path
    */
   Path path(Written written) {
-    String text = meaning(written);
-    Path here = resolve(text);
-    return beside(written, text).filter(other -> !exists(here) && exists(other)).orElse(here);
+    return locate(meaning(written), written);
   }
 
-  /**
-   * Converts the user's text to a data directory, or to no directory if it is {@code memory}. If a
-   * relative path could refer to the working directory or to the configuration file's, the one with
-   * a node's state is preferred, because the wrong one would give the node a new identity.
-   */
+  /** Converts the user's text to a data directory, or to none if it is {@code memory}. */
   Storage storage(Written written) {
-    if (written.text().isEmpty() && Directories.holdsState(workingDirectory)) {
-      return new Storage(Optional.of(workingDirectory));
-    }
     String text = meaning(written);
-    if (text.equals("memory")) {
-      return new Storage(Optional.empty());
-    }
-    Path here = resolve(text);
     return new Storage(
-        Optional.of(
-            beside(written, text)
-                .filter(other -> exists(other) && !Directories.holdsState(here))
-                .filter(other -> Directories.holdsState(other) || !exists(here))
-                .orElse(here)));
+        text.equals("memory") ? Optional.empty() : Optional.of(locate(text, written)));
   }
 
-  /** Returns whether a value names an existing data directory. */
-  boolean holdsState(Written written) {
-    try {
-      return storage(written).directory().filter(Directories::holdsState).isPresent();
-    } catch (TypeConversionException e) {
-      return false;
+  /** Resolves a path. A relative one in a configuration file refers to that file's directory. */
+  private Path locate(String text, Written written) {
+    Path here = resolve(text);
+    Path directory =
+        written.file().map(it -> it.toAbsolutePath().resolveSibling("")).orElse(workingDirectory);
+    if (Path.of(text).isAbsolute() || Directories.isSame(directory, workingDirectory)) {
+      return here;
     }
-  }
-
-  /**
-   * Returns whether a path from a configuration file was resolved against the working directory
-   * instead of that file's directory, so that a start from elsewhere would not find it.
-   */
-  boolean dependsOnWorkingDirectory(Written written, Path converted) {
-    return beside(written, converted.toString()).isPresent();
-  }
-
-  /**
-   * Resolves a relative path against its configuration file's directory. Returns empty if the path
-   * is absolute or not from such a file, or if that directory is the working directory.
-   */
-  private Optional<Path> beside(Written written, String text) {
-    Path working = workingDirectory.toAbsolutePath().normalize();
-    return written
-        .file()
-        .map(file -> file.toAbsolutePath().resolveSibling(""))
-        .filter(directory -> !Path.of(text).isAbsolute() && !isSame(directory, working))
-        .map(directory -> directory.resolve(text));
-  }
-
-  private static boolean isSame(Path one, Path other) {
-    try {
-      return Files.isSameFile(one, other);
-    } catch (IOException e) {
-      return false;
+    Path beside = directory.resolve(text);
+    if (exists(beside) && !exists(here)) {
+      return beside;
     }
+    String choice =
+        here.toAbsolutePath() + (exists(here) && !exists(beside) ? "" : " or " + beside);
+    throw refusal(text, "depends on the working directory: write " + choice);
   }
 
   private String meaning(Written written) {
-    String text = written.text();
-    Predicate<String> isThere = name -> !name.isEmpty() && exists(resolve(name));
-    if (isThere.test(text)) {
-      return text;
-    }
-    String bare = bare(written);
-    if (bare.isEmpty()) {
+    Matcher quoted = QUOTED.matcher(written.text());
+    String text = quoted.matches() ? quoted.group(2) : written.text();
+    if (text.isBlank()) {
       throw new TypeConversionException("the path is empty: name a file or directory");
     }
-    if (bare.indexOf('\ufffd') >= 0) {
-      throw refusal(text, "is not valid text in this locale: use UTF-8 names and a UTF-8 locale");
+    boolean isRestOfLine = !written.isArgument() && !written.isQuoted() && !quoted.matches();
+    boolean hasHome = text.equals("~") || text.startsWith("~/");
+    String rest = expand(hasHome ? text.substring(1) : text);
+    String meant = hasHome ? home(text) + rest : rest;
+    String existing = existingPart(text);
+    String literal = exists(resolve(written.text())) ? written.text() : text;
+    if (!meant.startsWith(existing) || !literal.equals(text)) {
+      throw refusal(
+          written.text(),
+          "could be %s, or %s: write the one that is in use, and rename it if it has a $"
+              .formatted(meant, resolve(literal).toAbsolutePath()));
     }
-    return isThere.test(bare) ? bare : expand(bare);
+    if (has(STRAY, rest, existing)
+        || (isRestOfLine && has(LINE_END, rest, existing))
+        || wasRewritten(written, rest)) {
+      throw refusal(text, advice(text, isRestOfLine));
+    }
+    return meant;
   }
 
-  /** Returns a path's text without surrounding white space, quotes and a trailing comment. */
-  private String bare(Written written) {
-    String text = CharMatcher.whitespace().trimFrom(written.text());
-    Matcher quoted = QUOTED.matcher(text);
-    if (quoted.matches()) {
-      return Stream.of(1, 2, 3, 4)
-          .flatMap(group -> Stream.ofNullable(quoted.group(group)))
-          .findFirst()
-          .orElseThrow();
-    }
-    int known = existingPart(text);
-    String rest = text.substring(known);
-    if (known == 0 && OPEN_QUOTE.matcher(rest).find()) {
-      throw refusal(text, "begins with a quote but does not end with it: quote the whole path");
-    }
-    if (written.mayHaveComment()) {
-      rest = COMMENT.matcher(rest).replaceFirst("");
-      if (PERHAPS_COMMENT.matcher(rest).find()) {
-        throw refusal(text, "may end with a comment: remove the comment, or quote the path");
-      }
-    }
-    return text.substring(0, known) + rest.replace("\\ ", " ");
-  }
-
-  /** Replaces {@code ~} and variables, except in the names of directories that exist. */
-  private String expand(String text) {
-    Matcher home = HOME.matcher(text);
-    boolean hasHome = home.find();
-    int known = hasHome ? home.end() : text.startsWith("$") ? 0 : existingPart(text);
-    String start = hasHome ? home(text, home.group()) : text.substring(0, known);
-    return start
-        + VARIABLE
-            .matcher(text.substring(known))
-            .replaceAll(found -> Matcher.quoteReplacement(variable(text, found.group())));
-  }
-
-  private String home(String text, String tilde) {
-    if (!tilde.equals("~") && !tilde.equals("~" + System.getProperty("user.name"))) {
-      throw refusal(text, "begins with another user's home directory: write it out");
-    }
-    String home = environment.getOrDefault("HOME", "");
-    String found = home.isEmpty() ? System.getProperty("user.home", "") : home;
-    if (!Path.of(found).isAbsolute()) {
-      throw refusal(text, "begins with ~, but HOME is not set: write an absolute path");
-    }
-    return found;
-  }
-
-  private String variable(String text, String reference) {
-    String name = reference.replaceAll("[${}]", "");
-    String value = environment.getOrDefault(name, "");
-    if (value.isEmpty()) {
-      throw refusal(text, "uses the variable " + name + ", which is not set: write the path out");
-    }
-    return value;
+  /** Returns whether a pattern matches a path after the part that exists. */
+  private static boolean has(Pattern syntax, String path, String existing) {
+    return syntax.matcher(path).find(existing.length());
   }
 
   /**
-   * Returns the length of the longest prefix of a path that ends in a slash and names an existing
-   * directory, or 0.
+   * Returns whether release 0.8 changed this name before it looked for it, so that a node's state
+   * is elsewhere even if the name exists.
    */
-  private int existingPart(String text) {
-    int end = text.lastIndexOf('/') + 1;
-    while (end > 0 && !Files.isDirectory(resolve(text.substring(0, end)))) {
-      end = text.lastIndexOf('/', end - 2) + 1;
+  private static boolean wasRewritten(Written written, String path) {
+    return (!written.isArgument() && (path.contains("$$") || path.contains("${")))
+        || (written.file().isPresent() && written.text().contains("\u00a0"));
+  }
+
+  /** Returns the longest part of a path that exists exactly as written, from its start. */
+  private String existingPart(String text) {
+    String part = text.matches("(?sU)\\s.*") ? "" : text;
+    while (!part.isEmpty() && !exists(resolve(part))) {
+      part = part.substring(0, part.lastIndexOf('/', part.length() - 2) + 1);
     }
-    return end;
+    return part;
+  }
+
+  /** Replaces the variables that are set. */
+  private String expand(String text) {
+    return VARIABLE
+        .matcher(text)
+        .replaceAll(found -> {
+          String value = environment.getOrDefault(found.group().replaceAll("[${}]", ""), "");
+          return Matcher.quoteReplacement(value.isEmpty() ? found.group() : value);
+        });
+  }
+
+  private String home(String text) {
+    return home(environment)
+        .orElseThrow(
+            () -> refusal(text, "begins with ~, but HOME is not set: write an absolute path"));
+  }
+
+  /** Returns the user's home directory, if it is known. */
+  static Optional<String> home(Map<String, String> environment) {
+    String home = environment.getOrDefault("HOME", "");
+    return Optional.of(home.isEmpty() ? System.getProperty("user.home", "") : home)
+        .filter(it -> Path.of(it).isAbsolute());
+  }
+
+  /** Returns why a path is refused, and what to write instead. */
+  private String advice(String text, boolean isRestOfLine) {
+    String expanded = expand(text);
+    // Picocli knows forms such as ${NAME:-default}, and replaces them in a command's name.
+    String line = String.valueOf(CommandSpec.create().name(expanded).name());
+    Matcher unset = VARIABLE.matcher(expanded);
+    if (unset.find()) {
+      return "uses " + unset.group() + ", which is not set: write the path out";
+    }
+    if (text.contains("\ufffd")) {
+      return "is not valid text in this locale: use UTF-8 names and a UTF-8 locale";
+    }
+    if (line.equals(expanded) && line.contains("$")) {
+      return "has $ inside a name: write a variable as ${NAME}, or create that name first";
+    }
+    String bare = isRestOfLine ? LINE_END.matcher(line).replaceFirst("") : line;
+    String likely =
+        bare.replaceAll("(?U)^[\\s\"'\u201c\u2018]+|[\\s\"'\u201d\u2019]+$|\"", "")
+            .replaceAll("\\\\ |\u00a0", " ")
+            .replaceFirst("^@", "./@");
+    boolean isGuess = likely.isEmpty() || likely.equals(text) || likely.matches("~[^/].*|.*null.*");
+    return "is ambiguous: write "
+        + (isGuess || text.contains("=") ? "a plain absolute path" : likely)
+        + (bare.equals(line) ? "" : ", or put it in quotes if all of it is the name");
   }
 
   private Path resolve(String text) {
@@ -224,6 +208,6 @@ final class UserPaths {
   }
 
   private static TypeConversionException refusal(String text, String why) {
-    return new TypeConversionException("'" + text.replaceAll("\\p{Cntrl}", " ") + "' " + why);
+    return new TypeConversionException(("'" + text + "' " + why).replaceAll("\\p{Cntrl}", " "));
   }
 }

@@ -36,6 +36,15 @@ public final class Directories {
     }
   }
 
+  /** Returns whether two paths lead to the same directory, as far as that can be found out. */
+  public static boolean isSame(Path one, Path other) {
+    try {
+      return Files.isSameFile(one, other);
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
   /**
    * Returns whether a directory holds the key or state of a sequencer, or of an L2 adaptor (the
    * program that connects a rollup's node to sequencers and L1).

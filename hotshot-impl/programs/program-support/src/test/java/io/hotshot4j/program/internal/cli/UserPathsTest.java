@@ -1,7 +1,6 @@
 package io.hotshot4j.program.internal.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -24,15 +23,11 @@ class UserPathsTest {
   @TempDir Path etc;
 
   private UserPaths paths() {
-    return new UserPaths(Map.of("HOME", "/h", "ID", "7", "EMPTY", ""), working);
-  }
-
-  private static Written line(String text) {
-    return new Written(text, true, Optional.empty());
+    return new UserPaths(Map.of("HOME", "/h", "ID", "7", "EMPTY", "", "TILDE", "~/x"), working);
   }
 
   private Written inFile(String text) {
-    return new Written(text, true, Optional.of(etc.resolve("sequencer.conf")));
+    return new Written(text, false, false, Optional.of(etc.resolve("sequencer.conf")));
   }
 
   @ParameterizedTest
@@ -45,36 +40,17 @@ class UserPathsTest {
         "$HOME/x | /h/x",
         "${HOME}/node-$ID/n${ID}a | /h/node-7/n7a",
         "\"~/a b\" | /h/a b",
-        "'/a # b' # the disk | /a # b",
-        "\u201c/a\u201d | /a",
-        "` /a\u00a0\r` | /a",
-        "/a # the disk | /a",
-        "/a ; the disk | /a",
-        "/a\\ b | /a b",
-        "/a#b/c$d/~/it's | /a#b/c$d/~/it's",
-        "~old.pem | ~old.pem",
+        "'/a # b=c' | /a # b=c",
+        "/a#b/~/it's | /a#b/~/it's",
+        "./~old.pem | ./~old.pem",
       })
-  void aPathIsReadAsAShellReadsIt(String written, String meant) {
-    assertEquals(working.resolve(meant), paths().path(line(written)));
+  void quotesTheTildeAndVariablesAreReplaced(String written, String meant) {
+    assertEquals(working.resolve(meant), paths().path(Written.variable(written)));
   }
 
   @Test
   void anArgumentHasNoComment() {
-    assertEquals(Path.of("/node # 1"), paths().path(Written.argument("/node # 1")));
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"~/x", "$HOME/x", "$NONE", "\"x\"", "x ", "x # y", "'x", "memory ", " "})
-  void whatExistsAsWrittenIsKept(String name) throws IOException {
-    Path existing = Files.createDirectories(working.resolve(name));
-    assertEquals(existing, paths().path(line(name)));
-    assertEquals(Optional.of(existing), paths().storage(line(name)).directory());
-  }
-
-  @Test
-  void theNameOfAnExistingParentIsKept() throws IOException {
-    Path parent = Files.createDirectories(working.resolve("$a #1"));
-    assertEquals(parent.resolve("7"), paths().path(line(parent + "/$ID # new")));
+    assertEquals(Path.of("/node # a=1"), paths().path(Written.argument("/node # a=1")));
   }
 
   @ParameterizedTest
@@ -84,55 +60,78 @@ class UserPathsTest {
       value = {
         "`` | is empty",
         "\"\" | is empty",
-        "$NONE/x | NONE, which is not set",
-        "/a/${EMPTY} | EMPTY, which is not set",
-        "~nobody-here/x | another user's home",
-        "\"/a | quote the whole path",
-        "\"$HOME\"/a | quote the whole path",
-        "/a #1 | remove the comment",
-        "/a# disk | remove the comment",
+        "$NONE/x | $NONE, which is not set",
+        "/a/${EMPTY} | ${EMPTY}, which is not set",
+        "/a$ID | write a variable as ${NAME}",
+        "/${ID}$ID | write a variable as ${NAME}",
+        "/a/# | write /a/, or put it in quotes",
+        "/$(POD) | write a variable as ${NAME}",
+        "${NO_SUCH_VARIABLE:-/a}/b | write /a/b",
+        "/a$$ | write /a$",
+        "${TILDE} | write ~/x",
+        "~bob/x | write a plain absolute path",
+        "@x | write ./@x",
+        "\"/a | write /a",
+        "\"$HOME\"/a | write /h/a",
+        "\u201c/a\u201d | write /a",
+        "` /a\u00a0` | write /a",
+        "/a\\ b | write /a b",
+        "'/a' # the disk | write /a,",
+        "/a #1 | write /a, or put it in quotes",
+        "/a ; the disk | write /a, or put it in quotes",
+        "/a# disk | write /a, or put it in quotes",
+        "/aTZ=UTC | write a plain absolute path, or put it in quotes",
         "/a\ufffd | locale",
       })
-  void anAmbiguousPathIsRefused(String written, String cause) {
-    assertRefused(cause, () -> paths().path(line(written)));
-    assertRefused(cause, () -> paths().storage(line(written)));
+  void otherSyntaxIsRefusedWithThePathToWrite(String written, String advice) {
+    assertRefused(advice, () -> paths().path(Written.variable(written)));
+    assertRefused(advice, () -> paths().storage(Written.variable(written)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"$NONE", "a$ID", "x ", "x # y", "'x", "~old", "a=b"})
+  void suchSyntaxMayBePartOfANameThatExists(String name) throws IOException {
+    Path existing = Files.createDirectories(working.resolve(name));
+    assertEquals(existing, paths().path(Written.variable(name)));
+    assertEquals(existing.resolve("7"), paths().path(Written.variable(name + "/$ID")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"~/x, ~/x", "$HOME/x, $HOME/x", "\"x\", \"x\"", "a/$ID/new, a/$ID"})
+  void aPathWithTwoMeaningsIsRefused(String written, String existing) throws IOException {
+    Files.createDirectories(working.resolve(existing));
+    assertRefused(
+        ", or " + working.resolve(written), () -> paths().storage(Written.variable(written)));
+  }
+
+  /** Release 0.8 kept the state of these in a$b, ab and "a b". */
+  @ParameterizedTest
+  @ValueSource(strings = {"a$$b", "a${EMPTY}b", "a\u00a0b"})
+  void aNameThatWasRewrittenIsAcceptedOnlyAsAnArgument(String name) throws IOException {
+    Path existing = Files.createDirectories(working.resolve(name));
+    assertEquals(existing, paths().path(Written.argument(name)));
+    assertRefused("write", () -> paths().storage(inFile(existing.toString())));
   }
 
   @Test
   void memoryIsNoDirectory() {
-    assertEquals(Optional.empty(), paths().storage(line("\"memory\"")).directory());
+    assertEquals(Optional.empty(), paths().storage(Written.variable("\"memory\"")).directory());
     assertEquals(Optional.empty(), paths().storage(inFile("memory")).directory());
-    assertTrue(paths().storage(line("./memory")).directory().isPresent());
+    assertTrue(paths().storage(Written.variable("./memory")).directory().isPresent());
   }
 
   @Test
-  void anEmptyStorageStillFindsStateInTheWorkingDirectory() throws IOException {
-    Files.createFile(working.resolve("key.pem"));
-    assertEquals(Optional.of(working), paths().storage(Written.argument("")).directory());
-  }
-
-  @Test
-  void aRelativePathIsAlsoLookedForBesideTheFile() throws IOException {
-    assertEquals(working.resolve("a"), paths().path(inFile("a")));
-    assertEquals(Files.createFile(etc.resolve("a")), paths().path(inFile("a")));
-    assertEquals(Files.createFile(working.resolve("a")), paths().path(inFile("a")));
-  }
-
-  @Test
-  void aRelativeStorageIsWhereTheStateIs() throws IOException {
-    assertEquals(working.resolve("s"), storage("s"));
-    assertTrue(paths().dependsOnWorkingDirectory(inFile("s"), Path.of("s")));
-    assertFalse(paths().dependsOnWorkingDirectory(inFile("s"), etc.resolve("s")));
-    assertEquals(Files.createDirectory(etc.resolve("s")), storage("s"));
-    assertEquals(Files.createDirectory(working.resolve("s")), storage("s"));
-    assertEquals(Files.createFile(etc.resolve("s/key.pem")).getParent(), storage("s"));
-    assertEquals(Files.createFile(working.resolve("s/key.pem")).getParent(), storage("s"));
-    Written local = new Written("new", true, Optional.of(working.resolve("sequencer.conf")));
-    assertFalse(paths().dependsOnWorkingDirectory(local, Path.of("new")));
-  }
-
-  private Path storage(String text) {
-    return paths().storage(inFile(text)).directory().orElseThrow();
+  void aRelativePathInAFileIsBesideThatFileOrRefused() throws IOException {
+    Path here = working.resolve("a");
+    Path beside = etc.resolve("a");
+    assertRefused("write " + here + " or " + beside, () -> paths().storage(inFile("a")));
+    assertEquals(Files.createDirectory(beside), paths().path(inFile("a")));
+    Files.createDirectory(here);
+    assertRefused("write " + here + " or " + beside, () -> paths().storage(inFile("a")));
+    Files.delete(beside);
+    assertRefused("write " + here, () -> paths().storage(inFile("a")));
+    Written local = new Written("new", false, false, Optional.of(working.resolve("a.conf")));
+    assertEquals(working.resolve("new"), paths().path(local));
   }
 
   private static void assertRefused(String cause, Executable step) {
