@@ -357,7 +357,8 @@
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
             <environmentVariables>
-              <!-- Commands that pay must not write into the user's home directory. -->
+              <!-- Tests must not write into the user's home directory. -->
+              <XDG_STATE_HOME>${project.build.directory}/state</XDG_STATE_HOME>
               <HOTSHOT4J_JOURNAL>memory</HOTSHOT4J_JOURNAL>
               <ESPRESSO_SEQUENCER_WARM_UP>false</ESPRESSO_SEQUENCER_WARM_UP>
               <ROLLUP_WARM_UP>false</ROLLUP_WARM_UP>
@@ -383,7 +384,8 @@
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
             <environmentVariables>
-              <!-- Commands that pay must not write into the user's home directory. -->
+              <!-- Tests must not write into the user's home directory. -->
+              <XDG_STATE_HOME>${project.build.directory}/state</XDG_STATE_HOME>
               <HOTSHOT4J_JOURNAL>memory</HOTSHOT4J_JOURNAL>
               <ESPRESSO_SEQUENCER_WARM_UP>false</ESPRESSO_SEQUENCER_WARM_UP>
               <ROLLUP_WARM_UP>false</ROLLUP_WARM_UP>

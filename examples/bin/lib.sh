@@ -90,6 +90,6 @@ launch() {
   exec "$java" ${archive:+"-XX:SharedArchiveFile=$archive" "-Xlog:cds*=off"} \
     $tuning -XX:+ExitOnOutOfMemoryError \
     --enable-native-access=ALL-UNNAMED \
-    ${HOTSHOT4J_JAVA_OPTS:-} "-Dhotshot4j.state=$root/.state" "-Dhotshot4j.bin=$bin" \
+    ${HOTSHOT4J_JAVA_OPTS:-} "-Dhotshot4j.bin=$bin" \
     -cp "$classpath" "$package.cli.$class" "$@"
 }

@@ -63,6 +63,7 @@ public final class Machine {
     this.name = name;
     this.root = root;
     this.directory = root.resolve("hotshot4j");
+    environment.put("XDG_STATE_HOME", root.resolve("home/.local/state").toString());
     try {
       install(Program.launchers().resolve("../..").toRealPath());
     } catch (IOException e) {
@@ -70,7 +71,7 @@ public final class Machine {
     }
   }
 
-  /** The launchers keep state beside themselves, so each machine has a copy of them. */
+  /** Copies the launchers, because the demos keep their state beside them. */
   private void install(Path source) throws IOException {
     Files.createDirectories(path("/var/lib"));
     Files.createDirectories(directory.resolve("examples/bin"));
@@ -184,7 +185,7 @@ public final class Machine {
                 root,
                 Recipe.of("network/deploy.md", "export PATH=").text(),
                 directory,
-                localize(recipe));
+                localize(recipe).replace(" ~/", " " + root + "/home/"));
     List<String> command = List.of("bash", "-euo", "pipefail", "-c", script);
     Path log = root.resolve(shells.size() + ".log");
     Program shell =

@@ -53,7 +53,8 @@ public final class EvmDemoProgram extends Program {
 
   /** Runs the program. */
   public static void main(String[] arguments) {
-    System.exit(Programs.commandLine(new EvmDemoProgram(), Map.of(), Map.of()).execute(arguments));
+    System.exit(
+        Programs.commandLine(new EvmDemoProgram(), Map.of(), System.getenv()).execute(arguments));
   }
 
   /** Runs a command of {@code evm-node} in this process, and returns its exit code. */

@@ -73,7 +73,7 @@ public final class TutorialProgram {
     try {
       int port = words.size() == 2 ? Integer.parseInt(words.get(1)) : firstFreePort();
       Path root = Path.of(System.getProperty("hotshot4j.bin", "examples/bin"), "../..");
-      follow(root, Path.of(System.getProperty("hotshot4j.state", ".state")), port);
+      follow(root, root.resolve(".state").toAbsolutePath().normalize(), port);
     } catch (IOException | IllegalStateException e) {
       System.err.println("demo: " + e.getMessage());
       System.exit(1);

@@ -4,9 +4,9 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.program.internal.cli.Converters;
+import io.hotshot4j.program.internal.cli.DefaultDirectories;
 import io.hotshot4j.program.internal.cli.GasArguments;
 import io.hotshot4j.program.internal.cli.Passwords;
-import io.hotshot4j.program.internal.cli.Programs;
 import io.hotshot4j.program.internal.cli.ServiceArguments;
 import io.hotshot4j.program.internal.cli.Storage;
 import io.hotshot4j.program.internal.http.TrustedProxies;
@@ -191,7 +191,7 @@ final class AdaptorArguments {
       paramLabel = "DIR",
       description =
           "Directory for pending transactions, or 'memory' to store nothing. [default: "
-              + ".state/l2-adaptor-PORT]")
+              + "l2-adaptor-PORT in ~/.local/state/hotshot4j]")
   @Nullable Storage storage;
 
   /** Returns the token for submitting, from its file or its environment variable. */
@@ -202,6 +202,6 @@ final class AdaptorArguments {
 
   /** Where what waits is kept; absent if in memory. */
   Optional<Path> storageDirectory() {
-    return Programs.storageDirectory(storage, "l2-adaptor-" + port);
+    return DefaultDirectories.orDefault(storage, "l2-adaptor-" + port);
   }
 }

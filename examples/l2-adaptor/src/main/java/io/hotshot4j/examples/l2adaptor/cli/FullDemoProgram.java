@@ -36,7 +36,8 @@ public final class FullDemoProgram extends Program {
 
   /** Runs the program. */
   public static void main(String[] arguments) {
-    System.exit(Programs.commandLine(new FullDemoProgram(), Map.of(), Map.of()).execute(arguments));
+    System.exit(
+        Programs.commandLine(new FullDemoProgram(), Map.of(), System.getenv()).execute(arguments));
   }
 
   @Override

@@ -41,7 +41,8 @@ public final class RollupDemoProgram extends Program {
   /** The program. */
   public static void main(String[] arguments) {
     System.exit(
-        Programs.commandLine(new RollupDemoProgram(), Map.of(), Map.of()).execute(arguments));
+        Programs.commandLine(new RollupDemoProgram(), Map.of(), System.getenv())
+            .execute(arguments));
   }
 
   @Override

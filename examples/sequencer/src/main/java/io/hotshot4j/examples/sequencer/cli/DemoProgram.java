@@ -30,7 +30,7 @@ public final class DemoProgram extends Program {
 
   /** Runs the program. */
   public static void main(String[] arguments) {
-    CommandLine program = Programs.commandLine(new DemoProgram(), Map.of(), Map.of());
+    CommandLine program = Programs.commandLine(new DemoProgram(), Map.of(), System.getenv());
     System.exit(program.execute(arguments));
   }
 

@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.sequencer.cli;
 
 import io.hotshot4j.examples.sequencer.demo.Demo;
+import io.hotshot4j.program.internal.cli.Installation;
 import io.hotshot4j.program.internal.cli.Programs;
 import java.nio.file.Path;
 import picocli.CommandLine;
@@ -17,8 +18,8 @@ public final class DemoSteps {
 
   /** Runs a step and returns the exit code. */
   public static int run(CommandLine program, Step step) {
-    Path bin = Path.of(System.getProperty("hotshot4j.bin", "examples/bin"));
-    Path state = Programs.stateRoot();
+    Path bin = Installation.launchers();
+    Path state = Installation.demoState();
     Demo demo = new Demo(bin, state, program.getOut());
     step.run(demo, bin, state);
     return 0;

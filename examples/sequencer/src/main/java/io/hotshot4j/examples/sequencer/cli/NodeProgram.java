@@ -10,7 +10,6 @@ import io.hotshot4j.program.internal.cli.Program;
 import io.hotshot4j.program.internal.cli.Programs;
 import io.hotshot4j.program.internal.cli.ServiceArguments;
 import io.hotshot4j.program.internal.cli.SqliteLibrary;
-import io.hotshot4j.program.internal.file.Directories;
 import io.hotshot4j.program.internal.http.ApiSettings;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.store.QueryServer;
@@ -36,7 +35,6 @@ public abstract class NodeProgram extends Program {
   /** Opens the log and prepares the process for a node with these settings. */
   protected final void prepare(SequencerSettings settings) {
     service.begin();
-    refuseMisspeltVariables(settings);
     if (settings.queryServer().isEmpty()) {
       SqliteLibrary.place(settings.storage());
     }
@@ -53,33 +51,6 @@ public abstract class NodeProgram extends Program {
   protected static int runUntilEnd(Supplier<Sequencer> start) {
     Sequencer sequencer = Programs.expecting(start, QueryException.class, NodeException.class);
     return Programs.runUntil(sequencer.ended(), sequencer);
-  }
-
-  /**
-   * Refuses likely misspellings of the environment variables for the key and the data directory.
-   * Like all unknown variables they would be ignored, and the node would generate a new key.
-   */
-  private void refuseMisspeltVariables(SequencerSettings settings) {
-    if (settings.key().isPresent()
-        || settings.storage().filter(Directories::holdsState).isPresent()) {
-      return;
-    }
-    for (String name : environment().keySet()) {
-      if (name.matches("ESPRESSO_SEQUENCER_(KEY_?(FILE|PATH)|PRIVATE_KEY(_FILE|_PATH)?)")) {
-        throw misspelt(name, "ESPRESSO_SEQUENCER_KEY");
-      }
-      if (arguments.storage == null
-          && name.matches("ESPRESSO_SEQUENCER_(STORAGE|STATE|DATA)_?(DIR|PATH)")) {
-        throw misspelt(name, "ESPRESSO_SEQUENCER_STORAGE");
-      }
-    }
-  }
-
-  private ParameterException misspelt(String name, String meant) {
-    return new ParameterException(
-        program(),
-        "unknown environment variable %s: the node would generate a new key; set %s instead"
-            .formatted(name, meant));
   }
 
   /** Returns the settings that the options describe. */

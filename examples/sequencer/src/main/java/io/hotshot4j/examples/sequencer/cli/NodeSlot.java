@@ -3,6 +3,7 @@ package io.hotshot4j.examples.sequencer.cli;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.program.internal.ProgramException;
+import io.hotshot4j.program.internal.cli.DefaultDirectories;
 import io.hotshot4j.program.internal.file.Directories;
 import io.hotshot4j.support.internal.file.DirectoryLock;
 import io.hotshot4j.support.internal.text.FailureText;
@@ -20,14 +21,14 @@ import java.util.Optional;
  */
 record NodeSlot(Path directory, DirectoryLock lock) implements AutoCloseable {
   /**
-   * Returns the directory under {@code root} that holds the numbered data directories of the nodes
-   * that use this CDN server. Each network has its own.
+   * Returns the default directory that holds the numbered data directories of the nodes that use
+   * this CDN server. Each network has its own.
    */
-  static Path network(Path root, CdnAddress server) {
+  static Path network(CdnAddress server) {
     String host = server.host().toLowerCase(Locale.ROOT);
     boolean isLocal = List.of("127.0.0.1", "::1").contains(host);
     String name = isLocal ? "localhost" : host.replaceAll("[^a-z0-9.-]", "_");
-    return root.resolve("cdn-" + name + "-" + server.port());
+    return DefaultDirectories.named("cdn-" + name + "-" + server.port());
   }
 
   /**

@@ -2,7 +2,7 @@ package io.hotshot4j.examples.sequencer.cli;
 
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.program.internal.cli.Converters;
-import io.hotshot4j.program.internal.cli.Programs;
+import io.hotshot4j.program.internal.cli.DefaultDirectories;
 import io.hotshot4j.program.internal.cli.ServiceArguments;
 import io.hotshot4j.program.internal.cli.Storage;
 import io.hotshot4j.program.internal.options.ApiArguments;
@@ -31,7 +31,7 @@ final class SequencerArguments {
   /** The help text of {@code --storage}, without the closing bracket so that it can be extended. */
   static final String STORAGE_HELP =
       "Directory for the node's state, or 'memory' to store nothing on disk. [default:"
-          + " .state/sequencer-PORT";
+          + " sequencer-PORT in ~/.local/state/hotshot4j";
 
   /** Maps each command-line option to the environment variable that can also set it. */
   static final Map<String, String> VARIABLES =
@@ -100,7 +100,7 @@ final class SequencerArguments {
       paramLabel = "DIR",
       description =
           STORAGE_HELP
-              + "; without --port, the first .state/cdn-HOST-PORT/sequencer-N"
+              + "; without --port, the first cdn-HOST-PORT/sequencer-N there"
               + " that is not in use]")
   @Nullable Storage storage;
 
@@ -203,6 +203,6 @@ final class SequencerArguments {
 
   /** Returns the node's data directory, or empty if the state is kept only in memory. */
   Optional<Path> storageDirectory() {
-    return Programs.storageDirectory(storage, "sequencer-" + port);
+    return DefaultDirectories.orDefault(storage, "sequencer-" + port);
   }
 }

@@ -40,15 +40,7 @@ import picocli.CommandLine.ParameterException;
     },
     footer = {
       "",
-      "A path that exists exactly as written is used as it is. Otherwise:",
-      "  - ~ and variables are substituted. An unset or empty variable is an error.",
-      "  - Quotes, a backslash before a space, and outer white space are removed.",
-      "  - In a variable or the --config file, a trailing # comment is removed.",
-      "    Quote a path that has # next to a space.",
-      "  - An empty path is an error on the command line, and for tokens and TLS.",
-      "    Elsewhere the default applies, with a warning.",
-      "  - A path in the --config file is relative to the working directory, or to",
-      "    the file's directory if the path or the node's state exists only there.",
+      "A path may have straight quotes around it, a leading ~ and variables.",
       "Missing parent directories are created, except by backup and export.",
       "Text files must be UTF-8, or UTF-16 with a byte order mark. A password is",
       "the first line of its file, including trailing white space.",
@@ -167,7 +159,7 @@ public final class SequencerProgram extends NodeProgram {
               + " directory if it has --key, --existing-network, --first-start, --rejoin or"
               + " --force-rejoin, or no --cdn-url");
     }
-    return NodeSlot.network(Programs.stateRoot(), settings.network().cdn().get());
+    return NodeSlot.network(settings.network().cdn().get());
   }
 
   private int runOnFreePort(SequencerSettings given) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.program.internal.cli.DefaultDirectories;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -43,6 +44,7 @@ class NodeSlotTest {
     "[2001:db8::1]:7, cdn-2001_db8__1-7"
   })
   void eachCdnServerHasItsOwnDirectory(String address, String name) {
-    assertEquals(root.resolve(name), NodeSlot.network(root, CdnAddress.parse("tcp://" + address)));
+    assertEquals(
+        DefaultDirectories.named(name), NodeSlot.network(CdnAddress.parse("tcp://" + address)));
   }
 }

@@ -43,7 +43,9 @@ class SequencerProgramTest {
     assertEquals(Optional.empty(), settings.host());
     assertEquals(Optional.empty(), settings.key());
     assertEquals(Optional.empty(), settings.keyPassword());
-    assertEquals(Optional.of(Path.of(".state", "sequencer-50001")), settings.storage());
+    assertEquals(
+        Optional.of(Path.of(System.getenv("XDG_STATE_HOME"), "hotshot4j", "sequencer-50001")),
+        settings.storage());
     assertEquals(Optional.empty(), settings.genesis());
     assertTrue(settings.retrieval());
   }

@@ -3,7 +3,7 @@ package io.hotshot4j.chaos.cli;
 import io.hotshot4j.chaos.bridge.BridgeDrill;
 import io.hotshot4j.examples.contracts.Tools;
 import io.hotshot4j.harness.ScenarioException;
-import io.hotshot4j.program.internal.cli.Programs;
+import io.hotshot4j.program.internal.cli.Installation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,7 +65,7 @@ public final class BridgeDrillProgram extends ChaosProgram {
         .addShutdownHook(
             new Thread(
                 () -> ProcessHandle.current().children().forEach(ProcessHandle::destroyForcibly)));
-    Path state = Programs.stateRoot();
+    Path state = Installation.demoState();
     try {
       Files.createDirectories(state);
       Path directory = Files.createTempDirectory(state, "bridge-drill-");

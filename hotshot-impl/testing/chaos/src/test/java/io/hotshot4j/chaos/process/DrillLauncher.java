@@ -38,7 +38,7 @@ public final class DrillLauncher {
     List<String> command = new ArrayList<>(List.of(arguments));
     command.add(0, Program.launchers().resolve(launcher).toString());
     try (Program drill = new Program(launcher, state.resolve(launcher + ".log"), command)) {
-      // Only this variable overrides the launcher's own flag.
+      // Unlike the launcher's variable, this one can quote a path with spaces.
       drill.start(Map.of("_JAVA_OPTIONS", "'-Dhotshot4j.state=" + state + "'"));
       try {
         while (drill.isAlive()) {

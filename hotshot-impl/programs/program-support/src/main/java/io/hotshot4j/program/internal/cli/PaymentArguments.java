@@ -88,15 +88,18 @@ public final class PaymentArguments {
   }
 
   static Optional<Path> defaultJournal(Map<String, String> environment) {
-    UserPaths paths = new UserPaths(environment, Path.of(""));
     String given = environment.getOrDefault(VARIABLE, "").strip();
-    Path state = Path.of(environment.getOrDefault("XDG_STATE_HOME", ""));
-    if (given.isEmpty() && state.isAbsolute()) {
-      return Optional.of(state.resolve("hotshot4j/payments"));
+    if (given.isEmpty()) {
+      return Optional.of(
+          DefaultDirectories.userState(environment, ".local/state")
+              .orElseThrow(() ->
+                  new ProgramException("the journal of payments: HOME is not set; use --journal"))
+              .resolve("hotshot4j/payments"));
     }
     try {
-      String text = given.isEmpty() ? "~/.local/state/hotshot4j/payments" : given;
-      return paths.storage(UserPaths.Written.argument(text)).directory();
+      return new UserPaths(environment, Path.of(""))
+          .storage(UserPaths.Written.argument(given))
+          .directory();
     } catch (TypeConversionException e) {
       throw new ProgramException(
           "the journal of payments: %s, in --journal or %s".formatted(e.getMessage(), VARIABLE), e);

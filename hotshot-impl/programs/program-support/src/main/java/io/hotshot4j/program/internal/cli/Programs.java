@@ -10,7 +10,6 @@ import io.hotshot4j.support.internal.thread.DaemonThreads;
 import io.hotshot4j.support.internal.thread.FutureFailures;
 import io.hotshot4j.transport.TransportException;
 import java.io.PrintWriter;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +24,6 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
@@ -37,9 +35,6 @@ import picocli.CommandLine.ParameterException;
 public final class Programs {
   /** The time limit for closing at shutdown. By default, Kubernetes kills a process after 30 s. */
   private static final long CLOSE_SECONDS = 25;
-
-  /** The system property with the default parent of data directories. Launch scripts set it. */
-  private static final String STATE_PROPERTY = "hotshot4j.state";
 
   private final Sources sources;
 
@@ -119,21 +114,6 @@ public final class Programs {
   public static String message(Throwable failure) {
     Throwable told = FutureFailures.cause(failure);
     return FailureText.message(told);
-  }
-
-  /** Returns the default parent of data directories. */
-  public static Path stateRoot() {
-    return Path.of(System.getProperty(STATE_PROPERTY, ".state"));
-  }
-
-  /**
-   * Returns a program's data directory, or empty if its state is in memory.
-   *
-   * @param storage the value of {@code --storage}
-   * @param name the directory name to use if the option is not set
-   */
-  public static Optional<Path> storageDirectory(@Nullable Storage storage, String name) {
-    return storage == null ? Optional.of(stateRoot().resolve(name)) : storage.directory();
   }
 
   /**
