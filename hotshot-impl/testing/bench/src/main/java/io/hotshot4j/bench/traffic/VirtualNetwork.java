@@ -15,6 +15,8 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.TransactionForward;
 import io.hotshot4j.core.rules.LeaderSchedule;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
+import io.hotshot4j.runtime.internal.context.VoteBroadcastPolicy;
+import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtimesim.kit.Universe;
 import io.hotshot4j.sim.kit.Dice;
@@ -22,6 +24,7 @@ import io.hotshot4j.storage.MemoryStorage;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Whole nodes in one thread and virtual time, where nothing goes wrong: each view decides a full
@@ -88,7 +91,14 @@ public final class VirtualNetwork {
               nodes.wire.endpoint(i),
               probe.storage(i, nodes.universe),
               probe.application(i, blocks),
-              options());
+              options(),
+              // The budgets and the tables are for one round of votes. WanRun measures the second.
+              new VoteBroadcastPolicy(VoteBroadcastPolicy.DEFAULT.broadcastLimit(), false),
+              /* forcesRejoin= */ false,
+              EpochSettings.defaults(),
+              /* recovery= */ Optional.empty(),
+              /* history= */ Optional.empty(),
+              /* intactStorage= */ Optional.empty());
       nodes.start(parts, scheduling -> probe.scheduling(node, scheduling));
     }
     settle();
