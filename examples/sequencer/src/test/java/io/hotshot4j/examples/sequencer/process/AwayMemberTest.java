@@ -77,7 +77,7 @@ class AwayMemberTest {
       int observer = network.add();
       network.start(observer);
       network.awaitReady(observer);
-      network.api(observer).awaitTransaction(last);
+      network.api(observer).awaitTransaction(network.api(observer).submit(1, "new"));
       assertEquals(404, status(network, observer, left - 1));
     }
   }
