@@ -1,8 +1,6 @@
 # The network of examples/demo, in containers: a CDN server and five sequencers.
 #   mvn -Pimages -DskipTests -pl examples/sequencer -am package
 #   docker load -i examples/sequencer/target/hotshot4j-sequencer.tar
-# The next line is only for a new network.
-#   ESPRESSO_SEQUENCER_FIRST_START=true docker compose -f examples/deploy/compose.yaml up --wait
 #   docker compose -f examples/deploy/compose.yaml up --wait
 name: hotshot4j
 
@@ -16,10 +14,6 @@ x-sequencer: &sequencer
     # Listen on all interfaces of the container; "ports" controls access from outside.
     ESPRESSO_SEQUENCER_API_HOST: 0.0.0.0
     ESPRESSO_SEQUENCER_STORAGE: /state/sequencer
-    # A lost volume never starts a second chain.
-    ESPRESSO_SEQUENCER_EXISTING_NETWORK: "true"
-    # Without a value, it is taken from the shell.
-    ESPRESSO_SEQUENCER_FIRST_START:
     # The members connect to each other on this port, which is not published.
     ESPRESSO_SEQUENCER_PEER_PORT: "20020"
     ESPRESSO_SEQUENCER_PEER_HOST: 0.0.0.0

@@ -139,10 +139,6 @@ spec:
             - {name: ESPRESSO_SEQUENCER_STORAGE, value: /state/sequencer}
             - {name: ESPRESSO_SEQUENCER_PEER_PORT, value: "20020"}
             - {name: ESPRESSO_SEQUENCER_PEER_HOST, value: 0.0.0.0}
-            # A lost volume never starts a second chain. README.md has the step for a new network.
-            - {name: ESPRESSO_SEQUENCER_EXISTING_NETWORK, value: "true"}
-            - name: ESPRESSO_SEQUENCER_FIRST_START
-              valueFrom: {configMapKeyRef: {name: hotshot-first-start, key: enabled, optional: true}}
             # A pod keeps its name when it is replaced, but not its IP address.
             - name: POD_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}

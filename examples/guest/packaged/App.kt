@@ -1,4 +1,3 @@
-import io.hotshot4j.api.StartMode
 import io.hotshot4j.api.app.Application
 import io.hotshot4j.api.app.DecidedBlock
 import io.hotshot4j.api.app.ProposedBlock
@@ -50,7 +49,7 @@ fun main(): Unit = runBlocking {
   val ports = homes.map { ServerSocket(0) }.map { socket -> socket.use { it.localPort } }
   val genesis = Genesis.of(Committee.ofEqualStake(homes.map { it.publicKey() }))
   val nodes = listOf(NullableVoid(), PlainVoid()).mapIndexed { i, application ->
-    Node.builder(homes[i]).genesis(genesis).options { it.withStartMode(StartMode.FOUNDING) }
+    Node.builder(homes[i]).genesis(genesis)
       .transport { MeshTransport.open(it, ports[i], "127.0.0.1:${ports[1 - i]}") }
       .application { application }.start()
   }

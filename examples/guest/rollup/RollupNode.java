@@ -1,4 +1,3 @@
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.node.Node;
@@ -28,7 +27,7 @@ public final class RollupNode {
       approve HOME CHANGE                sign a change of members
       backup HOME FILE                   back up a node, which may be running
       restore HOME FILE                  restore a backup into an empty home
-      run HOME GENESIS MODE PORT PEERS   run a node until its standard input ends, which takes:
+      run HOME GENESIS PORT PEERS        run a node until its standard input ends, which takes:
         send TEXT                          submit a transaction
         propose CHANGE OLD_SEAT NEW_SEAT   write a change that replaces a member
         submit CHANGE                      submit an approved change
@@ -61,9 +60,8 @@ public final class RollupNode {
     try (Node node =
         Node.builder(home)
             .genesis(Path.of(args[2]))
-            .options(options -> options.withStartMode(StartMode.valueOf(args[3])))
             .transport(
-                run -> MeshTransport.open(run, Integer.parseInt(args[4]), args[5].split(",")))
+                run -> MeshTransport.open(run, Integer.parseInt(args[3]), args[4].split(",")))
             .application(run -> new Tally())
             .with(members)
             .with(settlement)

@@ -27,6 +27,14 @@
       <artifactId>hotshot-ethereum-support</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-runtime</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-storage</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcprov-jdk18on</artifactId>
     </dependency>

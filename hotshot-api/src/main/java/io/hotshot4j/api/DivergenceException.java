@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * its stage is incomplete after 10 s, blocks go unchecked for 100 s.
  *
  * <p>The node also continues if a correct application could have disagreed. First, its state may
- * already include the block: one that is replayed or, on empty storage or with {@code REJOINING},
- * one decided before the node's start. Second, an observer (a non-voting node) that has rejected
- * every block since its start may have only a stub for {@code validate}. In both cases the node's
+ * already include the block: one that is replayed or, on empty storage or after a rejoin, one
+ * decided before the node's start. Second, an observer (a non-voting node) that has rejected every
+ * block since its start may have only a stub for {@code validate}. In both cases the node's
  * readiness is {@code STATE_UNCONFIRMED}. Nothing is reported for an observer that returns the
  * parent's commitment, the initial one or zero. These exemptions end once the application accepts a
  * block whose transactions change the commitment. An application that reports its commitment at the

@@ -130,6 +130,11 @@ public interface HotShotNode extends AutoCloseable {
     return false;
   }
 
+  /** Returns the unfinished joint recovery in which this node takes part, if any. */
+  default Optional<RecoveryPlan> recovery() {
+    return Optional.empty();
+  }
+
   /** Returns the other members of the current epoch that the transport reports as absent. */
   default Set<PublicKey> unreachableMembers() {
     return Set.of();

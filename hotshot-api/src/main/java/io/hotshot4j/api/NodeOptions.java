@@ -5,8 +5,6 @@ import java.time.Duration;
 /**
  * The local settings of a node. None of them is part of the genesis.
  *
- * @param startMode how a member without a safety record (the stored record of what it has signed)
- *     starts
  * @param timing when the node proposes and times out
  * @param pool the limits of the transaction pool
  * @param verifyThreads the number of signature verification threads, 0 to 64; 0 verifies on the
@@ -25,7 +23,6 @@ import java.time.Duration;
  *     dispersed. If not, the node fetches only those that may contain its pending transactions
  */
 public record NodeOptions(
-    StartMode startMode,
     Timing timing,
     PoolLimits pool,
     int verifyThreads,
@@ -60,14 +57,7 @@ public record NodeOptions(
 
   private static final NodeOptions DEFAULTS =
       new NodeOptions(
-          StartMode.JOINING,
-          Timing.defaults(),
-          PoolLimits.defaults(),
-          0,
-          RETAIN_ALL,
-          0,
-          DEFAULT_SNAPSHOT_BYTES,
-          true);
+          Timing.defaults(), PoolLimits.defaults(), 0, RETAIN_ALL, 0, DEFAULT_SNAPSHOT_BYTES, true);
 
   /** Throws an {@link IllegalArgumentException} if a value is out of range. */
   public NodeOptions {
@@ -88,37 +78,17 @@ public record NodeOptions(
   }
 
   /**
-   * Returns the defaults: {@link StartMode#JOINING}, default timing and pool limits, verification
-   * on the replica thread, no pruning, no snapshots, and retrieval enabled.
+   * Returns the defaults: default timing and pool limits, verification on the replica thread, no
+   * pruning, no snapshots, and retrieval enabled.
    */
   public static NodeOptions defaults() {
     return DEFAULTS;
   }
 
-  /** Returns a copy with this start mode. */
-  public NodeOptions withStartMode(StartMode mode) {
-    return new NodeOptions(
-        mode,
-        timing,
-        pool,
-        verifyThreads,
-        retainedBlocks,
-        snapshotEvery,
-        maxSnapshotBytes,
-        retrieval);
-  }
-
   /** Returns a copy with this timing. */
   public NodeOptions withTiming(Timing other) {
     return new NodeOptions(
-        startMode,
-        other,
-        pool,
-        verifyThreads,
-        retainedBlocks,
-        snapshotEvery,
-        maxSnapshotBytes,
-        retrieval);
+        other, pool, verifyThreads, retainedBlocks, snapshotEvery, maxSnapshotBytes, retrieval);
   }
 
   /** Returns a copy with this upper limit for the adaptive view timeout (default 60 s). */
@@ -129,33 +99,19 @@ public record NodeOptions(
   /** Returns a copy with these pool limits. */
   public NodeOptions withPool(PoolLimits limits) {
     return new NodeOptions(
-        startMode,
-        timing,
-        limits,
-        verifyThreads,
-        retainedBlocks,
-        snapshotEvery,
-        maxSnapshotBytes,
-        retrieval);
+        timing, limits, verifyThreads, retainedBlocks, snapshotEvery, maxSnapshotBytes, retrieval);
   }
 
   /** Returns a copy with this number of signature verification threads. */
   public NodeOptions withVerifyThreads(int threads) {
     return new NodeOptions(
-        startMode,
-        timing,
-        pool,
-        threads,
-        retainedBlocks,
-        snapshotEvery,
-        maxSnapshotBytes,
-        retrieval);
+        timing, pool, threads, retainedBlocks, snapshotEvery, maxSnapshotBytes, retrieval);
   }
 
   /** Returns a copy that retains this number of decided blocks. */
   public NodeOptions withRetainedBlocks(long blocks) {
     return new NodeOptions(
-        startMode, timing, pool, verifyThreads, blocks, snapshotEvery, maxSnapshotBytes, retrieval);
+        timing, pool, verifyThreads, blocks, snapshotEvery, maxSnapshotBytes, retrieval);
   }
 
   /**
@@ -174,32 +130,18 @@ public record NodeOptions(
    */
   public NodeOptions withSnapshotEvery(long blocks) {
     return new NodeOptions(
-        startMode,
-        timing,
-        pool,
-        verifyThreads,
-        retainedBlocks,
-        blocks,
-        maxSnapshotBytes,
-        retrieval);
+        timing, pool, verifyThreads, retainedBlocks, blocks, maxSnapshotBytes, retrieval);
   }
 
   /** Returns a copy with this snapshot size limit, in bytes (default 64 MiB). */
   public NodeOptions withMaxSnapshotBytes(int bytes) {
     return new NodeOptions(
-        startMode, timing, pool, verifyThreads, retainedBlocks, snapshotEvery, bytes, retrieval);
+        timing, pool, verifyThreads, retainedBlocks, snapshotEvery, bytes, retrieval);
   }
 
   /** Returns a copy with retrieval of missing payloads enabled or disabled. */
   public NodeOptions withRetrieval(boolean wanted) {
     return new NodeOptions(
-        startMode,
-        timing,
-        pool,
-        verifyThreads,
-        retainedBlocks,
-        snapshotEvery,
-        maxSnapshotBytes,
-        wanted);
+        timing, pool, verifyThreads, retainedBlocks, snapshotEvery, maxSnapshotBytes, wanted);
   }
 }

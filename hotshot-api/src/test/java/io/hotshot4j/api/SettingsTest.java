@@ -82,7 +82,6 @@ class SettingsTest {
     PoolLimits pool = new PoolLimits(1, 2, 3);
     NodeOptions changed =
         NodeOptions.defaults()
-            .withStartMode(StartMode.JOINING)
             .withViewTimeout(Duration.ofMillis(500))
             .withPool(pool)
             .withVerifyThreads(2)
@@ -91,15 +90,7 @@ class SettingsTest {
             .withMaxSnapshotBytes(11)
             .withRetrieval(false);
     assertEquals(
-        new NodeOptions(
-            StartMode.JOINING,
-            TIMING.withViewTimeout(Duration.ofMillis(500)),
-            pool,
-            2,
-            9,
-            10,
-            11,
-            false),
+        new NodeOptions(TIMING.withViewTimeout(Duration.ofMillis(500)), pool, 2, 9, 10, 11, false),
         changed);
   }
 

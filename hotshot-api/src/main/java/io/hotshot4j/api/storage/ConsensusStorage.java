@@ -27,9 +27,20 @@ public interface ConsensusStorage extends AutoCloseable {
    * {@link #recover}. A storage that would refuse to open because the record is missing, damaged or
    * older than its other data must then open anyway, with whatever record it has, if any. Other
    * implementations may ignore this call. The record remains until the next one is appended, which
-   * the node does immediately if the storage belongs to it.
+   * the caller does at once.
    */
   default void discardSafetyRecord() {}
+
+  /**
+   * Returns whether the node's key can have signed nothing that this storage has lost; false by
+   * default. Only then may a member without a safety record help to bootstrap a network, unless its
+   * operator has declared the key as new. It must not be derived from an empty storage, which may
+   * follow a lost disk. {@code MemoryStorage} returns true, for networks that end with their JVM.
+   * Called after {@link #recover}.
+   */
+  default boolean hasNewKey() {
+    return false;
+  }
 
   /**
    * Returns the state needed to resume. Truncates a torn final write and reports it in the result's

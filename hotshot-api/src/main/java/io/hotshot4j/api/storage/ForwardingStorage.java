@@ -25,6 +25,11 @@ public abstract class ForwardingStorage implements ConsensusStorage {
   }
 
   @Override
+  public boolean hasNewKey() {
+    return storage.hasNewKey();
+  }
+
+  @Override
   public RecoveredState recover() throws IOException {
     return storage.recover();
   }

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
@@ -68,7 +67,6 @@ class HostedRollupTest {
           ReplicatedState.builder(new Till(), Backend.memory())
               .home(home)
               .genesis(genesis)
-              .options(it -> it.withStartMode(StartMode.FOUNDING))
               .transport(self -> network.endpoint(self.id()));
       l1.spikeAfterNextTransaction();
       try (Rollup<Long> rollup =

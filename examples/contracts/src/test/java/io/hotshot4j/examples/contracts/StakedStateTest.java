@@ -16,6 +16,7 @@ import io.hotshot4j.ethereum.internal.l1.Payer;
 import io.hotshot4j.ethereum.internal.l1.Sender;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.Founders;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.node.members.Members;
@@ -109,7 +110,7 @@ class StakedStateTest {
 
   private StateBuilder<Long> node(int index) {
     return ReplicatedState.builder(new Faucet(), Backend.memory())
-        .home(directory.resolve("node" + index))
+        .home(Founders.home(directory.resolve("node" + index), keys.get(index).publicKey()))
         .crypto(Ed25519.suite(keys.get(index)))
         .genesis(genesis)
         .transport(self -> network.endpoint(self.id()));

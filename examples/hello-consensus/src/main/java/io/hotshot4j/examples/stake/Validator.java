@@ -2,8 +2,11 @@ package io.hotshot4j.examples.stake;
 
 import io.hotshot4j.api.*;
 import io.hotshot4j.api.types.*;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.*;
+import io.hotshot4j.crypto.KeyFileException;
 import io.hotshot4j.node.*;
+import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.storage.GenesisFile;
 import io.hotshot4j.transport.cdn.*;
 import java.nio.file.Path;
@@ -24,6 +27,7 @@ final class Validator {
         CdnServer.start(options.withGenesis(genesis), Secp256k1.verifier());
         Thread.currentThread().join();
       }
+      case "mark" -> NodeHome.of(Path.of(args[1])).nextStart().markNewKey(key(args[2]).publicKey());
       case "run" -> run(builder(args), args[1] + ".db");
       default -> System.out.println("See doc/embedding/existing-node.md for the commands");
     }
@@ -34,14 +38,14 @@ final class Validator {
     return genesis.withChainId(7).withInitialState(Database.open(database).load().commitment());
   }
 
-  /** The arguments are: run HOME KEY_FILE GENESIS MODE URL. */
+  /** The arguments are: run HOME KEY_FILE GENESIS URL. */
   static Node.Builder builder(String... args) throws Exception {
     Timing timing = Timing.defaults().withBlockPeriod(Duration.ofSeconds(1));
     return Node.builder(NodeHome.of(Path.of(args[1])))
         .crypto(Secp256k1.suite(key(args[2])))
         .genesis(Path.of(args[3]))
-        .options(options -> options.withStartMode(StartMode.valueOf(args[4])).withTiming(timing))
-        .transport(run -> CdnClient.connect(run, args[5]));
+        .options(options -> options.withTiming(timing))
+        .transport(run -> CdnClient.connect(run, args[4]));
   }
 
   static Secp256k1Key key(String file) throws KeyFileException {

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.micrometer.HotShotMeters;
 import io.hotshot4j.node.NodeException;
+import io.hotshot4j.node.NodeHome;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -84,10 +84,12 @@ class CdnNodeTest {
     network.stop(2);
     network.stop(3);
     NodeOptions options = LocalNetwork.options();
+    NodeHome home = NodeHome.of(network.member(3).directory());
     // snippet:rejoin
-    NodeOptions once = options.withStartMode(StartMode.REJOINING);
+    home.nextStart().rejoin();
     // end:rejoin
-    assertTrue(network.start(3, network.member(3), once).node().status().rejoining().isPresent());
+    assertTrue(
+        network.start(3, network.member(3), options).node().status().rejoining().isPresent());
     network.start(2, network.member(2), options);
     assertThirdVotes();
   }

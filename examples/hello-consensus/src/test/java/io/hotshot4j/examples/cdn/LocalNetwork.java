@@ -13,6 +13,7 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.accounts.Accounts;
 import io.hotshot4j.node.Node;
+import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.transport.cdn.CdnServer;
 import io.hotshot4j.transport.cdn.CdnServerOptions;
 import java.io.IOException;
@@ -96,6 +97,13 @@ public final class LocalNetwork implements AutoCloseable {
 
   /** Starts all members in parallel, because each waits for the others. */
   public void startAll() throws Exception {
+    for (int i = 0; i < suites.size(); i++) {
+      NodeHome home = NodeHome.of(member(i).directory());
+      CryptoSuite suite = suites.get(i);
+      // snippet:mark
+      home.nextStart().markNewKey(suite.signer().publicKey());
+      // end:mark
+    }
     List<Callable<Running>> starts = new ArrayList<>();
     IntStream.range(0, suites.size())
         .forEach(i -> starts.add(() -> start(i, member(i), options())));

@@ -16,6 +16,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.node.Node;
+import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.testkit.FreePorts;
 import io.hotshot4j.transport.cdn.CdnServer;
 import io.hotshot4j.transport.cdn.CdnServerOptions;
@@ -88,6 +89,10 @@ class ReplacedMembersTest {
   @Test
   @Tag("slow")
   void theNetworkOutlivesItsFoundersAndItsServer() throws Exception {
+    for (int seed : FOUNDERS) {
+      NodeHome home = NodeHome.of(directory.resolve("node-" + seed));
+      home.nextStart().markNewKey(Ed25519.insecureKeyPair(seed).publicKey());
+    }
     start(FOUNDERS);
     decide("by the founders", FOUNDERS);
     start(SUCCESSORS);

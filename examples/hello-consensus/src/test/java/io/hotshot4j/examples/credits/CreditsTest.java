@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.harness.Founders;
 import io.hotshot4j.api.HotShotException;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
@@ -103,8 +103,10 @@ class CreditsTest {
     return ReplicatedState.builder(machine, Backend.memory())
         .genesis(genesis)
         .crypto(Ed25519.suite(Ed25519.insecureKeyPair(member)))
-        .storage(MemoryStorage.create())
-        .options(it -> member < 4 ? it.withStartMode(StartMode.FOUNDING) : it)
+        .storage(
+            member < 4
+                ? Founders.ofOldNetwork(genesis, Ed25519.insecureKeyPair(member).publicKey())
+                : MemoryStorage.create())
         .transport(node -> network.endpoint(node.id()));
   }
 

@@ -11,6 +11,8 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.accounts.Accounts;
+import io.hotshot4j.runtime.NextStart;
+import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.testkit.FreePorts;
 import io.hotshot4j.transport.tcp.PeerAddress;
 import java.io.IOException;
@@ -64,6 +66,8 @@ class MeshNodeTest {
   void anyNumberOfMembersRestartFromWhatTheyRemember() throws IOException {
     int port = FreePorts.next();
     for (int i = 0; i < 4; i++) {
+      Path storage = directory.resolve("member-" + i).resolve("consensus");
+      NextStart.of(() -> FileStorage.open(storage)).markNewKey(suites.get(i).signer().publicKey());
       start(i, i == 0 ? port : 0, List.of(new PeerAddress("127.0.0.1", port)));
     }
     await("voting", i -> node(i).readiness().isReady());

@@ -2,7 +2,6 @@ package io.hotshot4j.examples.spi;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
@@ -29,11 +28,11 @@ class SpiNetworkTest {
   @Test
   @Tag("slow")
   void theChainContinuesAfterAllMembersRestart() throws Exception {
-    runAndDecide(StartMode.FOUNDING, "alice 1 bob 70");
-    runAndDecide(StartMode.EXISTING, "bob 1 alice 70"); // valid only after the first transfer
+    runAndDecide("alice 1 bob 70");
+    runAndDecide("bob 1 alice 70"); // valid only after the first transfer
   }
 
-  private void runAndDecide(StartMode mode, String transfer) throws Exception {
+  private void runAndDecide(String transfer) throws Exception {
     var keys = NAMES.stream().map(directory::resolve).map(NodeHome::of).map(NodeHome::publicKey);
     Genesis genesis =
         Genesis.of(Committee.ofEqualStake(keys.toList()))
@@ -45,7 +44,7 @@ class SpiNetworkTest {
         Node.Builder builder =
             Node.builder(NodeHome.of(home))
                 .genesis(genesis)
-                .options(it -> it.withStartMode(mode).withViewTimeout(Duration.ofMillis(500)))
+                .options(it -> it.withViewTimeout(Duration.ofMillis(500)))
                 .application(run -> new Accounts(BALANCES));
         // snippet:plug
         builder.transport(run -> new UnixTransport(run.id(), directory, name));

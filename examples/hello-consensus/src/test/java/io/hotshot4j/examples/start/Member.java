@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.start;
 
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
@@ -52,12 +51,11 @@ final class Member {
     }
   }
 
-  /** The arguments are: run HOME GENESIS MODE URL. */
+  /** The arguments are: run HOME GENESIS URL. */
   static Node.Builder builder(String... args) {
     return Node.builder(NodeHome.of(Path.of(args[1])))
         .genesis(Path.of(args[2]))
-        .options(options -> options.withStartMode(StartMode.valueOf(args[3])))
-        .transport(run -> CdnClient.connect(run, args[4]))
+        .transport(run -> CdnClient.connect(run, args[3]))
         .application(run -> new MyApplication());
   }
 

@@ -57,8 +57,8 @@ class NodeGuideTest {
     return directory.resolve("node" + index);
   }
 
-  private Node.Builder member(int index, String mode, int port, String peers) {
-    return Member.builder("run", home(index) + "", genesis + "", mode, "")
+  private Node.Builder member(int index, int port, String peers) {
+    return Member.builder("run", home(index) + "", genesis + "", "")
         .transport(run -> MeshTransport.open(run, port, peers.split(",")));
   }
 
@@ -101,9 +101,7 @@ class NodeGuideTest {
         new Program("cdn", directory.resolve("log"), directory.resolve("out"), () -> command)) {
       server.start();
       decideOnce(
-          i ->
-              Member.builder(
-                  "run", home(i) + "", genesis + "", "FOUNDING", "tcp://127.0.0.1:" + port),
+          i -> Member.builder("run", home(i) + "", genesis + "", "tcp://127.0.0.1:" + port),
           "first");
     }
   }
@@ -112,8 +110,8 @@ class NodeGuideTest {
   void fourMembersStartAndRestartOnTheMesh() {
     int[] ports = IntStream.range(0, 4).map(any -> FreePorts.next()).toArray();
     String peers = "127.0.0.1:" + ports[0] + ",127.0.0.1:" + ports[1];
-    decideOnce(i -> member(i, "FOUNDING", ports[i], peers), "first");
-    decideOnce(i -> member(i, "EXISTING", ports[i], peers), "second");
+    decideOnce(i -> member(i, ports[i], peers), "first");
+    decideOnce(i -> member(i, ports[i], peers), "second");
   }
 
   @Test
@@ -129,9 +127,9 @@ class NodeGuideTest {
     String url;
     try (CdnServer server = CdnServer.start(options, Ed25519.verifier())) {
       url = "tcp://127.0.0.1:" + server.port();
-      decideOnce(i -> withCdn(member(i, "FOUNDING", 0, ""), url, ports, i), "first");
+      decideOnce(i -> withCdn(member(i, 0, ""), url, ports, i), "first");
     }
-    decideOnce(i -> withCdn(member(i, "EXISTING", 0, ""), url, ports, i), "second");
+    decideOnce(i -> withCdn(member(i, 0, ""), url, ports, i), "second");
     assertEquals(Collections.nCopies(8, timing), timings);
   }
 

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
@@ -209,14 +208,9 @@ class StateStartTest {
   }
 
   private StateBuilder<Long> builder(Path home) {
-    boolean isFirstStart = count == 0;
     // snippet:builder
-    StartMode mode = isFirstStart ? StartMode.FOUNDING : StartMode.EXISTING;
     StateBuilder<Long> builder =
-        ReplicatedState.builder(machine, Backend.memory())
-            .home(home)
-            .genesis(genesisFile)
-            .options(options -> options.withStartMode(mode));
+        ReplicatedState.builder(machine, Backend.memory()).home(home).genesis(genesisFile);
     // end:builder
     return builder;
   }

@@ -1,6 +1,5 @@
 package io.hotshot4j.node;
 
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.app.DispersedApplication;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
@@ -29,7 +28,6 @@ final class EngineWarmUpWorkload implements WarmUpWorkload, DispersedApplication
                   .genesis(network.genesis())
                   .transport(network::connect)
                   .application(run -> this)
-                  .options(it -> it.withStartMode(StartMode.FOUNDING))
                   .start()));
     }
     return number -> {

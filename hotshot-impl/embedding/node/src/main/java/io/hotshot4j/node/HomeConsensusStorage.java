@@ -46,7 +46,7 @@ final class HomeConsensusStorage extends ForwardingStorage {
       }
     } catch (DecodeException e) {
       // Ignores an undecodable record of what the node has signed. The engine then refuses to
-      // start, or discards the record if it was told to rejoin.
+      // start.
     }
     return state;
   }

@@ -3,7 +3,6 @@ package io.hotshot4j.node;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.NodeReadiness;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.crypto.Verifier;
@@ -165,7 +164,7 @@ public final class Node implements AutoCloseable {
     Transport transport = next.connect();
     storageUse.run(() -> {
       if (!next.isClosed()) {
-        next.start(transport, engine != null);
+        next.start(transport);
       }
     });
   }
@@ -237,7 +236,7 @@ public final class Node implements AutoCloseable {
                   .warn(
                       "leaving the network until the CDN server admits this process: {}."
                           + " Two processes have this key, so stop one. If the stopped one has signed"
-                          + " from a copy of the state, restart the remaining one once with {}",
+                          + " from a copy of the state, stop the remaining one too, and use {} before its next start",
                       reason,
                       SettingName.REJOIN));
     }
@@ -403,10 +402,7 @@ public final class Node implements AutoCloseable {
       return this;
     }
 
-    /**
-     * Changes the engine's options. A {@link StartMode} that declares a first start or a rejoin
-     * applies only to the first engine that this node starts, not to those that replace it.
-     */
+    /** Changes the engine's options. */
     public Builder options(UnaryOperator<NodeOptions> change) {
       options = Objects.requireNonNull(change.apply(options), "options");
       return this;
@@ -539,6 +535,10 @@ public final class Node implements AutoCloseable {
           && genesis.flatMap(it -> MemberKeyParser.problem(it, scheme)).isPresent()) {
         genesis = genesisFile.map(file -> NodeHome.readGenesis(file, new EthereumFields(scheme)));
       }
+      locked
+          .filter(
+              home -> genesis.isPresent() && !home.genesis().equals(genesis) && home.isUnstarted())
+          .ifPresent(NodeHome::removeUnusedGenesis);
       Optional<Genesis> stored = locked.flatMap(NodeHome::genesis);
       if (stored.isPresent() && genesis.isPresent() && !stored.equals(genesis)) {
         throw new NodeException(
@@ -551,14 +551,6 @@ public final class Node implements AutoCloseable {
                     genesis.get().hash(),
                     locked.get().genesisFile()));
       }
-      if (options.startMode() == StartMode.FOUNDING
-          && locked.filter(NodeHome::hasRun).isPresent()) {
-        LOG.get()
-            .warn(
-                "{} is set, but this node has run before: remove the option once the node"
-                    + " votes, or it may sign conflicting messages after a loss of its disk",
-                SettingName.FIRST_START);
-      }
       locked.map(NodeHome::path).ifPresent(WarmUp::removeFiles);
       boolean hadKey = locked.filter(it -> Files.notExists(it.keyFile())).isEmpty();
       if (!hadKey && crypto.isEmpty() && key.isEmpty()) {
@@ -569,11 +561,10 @@ public final class Node implements AutoCloseable {
             .ifPresent(network -> NodeRunLifecycle.requireScheme(network, scheme));
       }
       Optional<KeyPair> own = crypto.isPresent() ? key : key.or(() -> locked.map(NodeHome::key));
-      if (!hadKey && !own.equals(key) && options.startMode() == StartMode.EXISTING) {
+      if (!hadKey && !own.equals(key) && genesis.isPresent()) {
         LOG.get()
             .warn(
-                "created the new key {} in {}, although the node joins an existing network; if it is a"
-                    + " member, stop it and restore its key",
+                "created the new key {} in {}, which is not in the genesis; if this node is a member, stop it and restore its key",
                 own.orElseThrow().publicKey(),
                 locked.orElseThrow().keyFile());
       }

@@ -1,6 +1,7 @@
 package io.hotshot4j.node;
 
 import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.storage.ForwardingStorage;
 import io.hotshot4j.api.storage.RecoveredState;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
@@ -13,7 +14,9 @@ import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.ethereum.internal.shared.HomeFileNames;
 import io.hotshot4j.node.internal.NodeAdviceNames;
 import io.hotshot4j.node.internal.StorageOwnershipCheck;
+import io.hotshot4j.runtime.NextStart;
 import io.hotshot4j.runtime.StoredRecords;
+import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.storage.GenesisFile;
 import io.hotshot4j.storage.StorageView;
 import io.hotshot4j.support.internal.file.DirectoryLock;
@@ -28,6 +31,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -261,7 +265,94 @@ public final class NodeHome implements AutoCloseable {
   public boolean hasRun() {
     boolean isNewDisk =
         Files.exists(consensus().resolve("lost+found")) && of(consensus()).isUnused();
-    return Files.exists(consensus()) && (hasGenesis() || !isNewDisk);
+    return Files.exists(consensus()) && (hasGenesis() || !(isNewDisk || isUnstarted()));
+  }
+
+  /**
+   * Returns whether the key here is new, and no start has got far enough to store anything. Such a
+   * home belongs to no network yet, so a start may give it a corrected genesis.
+   */
+  public boolean isUnstarted() {
+    return (newKeyFile().exists()
+            || peek(state -> signed(state).filter(StoredRecords.Signed::hasNewKey).isPresent()))
+        && holdsNothing();
+  }
+
+  /** Returns whether the storage has at most instructions for a first start. */
+  private boolean holdsNothing() {
+    return of(consensus()).isUnused()
+        || peek(state ->
+            state.lastDecided().isEmpty()
+                && (state.safetyRecord().isEmpty()
+                    || signed(state).filter(it -> it.genesis().isEmpty()).isPresent()));
+  }
+
+  /**
+   * Returns whether this key may help to bootstrap a network: it was generated here or {@linkplain
+   * NextStart#markNewKey marked as new}, and its member has had no safety record.
+   */
+  public boolean isNewKey(PublicKey key) {
+    try {
+      return newKeyFile().names(key)
+          || peek(state ->
+              signed(state)
+                  .filter(it -> it.hasNewKey() && it.key().equals(Optional.of(key)))
+                  .isPresent());
+    } catch (IOException e) {
+      throw unusable(e);
+    }
+  }
+
+  /**
+   * Tests the stored state. An unreadable one fails the test, and is left for a start to report.
+   */
+  private boolean peek(Predicate<RecoveredState> test) {
+    if (of(consensus()).isUnused()) {
+      return false;
+    }
+    try (StorageView storage = StorageView.openInUse(consensus())) {
+      return test.test(storage.state());
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private static Optional<StoredRecords.Signed> signed(RecoveredState state) {
+    try {
+      return state.safetyRecord().isEmpty()
+          ? Optional.empty()
+          : Optional.of(StoredRecords.signed(state.safetyRecord().get()));
+    } catch (DecodeException e) {
+      return Optional.empty();
+    }
+  }
+
+  NewKeyFile newKeyFile() {
+    return new NewKeyFile(directory.resolve(HomeFileNames.NEW_KEY));
+  }
+
+  /**
+   * Returns the calls that prepare this directory's storage for a first start or a recovery. Each
+   * locks the directory, so the node must be stopped.
+   */
+  public NextStart nextStart() {
+    return NextStart.of(() -> {
+      NodeHome held = isLocked() ? of(directory) : lock();
+      try {
+        return new ForwardingStorage(
+            new NewKeyStorage(FileStorage.open(consensus()), newKeyFile(), true)) {
+          @Override
+          public void close() {
+            try (held) {
+              super.close();
+            }
+          }
+        };
+      } catch (IOException e) {
+        held.close();
+        throw e;
+      }
+    });
   }
 
   /** Returns the public half of {@link #key}. This also works while the node runs. */
@@ -271,7 +362,7 @@ public final class NodeHome implements AutoCloseable {
 
   /**
    * Returns the node's Ed25519 key, and generates it if the data directory is new or holds only
-   * imported blocks.
+   * imported blocks. A generated key may bootstrap a network until its member has a safety record.
    */
   public KeyPair key() {
     try {
@@ -284,16 +375,26 @@ public final class NodeHome implements AutoCloseable {
                     + " empty home and keep the genesis file outside it")
                 .formatted(keyFile()));
       }
-      create();
-      KeyPair key = Ed25519.generate();
-      KeyFiles.write(keyFile(), key, password);
-      return key;
+      return generateKey();
     } catch (IOException e) {
       boolean isRead = e instanceof KeyFileException && Files.exists(keyFile());
       throw isRead
           ? new NodeException(
               e.getMessage() + ". If it is damaged, " + StorageOwnershipCheck.KEY_REMEDY, e)
           : unusable(e);
+    }
+  }
+
+  /** Generates the node's Ed25519 key. Fails if the data directory has one. */
+  public KeyPair generateKey() {
+    try {
+      create();
+      KeyPair key = Ed25519.generate();
+      KeyFiles.write(keyFile(), key, password);
+      newKeyFile().write(key.publicKey());
+      return key;
+    } catch (IOException e) {
+      throw unusable(e);
     }
   }
 
@@ -353,15 +454,9 @@ public final class NodeHome implements AutoCloseable {
   /** Removes the stored genesis, unless the engine has stored something that belongs to it. */
   void removeUnusedGenesis() {
     try {
-      if (!of(consensus()).isUnused()) {
-        try (StorageView storage = StorageView.openInUse(consensus())) {
-          RecoveredState state = storage.state();
-          if (state.safetyRecord().isPresent() || state.lastDecided().isPresent()) {
-            return;
-          }
-        }
+      if (holdsNothing()) {
+        Files.deleteIfExists(genesisFile());
       }
-      Files.deleteIfExists(genesisFile());
     } catch (IOException | NodeException e) {
       // Ignores the error and leaves the genesis file in place. This is only cleanup after a failed
       // start, whose cause the caller reports.

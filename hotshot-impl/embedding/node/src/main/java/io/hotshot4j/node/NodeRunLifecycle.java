@@ -5,7 +5,6 @@ import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.ManagedApplication;
 import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.NodeState;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Termination;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.app.Application;
@@ -98,6 +97,7 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
   private final Plan plan;
   private final boolean wasDisplaced;
   private final Outcome outcome;
+  private final boolean hadGenesis;
   private final CloseableStack open = resources();
 
   /**
@@ -127,6 +127,7 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
     this.genesis = genesis;
     this.wasDisplaced = wasDisplaced;
     this.outcome = outcome;
+    this.hadGenesis = plan.home().filter(NodeHome::hasGenesis).isPresent();
     this.closing = new Mutex(plan.time());
   }
 
@@ -166,12 +167,8 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
     }
   }
 
-  /**
-   * Starts the engine. The caller ensures that nothing else uses the storage meanwhile.
-   *
-   * @param isRestart whether an engine of this node has started before
-   */
-  void start(Transport connected, boolean isRestart) {
+  /** Starts the engine. The caller ensures that nothing else uses the storage meanwhile. */
+  void start(Transport connected) {
     outcome.starting("opening the storage and the application");
     Genesis network = genesis();
     // Stores the genesis in a new data directory before any consensus state. If there is such state
@@ -180,17 +177,20 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
     Optional<NodeHome> unbound = plan.home().filter(home -> !home.hasGenesis());
     unbound.filter(home -> !home.hasRun()).ifPresent(home -> home.store(network));
     try {
-      startEngine(network, connected, isRestart, unbound.isPresent());
+      startEngine(network, connected, unbound.isPresent());
     } catch (RuntimeException | Error e) {
       // Failure policy: remove a newly stored genesis that is still unused. It may have caused the
-      // failed start, and the next start can then use another.
-      unbound.filter(home -> !isBound && !isClosed()).ifPresent(NodeHome::removeUnusedGenesis);
+      // failed start, and the next start can then use another. The transport's factory may have
+      // stored it.
+      plan.home()
+          .filter(home -> !hadGenesis && !isBound && !isClosed())
+          .filter(home -> unbound.isPresent() || home.isUnstarted())
+          .ifPresent(NodeHome::removeUnusedGenesis);
       throw e;
     }
   }
 
-  private void startEngine(
-      Genesis network, Transport connected, boolean isRestart, boolean isNewHome) {
+  private void startEngine(Genesis network, Transport connected, boolean isNewHome) {
     boolean mayHaveChain = plan.home().map(NodeHome::hasRun).orElse(true);
     ConsensusStorage stored = openStorage(isNewHome ? this::observed : UnaryOperator.identity());
     for (NodeExtension extension : plan.extensions()) {
@@ -229,13 +229,6 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
     NodeOptions options = options(managed);
     NodeBuilder builder = HotShot.node(network).hold(new RecoveryWithoutL1SigningHold(this));
     plan.engine().accept(builder.onStartStep(outcome::starting));
-    if (isRestart) {
-      // Turns off the settings for a key's first start and for a rejoin after lost storage: they
-      // apply to one start only, and this is a restart of the engine.
-      builder.forceRejoin(false);
-      boolean isDefault = options.startMode() == StartMode.JOINING;
-      options = isDefault ? options : options.withStartMode(StartMode.EXISTING);
-    }
     engineOptions = options;
     builder.crypto(crypto()).application(application).options(options);
     builder.transport(plan.platform().forEngine(frames));
@@ -290,9 +283,16 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
                   new HomeConsensusStorage(
                       plan.platform(), plan.home().get(), genesis(), crypto().signer().publicKey()))
               : null;
-      return plan.storage().isPresent()
-          ? own(watch.apply(plan.storage().get().get()))
-          : Objects.requireNonNull(ofHome);
+      ConsensusStorage opened =
+          plan.storage().isPresent()
+              ? own(watch.apply(plan.storage().get().get()))
+              : Objects.requireNonNull(ofHome);
+      if (plan.home().isEmpty()) {
+        return opened;
+      }
+      NewKeyFile file = plan.home().get().newKeyFile();
+      return replace(
+          opened, new NewKeyStorage(opened, file, file.names(crypto().signer().publicKey())));
     } catch (IOException e) {
       throw new NodeException(String.valueOf(e.getMessage()), e);
     }

@@ -49,6 +49,8 @@ final class WarmUpNetwork implements WarmUpWorkload.Network, AutoCloseable {
   WarmUpNetwork(Path directory, Membership real, Class<?> transport) {
     homes = List.of(directory.resolve("a"), directory.resolve("b"));
     keys = homes.stream().map(home -> NodeHome.of(home).key()).toList();
+    // Marked keys sign at once, so the first member need not wait for the second.
+    homes.stream().map(NodeHome::of).forEach(home -> home.nextStart().markNewKey(home.publicKey()));
     boolean isDispersed = real.genesis().availability().isDispersed();
     genesis =
         Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(keys)))

@@ -13,7 +13,6 @@ import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.ManagedApplication;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.NodeState;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DecidedBlock;
@@ -155,22 +154,22 @@ class NodeTest {
   }
 
   @Test
-  void onlyANewKeyInAnExistingNetworkIsWarnedOf() {
-    assertTrue(warnsOfANewKey("a", StartMode.EXISTING));
-    assertFalse(warnsOfANewKey("a", StartMode.EXISTING));
-    assertFalse(warnsOfANewKey("b", StartMode.JOINING));
+  void aNewKeyThatCannotBeInTheGenesisIsWarnedOfOnce() {
+    assertTrue(warnsOfANewKey("a"));
+    assertFalse(warnsOfANewKey("a"));
   }
 
-  private boolean warnsOfANewKey(String name, StartMode mode) {
+  private void forceRejoin() {
+    home.nextStart().forceRejoin(genesis, home.publicKey());
+  }
+
+  private boolean warnsOfANewKey(String name) {
     PrintStream original = System.err;
     var log = new ByteArrayOutputStream();
     System.setErr(new PrintStream(log, true, UTF_8));
     try {
-      builder(NodeHome.of(home.path().resolveSibling(name)))
-          .genesis(genesis)
-          .options(it -> it.withStartMode(mode))
-          .start()
-          .close();
+      builder(NodeHome.of(home.path().resolveSibling(name))).genesis(genesis).start().close();
+
     } finally {
       System.setErr(original);
     }
@@ -183,11 +182,8 @@ class NodeTest {
     try (Node node = builder().genesis(genesis).start()) {
       decide(node, "not forced");
     }
-    Node.Builder forced =
-        builder()
-            .options(it -> it.withStartMode(StartMode.REJOINING))
-            .engine(it -> it.forceRejoin(true));
-    for (Node.Builder start : List.of(forced, builder())) {
+    forceRejoin();
+    for (Node.Builder start : List.of(builder(), builder())) {
       try (Node node = start.start()) {
         NodeReadiness readiness = node.engine().readiness();
         assertEquals(NodeReadiness.Reason.HELD, readiness.reason());
@@ -386,14 +382,14 @@ class NodeTest {
   @Test
   void closingEndsTheWaitForTheServer() throws InterruptedException {
     Unanswered transport = afterAFirstRun();
+    forceRejoin();
     BlockingQueue<String> steps = new LinkedBlockingQueue<>();
     CompletableFuture<Thread> starter = new CompletableFuture<>();
     try (Node node =
         builder()
             .transport(run -> transport)
-            .options(it -> it.withStartMode(StartMode.REJOINING))
             .engine(it -> starter.complete(Thread.currentThread()))
-            .engine(it -> it.forceRejoin(true).onStartStep(steps::add))
+            .engine(it -> it.onStartStep(steps::add))
             .startInBackground()) {
       while (!steps.take().startsWith("waiting for the transport")) {
         assertFalse(node.readiness().isReady());
@@ -416,12 +412,12 @@ class NodeTest {
   @Test
   void aForcedRejoinWaitsForTheServerAndSaysSo() throws InterruptedException {
     Unanswered transport = afterAFirstRun();
+    forceRejoin();
     BlockingQueue<String> steps = new LinkedBlockingQueue<>();
     try (Node node =
         builder()
             .transport(run -> transport)
-            .options(it -> it.withStartMode(StartMode.REJOINING))
-            .engine(it -> it.forceRejoin(true).onStartStep(steps::add))
+            .engine(it -> it.onStartStep(steps::add))
             .startInBackground()) {
       String waiting = "waiting for the transport to connect: the server is down";
       while (!steps.take().equals(waiting)) {

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
@@ -21,6 +20,7 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.Secp256k1;
 import io.hotshot4j.crypto.Secp256k1Key;
+import io.hotshot4j.harness.Founders;
 import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.node.chain.ChainTools;
 import io.hotshot4j.node.members.Change;
@@ -51,15 +51,15 @@ class OtherSchemeTest {
   private final CompletableFuture<Block> secondEpoch = new CompletableFuture<>();
 
   private Node.Builder node(NodeHome home) {
+    Founders.home(home.path(), key.publicKey());
     return withoutSuite(home).crypto(Secp256k1.suite(key));
   }
 
   private Node.Builder withoutSuite(NodeHome home) {
     return Node.builder(home)
         .genesis(genesis)
-        .options(it ->
-            it.withStartMode(StartMode.FOUNDING)
-                .withTiming(it.timing().withProposeTimes(Duration.ZERO, Duration.ofMillis(50))))
+        .options(
+            it -> it.withTiming(it.timing().withProposeTimes(Duration.ZERO, Duration.ofMillis(50))))
         .transport(run -> MemoryNetwork.create().endpoint(run.id()))
         .application(run ->
             new Application() {

@@ -3,7 +3,6 @@ package io.hotshot4j.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotshot4j.api.HotShotNode;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.DurableApplication;
 import io.hotshot4j.api.app.DurableState;
@@ -73,7 +72,6 @@ class ReleasedDurableHomesTest {
     secret[31] = (byte) (member + 1);
     return Node.builder(NodeHome.of(directory.resolve("home" + member)))
         .crypto(Secp256k1.suite(Secp256k1Key.of(secret)))
-        .options(options -> options.withStartMode(StartMode.EXISTING))
         .engine(engine -> engine.commitVotes(true))
         .application(run -> database)
         .transport(run -> network.endpoint(run.id()))

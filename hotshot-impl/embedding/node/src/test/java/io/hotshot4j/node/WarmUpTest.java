@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.harness.Founders;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
@@ -96,6 +97,16 @@ class WarmUpTest {
       assertEquals(3, own.protocolVersion());
     }
     assertFalse(Files.exists(files));
+  }
+
+  @Test
+  @Tag("slow")
+  void itRunsBesideANetworkOfAnOlderVersion() throws Exception {
+    Genesis old = genesis.withProtocolVersion(1);
+    Founders.ofOldNetwork(home.path(), old, home.publicKey());
+    try (Node _ = builder().genesis(old).warmUp().with((Extension) this::counting).start()) {
+      decided.await();
+    }
   }
 
   @Test

@@ -2,7 +2,6 @@ package io.hotshot4j.state;
 
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.NodeState;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.BlockHeight;
@@ -15,6 +14,7 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.node.members.Members;
+import io.hotshot4j.runtime.NextStart;
 import io.hotshot4j.state.internal.app.SimulatedL1Inbox;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.receipt.MessageReceipt;
@@ -106,9 +106,10 @@ public final class LocalCluster<R> implements AutoCloseable {
     List<KeyPair> keys = Stream.generate(Ed25519::generate).limit(size).toList();
     LocalCluster<R> cluster = new LocalCluster<>(keys, machine, hasMembers);
     try {
-      // FOUNDING is safe here, because a new key has never signed.
-      cluster.stored.forEach(
-          it -> cluster.nodes.add(cluster.open(it, machine, StartMode.FOUNDING)));
+      for (Stored member : cluster.stored) {
+        NextStart.of(member::storage).markNewKey(member.key().publicKey());
+        cluster.nodes.add(cluster.open(member, machine));
+      }
     } finally {
       if (cluster.nodes.size() < size) {
         cluster.close();
@@ -117,7 +118,7 @@ public final class LocalCluster<R> implements AutoCloseable {
     return cluster;
   }
 
-  private ReplicatedState<R> open(Stored member, StateMachine<R> machine, StartMode mode) {
+  private ReplicatedState<R> open(Stored member, StateMachine<R> machine) {
     StateBuilder<R> builder = ReplicatedState.builder(machine, member.backend());
     return (hasMembers ? builder.with(Members.create()) : builder)
         .genesis(genesis)
@@ -125,7 +126,7 @@ public final class LocalCluster<R> implements AutoCloseable {
         .crypto(Ed25519.suite(member.key()))
         .storage(member.storage())
         .transport(node -> network.endpoint(node.id()))
-        .options(options -> options.withStartMode(mode).withViewTimeout(VIEW_TIMEOUT))
+        .options(options -> options.withViewTimeout(VIEW_TIMEOUT))
         .options(options -> options.withSnapshotEvery(SNAPSHOT_BLOCKS).withRetainedBlocks(0))
         .start();
   }
@@ -182,7 +183,7 @@ public final class LocalCluster<R> implements AutoCloseable {
     for (ReplicatedState<R> node : running()) {
       int index = nodes.indexOf(node);
       node.close();
-      nodes.set(index, open(stored.get(index), machine, StartMode.EXISTING));
+      nodes.set(index, open(stored.get(index), machine));
     }
     return running();
   }

@@ -4,7 +4,6 @@ import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.NodeState;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.StateBackend;
@@ -13,6 +12,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.ethereum.internal.shared.Ed25519Only;
 import io.hotshot4j.ethereum.internal.shared.HomeFileNames;
 import io.hotshot4j.l1.L1Batch;
@@ -86,7 +86,6 @@ final class PerRunComponentFactory<R> implements NodeExtension {
       Duration lifetime,
       VersionRetention history,
       long receiptBytes,
-      StartMode startMode,
       List<Table<?, ?>> tables) {}
 
   /**
@@ -153,15 +152,10 @@ final class PerRunComponentFactory<R> implements NodeExtension {
   private volatile L1Source l1 = L1Source.NONE;
 
   private volatile boolean hasDurableLog = true;
+  private volatile @Nullable Genesis genesis;
 
   private final BackendOutageRetrier outage;
   private final Subscriptions subscriptions;
-
-  /**
-   * The reason why this node must not bootstrap a new chain in its new home; empty if there is
-   * none.
-   */
-  private volatile Optional<String> notFounding = Optional.empty();
 
   private final BridgeAccess bridge = new BridgeReads(() -> latest().frontend().reads());
   private volatile RetryingBackend.@Nullable Shared shared;
@@ -182,12 +176,6 @@ final class PerRunComponentFactory<R> implements NodeExtension {
   }
 
   private static void warnAtFirstStart(Genesis genesis, StateMachine<?> machine) {
-    if (GenesisRulesAndMachineVersion.of(genesis).rules() == 1) {
-      LOG.get()
-          .warn(
-              "the genesis has state rules version 1, which lacks upgrades and messages from L1. If this"
-                  + " network is new, create its genesis with StateRules.newest");
-    }
     if (machine instanceof TypedMachine) {
       Ed25519Only.objection("an Account that is not an Ethereum address", genesis)
           .ifPresent(LOG.get()::warn);
@@ -208,9 +196,7 @@ final class PerRunComponentFactory<R> implements NodeExtension {
           "The genesis has a DA committee, but a state machine needs every payload on every node."
               + " Remove 'daCommittee' from the genesis, or implement DispersedApplication");
     }
-    notFounding =
-        InitialStatePeerCheck.objectionToFounding(run.genesis(), machine.machineVersion())
-            .filter(any -> run.home().isPresent() && !run.hasRun());
+    genesis = run.genesis();
     l1 = run.l1Source();
     follower().ifPresent(any -> L1EntrySelector.requireCapacity(run.genesis()));
     Waiter waiter = run.own(new Waiter(settings.lifetime(), subscriptions));
@@ -257,13 +243,7 @@ final class PerRunComponentFactory<R> implements NodeExtension {
                     new NodeException("Cannot flush the state: " + failure.getMessage(), failure));
               }
             }));
-    // A member that may bootstrap the network computes the initial state now, so that it fails
-    // before it stores a wrong genesis. Any other node may get a snapshot instead.
-    boolean mayFound =
-        settings.startMode() == StartMode.FOUNDING || settings.startMode() == StartMode.JOINING;
-    if (mayFound && !run.hasRun() && run.genesis().committee().indexOf(self).isPresent()) {
-      application.initialize();
-    } else if (application.decided().height().equals(BlockHeight.GENESIS)) {
+    if (application.decided().height().equals(BlockHeight.GENESIS)) {
       // Test a new backend with an empty write: if it rejects writes, the start must fail instead
       // of waiting for it.
       VersionedStore versions = application.decided().versions();
@@ -383,6 +363,32 @@ final class PerRunComponentFactory<R> implements NodeExtension {
     return new RetryingBackend(shared, waiter, () -> run.restart(backend + lost));
   }
 
+  /**
+   * Returns why this member must not bootstrap a network. Otherwise it computes the initial state
+   * now, so that it fails before it stores a wrong genesis. Any other node may get a snapshot.
+   */
+  Optional<String> objectionToBootstrap() {
+    Opened<R> parts = Objects.requireNonNull(opened);
+    Genesis network = Objects.requireNonNull(genesis);
+    int version = parts.machine().machineVersion();
+    Optional<String> objection =
+        objectionToRules(network, version)
+            .or(() -> InitialStatePeerCheck.objectionToFounding(network, version));
+    if (objection.isEmpty() && network.protocolVersion() >= SigningDomain.NEWEST_VERSION) {
+      parts.application().initialize();
+    }
+    return objection;
+  }
+
+  private static Optional<String> objectionToRules(Genesis genesis, int machineVersion) {
+    int rules = GenesisRulesAndMachineVersion.of(genesis).rules();
+    return rules < GenesisRulesAndMachineVersion.NEWEST
+        ? Optional.of(
+            ("the genesis has state rules version %d: put \"stateRules\": %d and \"machineVersion\": %d into its file, or create it with StateRules.newest")
+                .formatted(rules, GenesisRulesAndMachineVersion.NEWEST, machineVersion))
+        : Optional.empty();
+  }
+
   Application application() {
     StateApplication<R> state = Objects.requireNonNull(opened).application();
     return endSigning.isPresent() ? new UnsupportedVersionL1Application(state) : state;
@@ -390,9 +396,6 @@ final class PerRunComponentFactory<R> implements NodeExtension {
 
   @Override
   public NodeOptions options(NodeRun run, NodeOptions options) {
-    if (options.startMode() == StartMode.FOUNDING && notFounding.isPresent()) {
-      throw new HotShotException(notFounding.get());
-    }
     // With Members, the engine takes snapshots whenever it prunes.
     if (hasDurableLog && run.find(Members.class).isEmpty()) {
       // Sync state writes to disk if the log is pruned without snapshots. Evaluate that lazily,

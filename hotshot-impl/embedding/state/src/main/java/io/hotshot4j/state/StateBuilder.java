@@ -3,7 +3,6 @@ package io.hotshot4j.state;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.LocalNode;
 import io.hotshot4j.api.NodeOptions;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.StateBackend;
@@ -75,7 +74,6 @@ public final class StateBuilder<R> {
   private long receiptBytes;
   private boolean readsAhead;
   private List<Table<?, ?>> tables = List.of();
-  private StartMode startMode = StartMode.JOINING;
 
   StateBuilder(StateMachine<R> machine, StateBackend backend) {
     this.machine = Objects.requireNonNull(machine, "machine");
@@ -97,6 +95,7 @@ public final class StateBuilder<R> {
         .options(it -> it.withSnapshotEvery(NodeOptions.AUTOMATIC))
         .options(it -> it.withRetainedBlocks(NodeOptions.AUTOMATIC))
         .application(run -> runs.application())
+        .engine(it -> it.checkBootstrap(runs::objectionToBootstrap))
         .with(runs);
   }
 
@@ -165,7 +164,7 @@ public final class StateBuilder<R> {
           machine,
           backend,
           new PerRunComponentFactory.Settings(
-              cacheBytes, readsAhead, lifetime, history, receiptBytes, startMode, tables));
+              cacheBytes, readsAhead, lifetime, history, receiptBytes, tables));
       return factory.apply(run);
     });
     return this;
@@ -176,11 +175,7 @@ public final class StateBuilder<R> {
    * that snapshots and the retention of blocks are {@linkplain NodeOptions#AUTOMATIC automatic}.
    */
   public StateBuilder<R> options(UnaryOperator<NodeOptions> change) {
-    node.options(before -> {
-      NodeOptions after = Objects.requireNonNull(change.apply(before), "options");
-      startMode = after.startMode();
-      return after;
-    });
+    node.options(change);
     return this;
   }
 

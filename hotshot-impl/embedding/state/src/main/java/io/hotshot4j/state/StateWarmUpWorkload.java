@@ -1,6 +1,5 @@
 package io.hotshot4j.state;
 
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.node.NodeExtension;
@@ -27,7 +26,6 @@ final class StateWarmUpWorkload implements WarmUpWorkload, NodeExtension {
                   .home(home)
                   .genesis(genesis)
                   .transport(network::connect)
-                  .options(it -> it.withStartMode(StartMode.FOUNDING))
                   .start()));
     }
     return number -> {

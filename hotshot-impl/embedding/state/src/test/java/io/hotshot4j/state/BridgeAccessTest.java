@@ -17,6 +17,7 @@ import io.hotshot4j.api.types.Sha256;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.harness.Founders;
 import io.hotshot4j.l1.Claim;
 import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.l1.Withdrawal;
@@ -64,7 +65,7 @@ class BridgeAccessTest {
             backend.isEmpty()
                 ? Backend.memory()
                 : Backend.jdbc(backend.formatted(directory.resolve("db"))))
-        .home(directory.resolve("home"))
+        .home(Founders.home(directory.resolve("home"), KEY.publicKey()))
         .genesis(GENESIS)
         .history(0, 0)
         .crypto(Ed25519.suite(KEY))

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.DivergenceException;
 import io.hotshot4j.api.HotShotException;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
@@ -66,17 +65,12 @@ class BugRecipesTest {
   }
 
   private ReplicatedState<Long> start(
-      StateMachine<Long> machine,
-      StateBackend backend,
-      Genesis genesis,
-      String home,
-      StartMode mode) {
+      StateMachine<Long> machine, StateBackend backend, Genesis genesis, String home) {
     ReplicatedState<Long> node =
         ReplicatedState.builder(machine, backend)
             .home(directory.resolve(home))
             .genesis(genesis)
             .transport(local -> network.endpoint(local.id()))
-            .options(options -> options.withStartMode(mode))
             .start();
     started.add(node);
     return node;
@@ -94,10 +88,10 @@ class BugRecipesTest {
         };
     StateMachine<Long> old = (state, call, block) -> Outcome.done(state.add("fees", 1));
     Genesis genesis = genesis("a");
-    try (var node = start(old, Backend.memory(), genesis, "a", StartMode.FOUNDING)) {
+    try (var node = start(old, Backend.memory(), genesis, "a")) {
       assertTrue(node.execute(CALL).join().height().value() < NEW_FEE_HEIGHT);
     }
-    var node = start(changed, Backend.memory(), genesis, "a", StartMode.EXISTING);
+    var node = start(changed, Backend.memory(), genesis, "a");
     Applied<Long> call = node.execute(CALL).join();
     while (call.height().value() < NEW_FEE_HEIGHT) {
       assertEquals(1, call.result());
@@ -173,14 +167,14 @@ class BugRecipesTest {
     Genesis larger = Genesis.of(Committee.ofEqualStake(newKeys)).withMaxBlockBytes(8 << 20);
     Genesis genesis = StateRules.newest(larger, machine);
     // end:genesis
-    var node = start(machine, Backend.memory(), genesis, "new", StartMode.FOUNDING);
+    var node = start(machine, Backend.memory(), genesis, "new");
     assertEquals(count + 1, node.execute(CALL).join().result());
   }
 
   @Test
   void aNewNetworkUndoesBlocks() {
     List<String> agreed;
-    try (var node = start(COUNTER, Backend.memory(), genesis("a"), "a", StartMode.FOUNDING)) {
+    try (var node = start(COUNTER, Backend.memory(), genesis("a"), "a")) {
       BlockHeight good = node.execute(CALL).join().height();
       node.execute(CALL).join();
       agreed = node.read(Consistency.at(good), BugRecipesTest::export).join();
@@ -192,7 +186,7 @@ class BugRecipesTest {
   void aNewNetworkContinuesFromADatabaseAfterAllLogsAreLost() throws IOException {
     String database = "jdbc:sqlite:" + directory.resolve("state.db");
     Genesis old = genesis("a");
-    try (var node = start(COUNTER, Backend.jdbc(database), old, "a", StartMode.FOUNDING)) {
+    try (var node = start(COUNTER, Backend.jdbc(database), old, "a")) {
       node.execute(CALL).join();
     }
     Files.move(directory.resolve("a/consensus"), directory.resolve("lost"));
@@ -222,7 +216,7 @@ class BugRecipesTest {
     Genesis genesis = genesis("a", "b", "c", "d");
     List<ReplicatedState<Long>> nodes =
         Stream.of("a", "b", "c", "d")
-            .map(it -> start(faulty, Backend.memory(), genesis, it, StartMode.FOUNDING))
+            .map(it -> start(faulty, Backend.memory(), genesis, it))
             .toList();
     BlockHeight bad = nodes.get(0).execute(CALL).join().height();
     nodes.forEach(it -> it.read(Consistency.atLeast(bad), StateView::height).join());
@@ -232,7 +226,7 @@ class BugRecipesTest {
         assertThrows(
             RuntimeException.class,
             () -> {
-              try (var node = start(faulty, Backend.memory(), genesis, "d", StartMode.EXISTING)) {
+              try (var node = start(faulty, Backend.memory(), genesis, "d")) {
                 node.ended().toCompletableFuture().join();
               }
             });
@@ -247,12 +241,12 @@ class BugRecipesTest {
     // end:snapshot
     assertTrue(height.compareTo(bad) >= 0);
     Files.move(directory.resolve("d/consensus"), directory.resolve("old"));
-    var copy = start(faulty, Backend.memory(), genesis, "d", StartMode.EXISTING);
+    var copy = start(faulty, Backend.memory(), genesis, "d");
     assertEquals(7, copy.read(Consistency.atLeast(height), it -> it.getLong("rate")).join());
 
     // A member that has taken the snapshot restarts from it.
     node.close();
-    var again = start(faulty, Backend.memory(), genesis, "a", StartMode.EXISTING);
+    var again = start(faulty, Backend.memory(), genesis, "a");
     assertEquals(7, again.read(Consistency.atLeast(height), it -> it.getLong("rate")).join());
   }
 }

@@ -3,7 +3,6 @@ package io.hotshot4j.state;
 import static io.hotshot4j.state.internal.app.Driver.mentions;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
@@ -62,7 +61,6 @@ class DifferentGenesisTest {
               .crypto(Ed25519.suite(Ed25519.insecureKeyPair(i)))
               .storage(MemoryStorage.create())
               .transport(node -> network.endpoint(node.id()))
-              .options(it -> it.withStartMode(StartMode.FOUNDING))
               .options(it -> it.withViewTimeout(Duration.ofMillis(500)))
               .start());
     }

@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.harness.Founders;
 import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.light.CertifiedStateProof;
 import io.hotshot4j.light.FinalityVerifier;
@@ -51,7 +52,7 @@ class L1BackendsTest {
             backend.isEmpty()
                 ? Backend.memory()
                 : Backend.jdbc(backend.formatted(directory.resolve("db"))))
-        .home(directory.resolve("home"))
+        .home(Founders.home(directory.resolve("home"), KEY.publicKey()))
         .genesis(GENESIS)
         .with(Members.create())
         .crypto(Ed25519.suite(KEY))

@@ -5,11 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.HotShotException;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.harness.Founders;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
@@ -17,10 +18,13 @@ import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A new network has the newest versions, and an existing one keeps its own. */
 @Timeout(120)
@@ -50,26 +54,48 @@ class NetworkVersionsTest {
   void aProgramThatComputesItsGenesisIsSentToTheStoredOne(@TempDir Path home) {
     Committee members = Committee.ofEqualStake(List.of(NodeHome.of(home).publicKey()));
     Genesis computed = StateRules.newest(Genesis.of(members), COUNTER);
-    try (var node =
-        builder(home, StartMode.FOUNDING).genesis(computed.withProtocolVersion(2)).start()) {
+    Founders.ofOldNetwork(home, computed.withProtocolVersion(2), members.member(0).key());
+    try (var node = builder(home).start()) {
       node.execute(CALL).join();
     }
 
     Path stored = home.resolve("genesis.json");
-    var changed = builder(home, StartMode.EXISTING).genesis(computed);
+    var changed = builder(home).genesis(computed);
     String refusal = assertThrows(HotShotException.class, changed::start).toString();
     assertTrue(refusal.contains("load the stored " + stored), refusal);
 
-    try (var node = builder(home, StartMode.EXISTING).genesis(stored).start()) {
+    try (var node = builder(home).genesis(stored).start()) {
       assertEquals(2, node.execute(CALL).join().result());
       assertEquals(2, node.engine().epochStatus().membership().protocolVersion());
     }
   }
 
-  private static StateBuilder<Long> builder(Path home, StartMode mode) {
+  @ParameterizedTest
+  @CsvSource({"1, 1, false", "3, 2, false", "2, 3, true"})
+  void olderVersionsAreRefusedUntilTheGenesisIsCorrected(
+      int protocol, int rules, boolean isMarked, @TempDir Path home) {
+    PublicKey key = NodeHome.of(home).publicKey();
+    if (isMarked) {
+      NodeHome.of(home).nextStart().markNewKey(key);
+    }
+    Genesis newest = StateRules.newest(Genesis.of(Committee.ofEqualStake(List.of(key))), COUNTER);
+    Genesis old =
+        new GenesisRulesAndMachineVersion(rules, 1).applyTo(newest.withProtocolVersion(protocol));
+    String refusal =
+        assertThrows(HotShotException.class, builder(home).genesis(old)::start).toString();
+    assertEquals(protocol < 3, refusal.contains("\"protocolVersion\": 3"), refusal);
+    assertEquals(
+        rules < 3, refusal.contains("\"stateRules\": 3 and \"machineVersion\": 1"), refusal);
+    NodeHome.of(home).store(old); // As after a start that was killed before its refusal.
+    try (var node = builder(home).genesis(newest).start()) {
+      assertEquals(1, node.execute(CALL).join().result());
+    }
+    assertEquals(Optional.of(newest), NodeHome.of(home).genesis());
+  }
+
+  private static StateBuilder<Long> builder(Path home) {
     return ReplicatedState.builder(COUNTER, Backend.memory())
         .home(home)
-        .options(options -> options.withStartMode(mode))
         .transport(run -> MemoryNetwork.create().endpoint(run.id()));
   }
 }

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.crypto.Verifier;
@@ -93,7 +92,6 @@ class ParallelLoadTest {
                     new CryptoSuite(signer(nodes.size()), new Counting(), Ed25519.quorumScheme()))
                 .storage(MemoryStorage.create(16 << 20))
                 .transport(node -> network.endpoint(node.id()))
-                .options(it -> it.withStartMode(StartMode.FOUNDING))
                 .options(it -> it.withViewTimeout(Duration.ofSeconds(20)))
                 .engine(it -> it.workerThreads(count))
                 .readAhead(true)

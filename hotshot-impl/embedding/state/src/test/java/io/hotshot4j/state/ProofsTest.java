@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
@@ -17,6 +16,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.harness.Founders;
 import io.hotshot4j.light.CertifiedStateProof;
 import io.hotshot4j.light.FinalityVerifier;
 import io.hotshot4j.state.internal.app.Driver;
@@ -55,7 +55,6 @@ class ProofsTest {
         .genesis(GENESIS)
         .crypto(Ed25519.suite(Ed25519.insecureKeyPair(index)))
         .storage(MemoryStorage.create(0))
-        .options(options -> index == 0 ? options.withStartMode(StartMode.FOUNDING) : options)
         .options(options -> options.withSnapshotEvery(4).withRetainedBlocks(0))
         .transport(node -> network.endpoint(node.id()));
   }
@@ -181,7 +180,7 @@ class ProofsTest {
   private static ReplicatedState<String> onDisk(Path directory) {
     return ReplicatedState.builder(
             new Script(0), Backend.jdbc("jdbc:sqlite:" + directory.resolve("state.db")))
-        .home(directory.resolve("home"))
+        .home(Founders.home(directory.resolve("home"), Ed25519.insecureKeyPair(0).publicKey()))
         .genesis(GENESIS)
         .crypto(Ed25519.suite(Ed25519.insecureKeyPair(0)))
         .transport(node -> MemoryNetwork.create().endpoint(node.id()))

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.HotShotException;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
@@ -76,7 +75,6 @@ class SchemaChangeCheckTest {
         .home(home)
         .genesis(Driver.withNewestRules(Genesis.of(members)))
         .tables(List.of(Table.of(table, String.class, row)))
-        .options(it -> it.withStartMode(StartMode.FOUNDING))
         .transport(self -> MemoryNetwork.create().endpoint(self.id()))
         .start()
         .close();

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
@@ -73,13 +72,11 @@ class StateBackupTest {
   }
 
   private static void assertContinues(Path at, long count) {
-    StateBuilder<Long> builder = builder(at);
+    NodeHome home = NodeHome.of(at);
     // snippet:force
-    builder
-        .options(options -> options.withStartMode(StartMode.REJOINING))
-        .engine(engine -> engine.forceRejoin(true));
+    home.nextStart().forceRejoin(home.genesis().orElseThrow(), home.publicKey());
     // end:force
-    try (ReplicatedState<Long> node = builder.start()) {
+    try (ReplicatedState<Long> node = builder(at).start()) {
       assertEquals(count + 1, add(node));
     }
   }

@@ -2,7 +2,6 @@ package io.hotshot4j.state;
 
 import static io.hotshot4j.state.LocalClusterTest.COUNTER;
 import static io.hotshot4j.state.LocalClusterTest.TICK;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -28,12 +27,9 @@ import io.hotshot4j.runtime.NodeBuilder;
 import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.storage.MemoryStorage;
-import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.memory.MemoryNetwork;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -290,25 +286,5 @@ class StateBuilderTest {
     Home other = Home.of(directory.resolve("other"));
     other.withPassword("secret".toCharArray()).publicKey();
     assertRefused("needs a password", other::publicKey);
-  }
-
-  @Test
-  void onlyTheFirstStartWarnsOfTheFirstStateRules() {
-    PrintStream original = System.err;
-    var log = new ByteArrayOutputStream();
-    System.setErr(new PrintStream(log, true, UTF_8));
-    try {
-      builder().genesis(GenesisRulesAndMachineVersion.FIRST.applyTo(genesis)).start().close();
-      builder().start().close();
-    } finally {
-      System.setErr(original);
-    }
-
-    assertEquals(
-        1,
-        log.toString(UTF_8)
-            .lines()
-            .filter(line -> line.contains("with StateRules.newest"))
-            .count());
   }
 }

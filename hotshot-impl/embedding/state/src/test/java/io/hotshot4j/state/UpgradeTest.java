@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.NodeReadiness;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.harness.Founders;
 import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Outcome;
@@ -20,7 +20,9 @@ import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -34,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class UpgradeTest {
   private final MemoryNetwork network = MemoryNetwork.create();
+  private final Set<Integer> started = new HashSet<>();
   private final List<StateBackend> backends = Stream.generate(Backend::memory).limit(5).toList();
   private final List<ReplicatedState<Integer>> nodes = new ArrayList<>();
 
@@ -49,12 +52,20 @@ class UpgradeTest {
     }
   }
 
+  /** Only the first start of a member with older state rules needs a founder's record. */
+  private MemoryStorage storage(Genesis genesis, int index) {
+    return started.add(index)
+            && GenesisRulesAndMachineVersion.of(genesis).rules()
+                < GenesisRulesAndMachineVersion.NEWEST
+        ? Founders.ofOldNetwork(genesis, Ed25519.insecureKeyPair(index).publicKey())
+        : MemoryStorage.create();
+  }
+
   private ReplicatedState<Integer> start(Genesis genesis, int index, int version) {
     return ReplicatedState.builder(new Versioned(version), backends.get(index))
         .genesis(genesis)
         .crypto(Ed25519.suite(Ed25519.insecureKeyPair(index)))
-        .storage(MemoryStorage.create())
-        .options(options -> options.withStartMode(StartMode.FOUNDING))
+        .storage(storage(genesis, index))
         .transport(node -> network.endpoint(node.id()))
         .start();
   }
@@ -134,7 +145,6 @@ class UpgradeTest {
             ReplicatedState.builder(new Versioned(2), Backend.memory())
                 .home(home)
                 .genesis(genesis)
-                .options(options -> options.withStartMode(StartMode.FOUNDING))
                 .transport(node -> network.endpoint(node.id()))
                 .start();
     Genesis unnamed =

@@ -4,7 +4,6 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.crypto.Verifier;
@@ -75,7 +74,6 @@ class WalletsTest {
               .crypto(new CryptoSuite(signer(i), verifier, Ed25519.quorumScheme()))
               .storage(MemoryStorage.create(16 << 20))
               .transport(node -> network.endpoint(node.id()))
-              .options(it -> it.withStartMode(StartMode.FOUNDING))
               .options(it -> it.withViewTimeout(Duration.ofMinutes(10)))
               .start());
     }

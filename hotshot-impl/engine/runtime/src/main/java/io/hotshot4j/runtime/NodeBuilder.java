@@ -4,7 +4,6 @@ import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.SigningHold;
 import io.hotshot4j.api.app.Application;
-import io.hotshot4j.api.app.DurableState;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Block;
@@ -16,7 +15,6 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.core.Limits;
 import io.hotshot4j.runtime.internal.DefaultHotShotNode;
-import io.hotshot4j.runtime.internal.context.JointRecoveryConsent;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.VoteBroadcastPolicy;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
@@ -41,6 +39,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,9 +73,7 @@ public final class NodeBuilder {
   private boolean trailingBlock;
   private int voteBroadcastLimit = DEFAULT_VOTE_BROADCAST_LIMIT;
   private boolean commitVotes = VoteBroadcastPolicy.DEFAULT.commitVotes();
-  private boolean forceRejoin;
-  private Optional<JointRecoveryConsent> recovery = Optional.empty();
-  private Optional<DurableState> intactStorage = Optional.empty();
+  private Supplier<Optional<String>> bootstrapObjection = this::objectionToVersion;
   private int protocolVersion = SigningDomain.FIRST_VERSION;
   private Duration changePatience = DEFAULT_CHANGE_PATIENCE;
   private Optional<EpochSettings.Checkpoint> checkpoint = Optional.empty();
@@ -221,84 +218,28 @@ public final class NodeBuilder {
   }
 
   /**
-   * Lets a member that has lost its safety record sign again without first learning the highest
-   * views from a quorum of the others (default false). This applies if the other members are not a
-   * quorum, as in a network of one to three. It needs {@link io.hotshot4j.api.StartMode#REJOINING}.
-   * The member moves the network to a view far above any that it has used.
-   *
-   * <p>No decided block is lost if every quorum needs all members and one of them has its storage.
-   * Otherwise the chain continues from the highest block that the members still have, and a node
-   * that knows later blocks stops. Use it for a single start.
+   * Adds a check of the genesis for a new network. It runs at a start at which this member could
+   * bootstrap one, before anything is stored, and returns what to correct or empty. With an
+   * objection, the start fails unless a peer proves that the network exists. The node itself
+   * objects to an older protocol version than the newest.
    */
-  public NodeBuilder forceRejoin(boolean forced) {
-    forceRejoin = forced;
+  public NodeBuilder checkBootstrap(Supplier<Optional<String>> objection) {
+    Objects.requireNonNull(objection, "objection");
+    Supplier<Optional<String>> earlier = bootstrapObjection;
+    bootstrapObjection =
+        () ->
+            Stream.of(earlier.get(), objection.get())
+                .flatMap(Optional::stream)
+                .reduce((one, other) -> one + "; also, " + other);
     return this;
   }
 
-  /**
-   * States that this member's storage is intact, and that only the database of its {@link
-   * io.hotshot4j.api.app.DurableApplication} was replaced by a newer copy. The member then keeps
-   * its safety record, and need not rejoin. <b>If the storage was ever restored or rolled back
-   * without a rejoin since, the member may sign twice.</b>
-   *
-   * <p>The statement applies only to the highest database that the node has found ahead of its log,
-   * which its messages name. Remove it once the node has started, because each start with it makes
-   * the statement again. The start is refused without a safety record, with {@code REJOINING}, and
-   * if a lower database is ahead of the log.
-   *
-   * @param height the height of the copy, as its {@code durableState} first reported it
-   * @param commitment its state commitment at that height, or the hash that a refusal names
-   */
-  public NodeBuilder confirmIntactStorage(BlockHeight height, Hash commitment) {
-    intactStorage =
-        Optional.of(new DurableState(Objects.requireNonNull(height, "height"), commitment));
-    return this;
-  }
-
-  /**
-   * Takes part in a joint recovery, which continues a chain after so many members have lost their
-   * safety records that the others are not a quorum. Start every member that is not absent with the
-   * same arguments. They must be a quorum, and those with intact records must have at least a third
-   * of the stake. If those are honest, no decided block is lost. {@link HotShotNode#readiness}
-   * names the members that this node waits for, or the reason for a refusal.
-   *
-   * <p>The setting has no effect once a later block is decided, or on an observer. The start modes
-   * {@code REJOINING} and {@code FOUNDING} are refused with it.
-   *
-   * @param height the highest {@linkplain io.hotshot4j.api.NodeStatus#decidedHeight decided height}
-   *     of the members
-   * @param leaf the commitment of that block
-   * @param absent the members that cannot take part, usually none
-   */
-  public NodeBuilder recoverJointly(BlockHeight height, Hash leaf, Collection<PublicKey> absent) {
-    return recover(height, leaf, absent, false);
-  }
-
-  /**
-   * Like {@link #recoverJointly}, if the members with intact records have less than a third of the
-   * stake, as after the loss of all disks. The chain continues from the given block, which at least
-   * one member must have, for example from a backup. <b>All later blocks are lost</b>, so stop
-   * every node that has one. Anyone who has the members' signatures on the state at a lost block
-   * can still post that state to an L1 contract, until the contract has passed its height.
-   *
-   * <p>The member takes part only once the condition set with {@link #hold} is met. Its clock must
-   * be correct. Remove the setting once it is ready.
-   */
-  public NodeBuilder recoverFromBackups(
-      BlockHeight height, Hash leaf, Collection<PublicKey> absent) {
-    return recover(height, leaf, absent, true);
-  }
-
-  private NodeBuilder recover(
-      BlockHeight height, Hash leaf, Collection<PublicKey> absent, boolean isFromBackups) {
-    recovery =
-        Optional.of(
-            new JointRecoveryConsent(
-                Objects.requireNonNull(height, "height"),
-                Objects.requireNonNull(leaf, "leaf"),
-                List.copyOf(absent),
-                isFromBackups));
-    return this;
+  private Optional<String> objectionToVersion() {
+    return genesis.protocolVersion() < SigningDomain.NEWEST_VERSION
+        ? Optional.of(
+            ("the genesis has protocol version %d: put \"protocolVersion\": %d into its file, or create it with Genesis.of")
+                .formatted(genesis.protocolVersion(), SigningDomain.NEWEST_VERSION))
+        : Optional.empty();
   }
 
   /**
@@ -481,7 +422,6 @@ public final class NodeBuilder {
                 stateMachine,
                 options,
                 new VoteBroadcastPolicy(voteBroadcastLimit, commitVotes),
-                forceRejoin,
                 new EpochSettings(
                     SigningDomain.highestVersion(),
                     protocolVersion,
@@ -489,9 +429,8 @@ public final class NodeBuilder {
                     checkpoint,
                     reasonToStay,
                     discounted),
-                recovery,
                 history,
-                intactStorage)
+                bootstrapObjection)
             .withPacing(blockSpacing, trailingBlock),
         frames instanceof Scheduling.Source simulated
             ? simulated.scheduling()

@@ -46,13 +46,18 @@ public final class StoredRecords {
   /**
    * A node's stored signing state.
    *
-   * @param genesis the hash of the network's genesis
+   * @param genesis the hash of the network's genesis; empty until a node has started on the storage
    * @param key the node's key; empty if the storage was populated for any node
    * @param votes empty if the node has never been allowed to sign, or has lost its safety record
    * @param lost whether the node has lost its safety record
+   * @param hasNewKey whether the key is {@linkplain NextStart#markNewKey marked as new}
    */
   public record Signed(
-      Hash genesis, Optional<PublicKey> key, Optional<Votes> votes, boolean lost) {}
+      Optional<Hash> genesis,
+      Optional<PublicKey> key,
+      Optional<Votes> votes,
+      boolean lost,
+      boolean hasNewKey) {}
 
   /**
    * The views in a safety record. Each is the genesis view if there is no such entry.
@@ -121,10 +126,11 @@ public final class StoredRecords {
   public static Signed signed(Bytes encoded) throws DecodeException {
     StoredSafety stored = StoredSafety.decode(encoded);
     return new Signed(
-        stored.genesis(),
+        Optional.of(stored.genesis()).filter(hash -> !hash.equals(Hash.ZERO)),
         Optional.of(stored.key()).filter(key -> !key.equals(StoredSafety.NOBODY)),
         stored.record().map(StoredRecords::votes),
-        stored.lost());
+        stored.lost(),
+        stored.instructions().declaresNewKey());
   }
 
   private static Votes votes(SafetyRecord record) {

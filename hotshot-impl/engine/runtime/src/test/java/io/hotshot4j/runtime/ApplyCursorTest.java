@@ -146,7 +146,7 @@ class ApplyCursorTest {
   void theAdviceToUseAnotherStorageIncludesTheRejoin() {
     cursor().resume(new BlockHeight(LENGTH + 1));
     String advice = failures.toString();
-    assertTrue(advice.contains("has it, and start once with StartMode.REJOINING"), advice);
+    assertTrue(advice.contains("has it, use NextStart.rejoin"), advice);
   }
 
   private static final class Inline implements Lane {

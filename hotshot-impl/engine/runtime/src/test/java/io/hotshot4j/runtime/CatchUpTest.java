@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.Role;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.core.message.RangeRequest;
@@ -153,7 +152,7 @@ class CatchUpTest {
       for (int member = 0; member < 3; member++) {
         startMember(network, member, history);
       }
-      network.with(TestNetwork.OPTIONS.withStartMode(StartMode.JOINING));
+
       network.start(3, new Ledger(), storage("late"));
       awaitHeight(network, 3, 500);
       Await.until("it signs", () -> network.node(3).status().role() == Role.MEMBER);

@@ -61,7 +61,6 @@ final class ChangingNetwork implements AutoCloseable {
   final Set<String> submitted = new TreeSet<>();
   NodeOptions options = TestNetwork.OPTIONS;
   EpochSettings settings = EpochSettings.defaults();
-  boolean forcesRejoin;
 
   /** Whether former members' requests for receipts are lost, so that nobody takes over payloads. */
   volatile boolean losesReceipts;
@@ -104,11 +103,9 @@ final class ChangingNetwork implements AutoCloseable {
                           : new Roster(all, () -> wanted)),
               options,
               new VoteBroadcastPolicy(keys.size(), true),
-              forcesRejoin,
               settings,
-              /* recovery= */ Optional.empty(),
               /* history= */ Optional.empty(),
-              /* intactStorage= */ Optional.empty());
+              /* bootstrapObjection= */ Optional::empty);
       starting.put(
           index,
           CompletableFuture.supplyAsync(

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.HotShotNode;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.CommitCertificate;
 import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.View;
@@ -90,8 +89,7 @@ class CommitVotesTest {
   }
 
   private void startFounders() {
-    network.with(network.options.withStartMode(StartMode.FOUNDING)).startAll();
-    network.with(network.options.withStartMode(StartMode.JOINING));
+    network.mark(0, 1, 2, 3).startAll();
   }
 
   @Test
@@ -131,7 +129,7 @@ class CommitVotesTest {
   @Test
   void aStoredCommitCertificateRevealsARollback() {
     // The commit vote of each running member is needed.
-    network.with(network.options.withStartMode(StartMode.FOUNDING));
+    network.mark(0, 1, 2);
     IntStream.of(0, 1, 2).forEach(network::start);
     decide(1);
     awaitCommitCertificate();
@@ -144,7 +142,7 @@ class CommitVotesTest {
             Objects.requireNonNull(network.storages.get(0)),
             record ->
                 blank.withVote(record.lastVotedView(), record.lastVote().orElseThrow().leaf()));
-    network.with(network.options.withStartMode(StartMode.JOINING));
+
     String refusal =
         assertThrows(HotShotException.class, () -> network.start(0, new Ledger(), older))
             .toString();
@@ -154,14 +152,13 @@ class CommitVotesTest {
   @Test
   @Tag("slow")
   void anObserverJoinsFromASnapshotWithACommitCertificate() {
-    network.with(network.options.withSnapshotEvery(1).withStartMode(StartMode.FOUNDING));
+    network.with(network.options.withSnapshotEvery(1));
     List<Tally> members = IntStream.range(0, 4).mapToObj(this::startTally).toList();
     network.submit(0, "before", 1);
     // The second snapshot begins only when the first is stored.
     drive("snapshots", () -> members.stream().allMatch(each -> each.snapshots.get() > 1));
     awaitCommitCertificate();
 
-    network.with(network.options.withStartMode(StartMode.JOINING));
     Tally observer = startTally(OBSERVER);
     assertEquals(1, observer.restores.get());
     awaitReady(network.node(OBSERVER));

@@ -9,7 +9,6 @@ import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.NodeState;
 import io.hotshot4j.api.PayloadShare;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.storage.ForwardingStorage;
@@ -133,7 +132,7 @@ class DispersedNetworkTest {
       for (int i = 0; i < KEEPERS; i++) {
         network.storages.put(i, MemoryStorage.create());
         network.dispersedLedgers.put(i, new DispersedLedger());
-        network.with(TestNetwork.OPTIONS.withStartMode(StartMode.JOINING)).start(i);
+        network.with(TestNetwork.OPTIONS).start(i);
       }
       network.with(TestNetwork.OPTIONS).start(MEMBERS);
       awaitAll(network, texts);

@@ -77,7 +77,7 @@ class DispersedSnapshotsTest {
         TestNetwork.of(
             1, it -> it.withAvailability(Availability.committee(1)).withProtocolVersion(version));
     network.dispersedLedgers.putAll(Map.of(0, member, 1, observer));
-    network.storages.put(0, MemoryStorage.create(0));
+    network.storages.put(0, network.marked(0, MemoryStorage.create(0)));
     return network.with(PRUNING).startAll();
   }
 

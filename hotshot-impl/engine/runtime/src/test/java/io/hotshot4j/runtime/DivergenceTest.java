@@ -9,7 +9,6 @@ import io.hotshot4j.api.DivergenceException;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeReadiness.Reason;
 import io.hotshot4j.api.NodeState;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.BlockDraft;
@@ -54,8 +53,10 @@ class DivergenceTest {
         Timing.defaults()
             .withViewTimeout(Duration.ofMillis(200))
             .withProposeTimes(Duration.ZERO, Duration.ofMillis(20));
-    MemoryStorage storage = network.storages.computeIfAbsent(index, each -> MemoryStorage.create());
-    network.with(TestNetwork.OPTIONS.withTiming(timing).withStartMode(StartMode.FOUNDING));
+    MemoryStorage storage =
+        network.storages.computeIfAbsent(
+            index, each -> network.marked(index, MemoryStorage.create()));
+    network.with(TestNetwork.OPTIONS.withTiming(timing));
     HotShotNode node = network.builder(index).application(application).storage(storage).start();
     network.nodes.put(index, node);
     return node;

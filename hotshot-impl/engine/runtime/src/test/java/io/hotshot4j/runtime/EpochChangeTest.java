@@ -10,7 +10,6 @@ import io.hotshot4j.api.EpochStatus;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.Role;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.storage.ForwardingStorage;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Block;
@@ -315,7 +314,7 @@ class EpochChangeTest {
   @Test
   void membersAnswerWhetherTheySupportEpochs() {
     try (var network = new ChangingNetwork(Availability.ALL)) {
-      network.options = network.options.withStartMode(StartMode.FOUNDING);
+
       network.start(0, 1, 2);
       Set<PublicKey> running = Set.of(network.key(0), network.key(1), network.key(2));
       network.await("three answers", node -> node.pollEpochSupport().equals(running));

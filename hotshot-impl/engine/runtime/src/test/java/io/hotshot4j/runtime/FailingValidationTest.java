@@ -3,7 +3,6 @@ package io.hotshot4j.runtime;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotshot4j.api.NodeOptions;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DecidedBlock;
@@ -39,11 +38,15 @@ class FailingValidationTest {
   void theViewEndsWithoutWaitingForTheConfiguredTimeout() {
     Timing timing = Timing.defaults().withViewTimeout(Duration.ofHours(1));
     try (TestNetwork network = TestNetwork.of(4)) {
-      network.with(NodeOptions.defaults().withTiming(timing).withStartMode(StartMode.FOUNDING));
+      network.with(NodeOptions.defaults().withTiming(timing));
       for (int i = 0; i < 4; i++) {
         network.nodes.put(
             i,
-            network.builder(i).application(new Brittle()).storage(MemoryStorage.create()).start());
+            network
+                .builder(i)
+                .application(new Brittle())
+                .storage(network.marked(i, MemoryStorage.create()))
+                .start());
       }
       var receipt = network.node(0).submitForReceipt(Transaction.ofUtf8("a")).toCompletableFuture();
       Await.until(() -> "a receipt, " + network.node(0).status(), receipt::isDone);

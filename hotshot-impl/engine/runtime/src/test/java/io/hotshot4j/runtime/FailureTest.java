@@ -8,7 +8,6 @@ import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.api.NodeState;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Termination;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.BlockHeight;
@@ -203,8 +202,7 @@ class FailureTest {
   void aStorageOfAnotherKeyIsRefused() {
     MemoryStorage storage = MemoryStorage.create();
     try (TestNetwork network = TestNetwork.of(4)) {
-      network.with(TestNetwork.OPTIONS.withStartMode(StartMode.FOUNDING)); // It has a record.
-      network.start(0, new Ledger(), storage);
+      network.start(0, new Ledger(), network.marked(0, storage)); // It has a record.
       network.stop(0);
       HotShotException refusal =
           assertThrows(HotShotException.class, () -> network.start(1, new Ledger(), storage));

@@ -9,7 +9,6 @@ import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.Role;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.Durability;
@@ -54,11 +53,8 @@ class ForcedRejoinTest {
   }
 
   private static void force(TestNetwork network, int node, ConsensusStorage storage) {
-    Ledger ledger = new Ledger();
-    NodeBuilder builder = network.builder(node).application(ledger).storage(storage);
-    builder.options(network.options.withStartMode(StartMode.REJOINING)).forceRejoin(true);
-    network.nodes.put(node, builder.start());
-    network.ledgers.put(node, ledger);
+    NextStart.of(() -> storage).forceRejoin(network.genesis, network.keys.get(node).publicKey());
+    network.start(node, new Ledger(), storage);
   }
 
   private static ConsensusStorage stop(TestNetwork network, int node) {
@@ -78,25 +74,6 @@ class ForcedRejoinTest {
 
   private static List<String> chain(TestNetwork network) {
     return List.copyOf(network.ledger(0).transactions);
-  }
-
-  @Test
-  void aJointRecoveryNeverDiscardsOrInventsARecord() {
-    try (TestNetwork network = TestNetwork.of(4, genesis -> genesis)) {
-      for (int node = 0; node < 2; node++) {
-        NodeBuilder builder =
-            network
-                .builder(node)
-                .application(new Ledger())
-                .storage(MemoryStorage.create())
-                .options(
-                    network.options.withStartMode(
-                        node == 0 ? StartMode.REJOINING : StartMode.FOUNDING))
-                .recoverJointly(BlockHeight.GENESIS, Hash.ZERO, List.of());
-        String refusal = assertThrows(HotShotException.class, builder::start).toString();
-        assertTrue(refusal.contains("A joint recovery"), refusal);
-      }
-    }
   }
 
   @ParameterizedTest
@@ -168,8 +145,7 @@ class ForcedRejoinTest {
       network.changeTo(0, 1, 2, 3);
       network.wipe(0);
       network.storages.put(0, backup);
-      network.options = network.options.withStartMode(StartMode.REJOINING);
-      network.forcesRejoin = true;
+      NextStart.of(() -> backup).forceRejoin(network.genesis, network.key(0));
       network.start(0);
       network.await(
           "all sign",
@@ -262,11 +238,12 @@ class ForcedRejoinTest {
   void readinessAsksForForceIfReportsCannotSuffice() {
     try (TestNetwork network = TestNetwork.of(3)) {
       HotShotNode fresh = network.start(0);
-      network.options = network.options.withStartMode(StartMode.REJOINING);
-      HotShotNode lost = network.start(1);
+      MemoryStorage storage = MemoryStorage.create();
+      NextStart.of(() -> storage).rejoin();
+      HotShotNode lost = network.start(1, new Ledger(), storage);
       Await.until(
-          () -> lost.readiness().detail(), () -> lost.readiness().detail().contains("forced"));
-      assertFalse(fresh.readiness().detail().contains("forced"), fresh.readiness().detail());
+          () -> lost.readiness().detail(), () -> lost.readiness().detail().contains("forceRejoin"));
+      assertFalse(fresh.readiness().detail().contains("forceRejoin"), fresh.readiness().detail());
     }
   }
 
@@ -286,11 +263,6 @@ class ForcedRejoinTest {
     try (TestNetwork network = TestNetwork.of(1)) {
       assertRefused("is not a member's", network, 1, MemoryStorage.create());
       assertRefused("its storage lacks the chain", network, 0, MemoryStorage.create());
-      NodeBuilder joining = network.builder(0).forceRejoin(true);
-      joining.application(new Ledger()).storage(MemoryStorage.create());
-      assertEquals(
-          "A forced rejoin needs StartMode.REJOINING",
-          assertThrows(HotShotException.class, joining::start).getMessage());
     }
   }
 

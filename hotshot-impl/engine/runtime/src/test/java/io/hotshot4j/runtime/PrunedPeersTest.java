@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeReadiness.Reason;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.core.message.BlockRequest;
@@ -26,8 +25,7 @@ class PrunedPeersTest {
   private static final int LATE = 3;
   private static final int LENGTH = 5;
 
-  private final TestNetwork network =
-      TestNetwork.of(4).with(TestNetwork.OPTIONS.withStartMode(StartMode.FOUNDING));
+  private final TestNetwork network = TestNetwork.of(4).mark(LATE);
   private final History history =
       new History(network.genesis, network.keys, 3, LENGTH, "true", payload -> Hash.ZERO);
   private volatile RangeResponse answer = withoutBlocks(0);
@@ -58,7 +56,7 @@ class PrunedPeersTest {
     try (network) {
       network.with(network.options.withRetainedBlocks(1));
       for (int member = 0; member < LATE; member++) {
-        network.start(member, new Ledger(), MemoryStorage.create(0));
+        network.start(member, new Ledger(), network.marked(member, MemoryStorage.create(0)));
       }
       for (HotShotNode node : network.nodes.values()) {
         Await.until(

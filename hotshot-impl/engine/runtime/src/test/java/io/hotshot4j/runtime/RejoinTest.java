@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.Rejoining;
 import io.hotshot4j.api.Role;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.storage.FileStorage;
@@ -38,14 +37,18 @@ class RejoinTest {
     }
   }
 
+  private NextStart nextStart(int node) {
+    return NextStart.of(() -> storage(node, 0));
+  }
+
   private TestNetwork four() {
     TestNetwork network = TestNetwork.of(4);
     for (int i = 0; i < 4; i++) {
+      nextStart(i).markNewKey(network.keys.get(i).publicKey());
       network.start(i, new Ledger(), storage(i, 0));
     }
     network.submit(0, "before ", 5);
     network.awaitTransactions(5);
-    // No start mode is named: the default one has to be safe after a lost disk.
     return network;
   }
 
@@ -104,11 +107,10 @@ class RejoinTest {
       network.start(3, new Ledger(), storage(3, 1));
       awaitMember(network, 3);
       network.stop(3);
-      network.with(TestNetwork.OPTIONS);
       network.start(3, new Ledger(), storage(3, 1));
       assertHasItsRecord(network, 3);
       awaitMember(network, 3);
-      network.with(TestNetwork.OPTIONS.withStartMode(StartMode.JOINING));
+
       network.stop(3);
       network.start(3, new Ledger(), storage(3, 2));
       awaitMember(network, 3);
@@ -150,7 +152,7 @@ class RejoinTest {
     try (TestNetwork network = four()) {
       long height = network.node(2).status().decidedHeight().value();
       network.stop(2);
-      network.with(TestNetwork.OPTIONS.withStartMode(StartMode.REJOINING));
+      nextStart(2).rejoin();
       Ledger ledger = new Ledger();
       network.start(2, ledger, storage(2, 0));
       assertTrue(ledger.height >= height, "what it had decided is given again from its own disk");
@@ -163,17 +165,19 @@ class RejoinTest {
     }
   }
 
-  /** Its record was discarded, so the network is not new, whatever the next start is told. */
+  /**
+   * Its record was discarded, so the network is not new, although the storage says that the key is.
+   */
   @Test
   void aMemberThatRejoinsFoundsNothingInALaterStartEither() {
     try (TestNetwork network = TestNetwork.of(3)) {
-      network.with(TestNetwork.OPTIONS.withStartMode(StartMode.REJOINING));
-      network.start(2, new Ledger(), storage(2, 0));
+      MemoryStorage storage = MemoryStorage.create();
+      NextStart.of(() -> storage).rejoin();
+      network.start(2, new Ledger(), storage);
       network.stop(2);
-      network.with(TestNetwork.OPTIONS.withStartMode(StartMode.JOINING));
-      for (int i = 0; i < 3; i++) {
-        network.start(i, new Ledger(), storage(i, 0));
-      }
+      network.start(2, new Ledger(), storage);
+      network.start(0);
+      network.start(1);
       Await.until(
           () -> "the others have no record either, " + network,
           () ->
@@ -192,30 +196,29 @@ class RejoinTest {
     return String.valueOf(refusal.getMessage());
   }
 
-  private void assertRejoins(TestNetwork network, ConsensusStorage storage) {
-    network.with(TestNetwork.OPTIONS.withStartMode(StartMode.REJOINING));
+  private void assertRejoins(TestNetwork network) {
+    nextStart(2).rejoin();
     Ledger ledger = new Ledger();
-    network.start(2, ledger, storage);
+    network.start(2, ledger, storage(2, 0));
     assertTrue(ledger.height > 0, "the blocks of its own disk are of use");
     awaitMember(network, 2);
     network.stop(2);
-    network.with(TestNetwork.OPTIONS.withStartMode(StartMode.JOINING));
+
     network.start(2, new Ledger(), storage(2, 0));
     assertHasItsRecord(network, 2);
     awaitMember(network, 2);
   }
 
-  /** C-12: the directory of another member is not rejoined on, and its record not harmed. */
+  /** C-12: the directory of another member is refused, and its record not harmed. */
   @Test
   @Tag("slow")
-  void rejoiningOnTheStorageOfAnotherMemberIsRefusedAndHarmsNothing() {
+  void theStorageOfAnotherMemberIsRefusedAndHarmsNothing() {
     try (TestNetwork network = four()) {
       network.stop(2);
       network.stop(3);
-      network.with(TestNetwork.OPTIONS.withStartMode(StartMode.REJOINING));
       String refusal = refusal(network, 2, storage(3, 0));
       assertTrue(refusal.contains("Each member needs its own storage"), refusal);
-      network.with(TestNetwork.OPTIONS.withStartMode(StartMode.JOINING));
+
       network.start(3, new Ledger(), storage(3, 0));
       // Without its record it would need the reports of three, and two are there.
       awaitMember(network, 3);
@@ -231,8 +234,8 @@ class RejoinTest {
       Files.delete(directory.resolve("2-0").resolve("safety"));
       String refusal = refusal(network, 2, storage(2, 0));
       assertTrue(refusal.contains("missing although a log exists"), refusal);
-      assertTrue(refusal.contains("rejoin mode"), refusal);
-      assertRejoins(network, storage(2, 0));
+      assertTrue(refusal.contains("NextStart.rejoin"), refusal);
+      assertRejoins(network);
     }
   }
 
@@ -254,7 +257,7 @@ class RejoinTest {
       Files.copy(copy, file, StandardCopyOption.REPLACE_EXISTING);
       String refusal = refusal(network, 2, storage(2, 0));
       assertTrue(refusal.contains("was durable"), refusal);
-      assertRejoins(network, storage(2, 0));
+      assertRejoins(network);
     }
   }
 
@@ -270,7 +273,7 @@ class RejoinTest {
       Files.write(file, bytes);
       String refusal = refusal(network, 2, storage(2, 0));
       assertTrue(refusal.contains("no intact record"), refusal);
-      assertRejoins(network, storage(2, 0));
+      assertRejoins(network);
     }
   }
 
@@ -290,7 +293,7 @@ class RejoinTest {
       network.stop(2);
       String refusal = refusal(network, 2, new RolledBackStorage(real));
       assertTrue(refusal.contains("rolled back"), refusal);
-      assertTrue(refusal.contains("REJOINING"), refusal);
+      assertTrue(refusal.contains("NextStart.rejoin"), refusal);
     }
   }
 }

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.Role;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.storage.FileStorage;
@@ -44,14 +43,18 @@ class SnapshotNetworkTest {
 
   private HotShotNode start(TestNetwork network, int index, Tally tally) throws IOException {
     tallies.put(index, tally);
-    HotShotNode node =
-        network
-            .builder(index)
-            .application(tally)
-            .storage(FileStorage.open(directory.resolve("node-" + index)))
-            .start();
+    HotShotNode node = network.builder(index).application(tally).storage(storage(index)).start();
     network.nodes.put(index, node);
     return node;
+  }
+
+  private FileStorage storage(int index) throws IOException {
+    return FileStorage.open(directory.resolve("node-" + index));
+  }
+
+  private void found(TestNetwork network, int index) throws IOException {
+    NextStart.of(() -> storage(index)).markNewKey(network.keys.get(index).publicKey());
+    start(network, index, newTally());
   }
 
   private Tally tally(int index) {
@@ -103,7 +106,7 @@ class SnapshotNetworkTest {
     try (TestNetwork network = TestNetwork.of(4)) {
       network.with(TestNetwork.OPTIONS.withSnapshotEvery(50).withRetainedBlocks(10));
       for (int member = 0; member < 4; member++) {
-        start(network, member, newTally());
+        found(network, member);
       }
       driveTo(network, 0, HEIGHT);
       assertTrue(network.node(0).decided(new BlockHeight(1)).isEmpty(), "it has forgotten");
@@ -120,7 +123,7 @@ class SnapshotNetworkTest {
 
       network.stop(3);
       wipe(3);
-      network.with(network.options.withStartMode(StartMode.JOINING));
+
       start(network, 3, newTally());
       assertEquals(1, tally(3).restores.get());
       Await.until("it signs", () -> network.node(3).status().role() == Role.MEMBER);

@@ -8,11 +8,16 @@ import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.runtime.internal.record.StoredSafety;
 import io.hotshot4j.storage.MemoryStorage;
 import io.hotshot4j.transport.memory.MemoryNetwork;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +51,9 @@ final class TestNetwork implements AutoCloseable {
     genesis =
         terms.apply(
             Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(keys.subList(0, members)))));
+    if (isOld()) {
+      mark(IntStream.range(0, members).toArray());
+    }
   }
 
   static TestNetwork of(int members) {
@@ -68,6 +76,32 @@ final class TestNetwork implements AutoCloseable {
   TestNetwork startAll() {
     IntStream.range(0, genesis.committee().size()).forEach(this::start);
     return this;
+  }
+
+  /** Marks the keys of members as new, so that they sign from their first start. */
+  TestNetwork mark(int... indices) {
+    IntStream.of(indices)
+        .forEach(index -> storages.put(index, marked(index, MemoryStorage.create())));
+    return this;
+  }
+
+  MemoryStorage marked(int index, MemoryStorage storage) {
+    PublicKey key = keys.get(index).publicKey();
+    if (!isOld()) {
+      NextStart.of(() -> storage).markNewKey(key);
+      return storage;
+    }
+    try (storage) {
+      StoredSafety.initial(genesis, key).writeTo(storage);
+      return storage;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Such a network was bootstrapped by an earlier release, because this one refuses that. */
+  private boolean isOld() {
+    return genesis.protocolVersion() < SigningDomain.NEWEST_VERSION;
   }
 
   HotShotNode start(int index) {

@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stores a node's state on the heap. After {@link #close}, {@link #recover} returns the state
- * again, so a node can be restarted on the same instance within one JVM.
+ * again, so a node can be restarted on the same instance within one JVM. It is for networks that
+ * end with their JVM: on a new instance, a member is ready to bootstrap.
  *
  * <p>Appends complete synchronously. When the decided blocks exceed a size limit, the oldest ones
  * are evicted, as far as {@link #prune} allows.
@@ -131,6 +132,11 @@ public final class MemoryStorage implements ConsensusStorage {
   /** Creates a storage with this size limit for decided blocks; unpruned blocks may exceed it. */
   public static MemoryStorage create(long maxDecidedBytes) {
     return new MemoryStorage(maxDecidedBytes);
+  }
+
+  @Override
+  public boolean hasNewKey() {
+    return true;
   }
 
   @Override

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.harness.Founders;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.NodeReadiness.Reason;
 import io.hotshot4j.api.app.DispersedApplication;
@@ -226,6 +227,9 @@ class StakedMembersTest {
         genesis
             .withAvailability(new Availability(keepers))
             .withProtocolVersion(keepers > 0 ? 3 : 1);
+    for (int i = 0; i < genesis.committee().size(); i++) {
+      Founders.ofOldNetwork(homes.get(i).path(), genesis, homes.get(i).publicKey());
+    }
     List<StakedSeat> seats = List.of(seat(4, 1), seat(5, 2), seat(6, 2), seat(7, 3), seat(8, 900));
     table.seal = Optional.of(new Seal(1, 10, Instant.now(), seats));
     IntStream.range(0, 7).forEach(index -> start(index, false));

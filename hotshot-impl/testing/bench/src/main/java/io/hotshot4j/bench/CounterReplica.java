@@ -1,7 +1,6 @@
 package io.hotshot4j.bench;
 
 import io.hotshot4j.api.NodeStatus;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.bench.load.Counters;
@@ -32,14 +31,12 @@ final class CounterReplica implements LocalCluster.Replica {
         ReplicatedState.builder(COUNTER, Backend.memory())
             .genesis(StateRules.newest(parts.genesis(), COUNTER))
             .crypto(parts.crypto())
-            .storage(ReplicaUnderTest.storage(parts.directory()))
+            .storage(ReplicaUnderTest.storage(parts))
             .transport(local -> transport)
             .engine(engine -> engine.commitVotes(parts.settings().commitVotes()))
             // The blocks that are retained by default would not fit in the heap.
             .options(
                 defaults -> parts.directory().isPresent() ? defaults : ReplicaUnderTest.OPTIONS)
-            // Otherwise each start waits for the later replicas to offer a snapshot.
-            .options(options -> options.withStartMode(StartMode.FOUNDING))
             .start();
   }
 

@@ -22,8 +22,10 @@ record EmbeddedMember(Node node) implements Loaded {
   public static void main(String[] arguments) throws Exception {
     int index = Integer.parseInt(arguments[0]);
     Outbox outbox = new Outbox();
+    NodeHome home = NodeHome.of(Path.of(arguments[3]));
+    home.nextStart().markNewKey(Ed25519.insecureKeyPair(index).publicKey());
     Node.Builder builder =
-        Node.builder(NodeHome.of(Path.of(arguments[3])))
+        Node.builder(home)
             .genesis(Genesis.decode(Bytes.ofHex(arguments[2])))
             .key(Ed25519.insecureKeyPair(index))
             .transport(run -> CdnClient.connect(run, "tcp://127.0.0.1:" + arguments[1]))

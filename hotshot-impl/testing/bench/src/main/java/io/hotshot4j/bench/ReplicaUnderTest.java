@@ -15,6 +15,7 @@ import io.hotshot4j.bench.load.Outcomes;
 import io.hotshot4j.core.internal.BlockPacing;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.runtime.HotShot;
+import io.hotshot4j.runtime.NextStart;
 import io.hotshot4j.runtime.internal.DefaultHotShotNode;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.VoteBroadcastPolicy;
@@ -53,7 +54,7 @@ final class ReplicaUnderTest implements LocalCluster.Replica {
     outcomes = parts.outcomes();
     transport = parts.transport();
     application = new LoadApplication(parts.index(), parts.settings().payload(), outcomes::decided);
-    ConsensusStorage storage = storage(parts.directory());
+    ConsensusStorage storage = storage(parts);
     Genesis genesis = parts.genesis();
     ReplicaSettings settings = parts.settings();
     PublicKey key = Ed25519.insecureKeyPair(parts.index()).publicKey();
@@ -70,12 +71,10 @@ final class ReplicaUnderTest implements LocalCluster.Replica {
                     new BareCustody(genesis, key),
                     new VoteBroadcastPolicy(
                         VoteBroadcastPolicy.DEFAULT.broadcastLimit(), settings.commitVotes()),
-                    /* forcesRejoin= */ false,
                     EpochSettings.defaults(),
                     BlockPacing.NONE,
-                    /* recovery= */ Optional.empty(),
                     /* history= */ Optional.empty(),
-                    /* intactStorage= */ Optional.empty()),
+                    /* bootstrapObjection= */ Optional::empty),
                 new SystemScheduling(key.toPeerId().toString(), settings.spinWait(), 0))
             : HotShot.node(genesis)
                 .crypto(parts.crypto())
@@ -88,10 +87,14 @@ final class ReplicaUnderTest implements LocalCluster.Replica {
                 .start();
   }
 
-  static ConsensusStorage storage(Optional<Path> directory) throws IOException {
-    return directory.isPresent()
-        ? FileStorage.open(directory.get())
-        : MemoryStorage.create(RETAINED_BYTES);
+  /** Returns a founder's storage. Its key is marked, so that it waits for no later replica. */
+  static ConsensusStorage storage(ReplicaParts parts) throws IOException {
+    Optional<Path> directory = parts.directory();
+    MemoryStorage memory = MemoryStorage.create(RETAINED_BYTES);
+    NextStart.Opener opener =
+        () -> directory.isPresent() ? FileStorage.open(directory.get()) : memory;
+    NextStart.of(opener).markNewKey(parts.crypto().signer().publicKey());
+    return opener.open();
   }
 
   @Override

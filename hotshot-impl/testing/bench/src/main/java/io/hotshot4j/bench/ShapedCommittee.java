@@ -1,8 +1,6 @@
 package io.hotshot4j.bench;
 
 import io.hotshot4j.api.HotShotNode;
-import io.hotshot4j.api.NodeOptions;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
@@ -13,7 +11,9 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.bench.Settings.TransportKind;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.runtime.HotShot;
+import io.hotshot4j.runtime.NextStart;
 import io.hotshot4j.storage.MemoryStorage;
 import io.hotshot4j.transport.cdn.CdnServer;
 import io.hotshot4j.transport.cdn.CdnServerOptions;
@@ -68,14 +68,16 @@ final class ShapedCommittee implements AutoCloseable {
             .mapToObj(index -> Connection.open(TransportKind.cdn, index, PORT, genesis))
             .toList();
     for (Connection connection : connections) {
+      KeyPair key = Ed25519.insecureKeyPair(nodes.size());
+      MemoryStorage storage = MemoryStorage.create();
+      NextStart.of(() -> storage).markNewKey(key.publicKey());
       nodes.add(
           HotShot.node(connection.genesis().orTimeout(3, TimeUnit.MINUTES).join())
-              .crypto(Ed25519.suite(Ed25519.insecureKeyPair(nodes.size())))
+              .crypto(Ed25519.suite(key))
               .transport(new CountingTransport(connection.transport().apply(genesis), this::count))
               .application(new Accepting())
-              .storage(MemoryStorage.create())
+              .storage(storage)
               .blockSpacing(Duration.ofMillis(55))
-              .options(NodeOptions.defaults().withStartMode(StartMode.FOUNDING))
               .start());
     }
     periodStartNanos = System.nanoTime();

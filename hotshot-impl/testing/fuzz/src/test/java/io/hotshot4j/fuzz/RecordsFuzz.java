@@ -3,6 +3,7 @@ package io.hotshot4j.fuzz;
 import static io.hotshot4j.fuzz.Laws.canonical;
 import static io.hotshot4j.fuzz.Laws.stable;
 
+import io.hotshot4j.api.RecoveryPlan;
 import io.hotshot4j.api.app.DurableState;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
@@ -13,6 +14,7 @@ import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.record.ProofRecord;
 import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
+import io.hotshot4j.runtime.internal.record.StartInstructions;
 import io.hotshot4j.runtime.internal.record.StoredSafety;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -79,6 +81,13 @@ public final class RecordsFuzz {
     seeds.put(
         "safety-in-doubt",
         Samples.selected(0, new StoredSafety(Samples.hash(1), key, doubt).encoded()));
+    var plan = new RecoveryPlan(new BlockHeight(8), Samples.hash(4), List.of(key), true);
+    var instructions =
+        new StartInstructions(false, false, Optional.of(plan), Optional.of(database));
+    seeds.put(
+        "safety-instructions",
+        Samples.selected(
+            0, new StoredSafety(Samples.hash(1), key, doubt).with(instructions).encoded()));
     seeds.put("safety-record", Samples.selected(1, Samples.safetyRecord().encoded()));
     seeds.put(
         "block",

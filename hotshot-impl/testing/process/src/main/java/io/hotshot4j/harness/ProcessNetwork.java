@@ -1,5 +1,7 @@
 package io.hotshot4j.harness;
 
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.storage.GenesisFile;
 import io.hotshot4j.testkit.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -135,7 +137,12 @@ public final class ProcessNetwork implements AutoCloseable {
     String text =
         "{\"protocolVersion\": %s, %s\"members\": [%s]}".formatted(version, committee, entries);
     try {
-      cdnOptions.add("--genesis=" + Files.writeString(directory.resolve("genesis.json"), text));
+      Path file = Files.writeString(directory.resolve("genesis.json"), text);
+      cdnOptions.add("--genesis=" + file);
+      Genesis genesis = GenesisFile.read(file);
+      for (int node : members()) {
+        Founders.ofOldNetwork(state(node), genesis, genesis.committee().member(node - 1).key());
+      }
     } catch (IOException e) {
       throw new ScenarioException("cannot write a genesis in " + directory + ": " + e, e);
     }
@@ -187,6 +194,15 @@ public final class ProcessNetwork implements AutoCloseable {
     configure(node, List.of(more));
     sequencer(node).start();
     return api(node);
+  }
+
+  /** Runs a command such as {@code rejoin} on the data directory of a stopped node. */
+  public void prepare(int node, String command, String... more) {
+    ProcessBuilder builder =
+        new ProcessBuilder(bin.resolve("sequencer").toString(), command, state(node).toString());
+    builder.command().addAll(List.of(more));
+    builder.environment().put("HOTSHOT4J_JAVA_OPTS", Program.JAVA_OPTIONS);
+    Program.run(builder);
   }
 
   /** Returns the numbers of the members in the genesis. */

@@ -45,7 +45,7 @@ final class LateMembers {
       beyondHelp = stake(latest, live) - stake(latest, signers) < latest.committee().quorum();
       for (Host host : away) {
         if (!signers.contains(host)) {
-          world.universe().note("late members started with FOUNDING");
+          world.universe().note("late members marked as new");
           host.restartAsFounder();
         }
       }

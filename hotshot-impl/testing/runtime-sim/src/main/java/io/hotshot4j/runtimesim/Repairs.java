@@ -35,7 +35,8 @@ final class Repairs {
   private static final Pattern RETENTION =
       Pattern.compile("once with a retention below (\\d+) blocks");
   private static final Pattern STATEMENT =
-      Pattern.compile("confirmIntactStorage for one start, with height (\\d+) and commitment");
+      Pattern.compile(
+          "confirmIntactStorage before the next start, with height (\\d+) and commitment");
 
   private final World world;
   private final Universe universe;
@@ -193,7 +194,7 @@ final class Repairs {
       confirmIntact(host);
     }
     // Overlooking this advice must be safe too, because the directory is marked.
-    if (!isIntact && message.contains("REJOINING on any copy") && dice.chance(0.3)) {
+    if (!isIntact && message.contains("rejoin on any copy") && dice.chance(0.3)) {
       host.rejoinOnce();
     }
     if (host.reconnect()) {

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.NodeStatus;
+import io.hotshot4j.api.RecoveryPlan;
 import io.hotshot4j.api.SigningHold;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.runtime.internal.context.JointRecoveryConsent;
 import io.hotshot4j.runtimesim.disk.Platter;
 import io.hotshot4j.runtimesim.kit.Fault;
 import io.hotshot4j.sim.kit.Dice;
@@ -66,7 +66,7 @@ class BackupRecoveryTest {
     return status.rejoining().flatMap(it -> it.floor()).orElse(status.view()).value() > 1_000_000;
   }
 
-  private static void assertRecovers(LostDisks run, JointRecoveryConsent plan) {
+  private static void assertRecovers(LostDisks run, RecoveryPlan plan) {
     run.recover(plan, run.running().toArray());
     assertTrue(
         run.network.runUntil(
@@ -93,7 +93,7 @@ class BackupRecoveryTest {
     try (LostDisks run = four()) {
       loseAllBut(run, backUp(run, run.all));
       run.recover(run.plan(), run.all);
-      assertWaits(run, 0, "only NodeBuilder.recoverFromBackups continues the chain");
+      assertWaits(run, 0, "only NextStart.recoverFromBackups continues the chain");
       run.recover(run.planFromBackups(), 0, 1, 2);
       assertWaits(run, 0, "waiting for " + run.network.key(3));
       run.recover(run.planFromBackups(2, 3), 0, 1);
@@ -107,7 +107,7 @@ class BackupRecoveryTest {
       run.lose(2, 3);
       run.network.run(Duration.ofSeconds(20));
       run.recover(run.planFromBackups(), run.all);
-      assertWaits(run, 2, "use NodeBuilder.recoverJointly instead");
+      assertWaits(run, 2, "use NextStart.recoverJointly instead");
       run.recoverByTheGuide();
     }
   }
@@ -125,8 +125,8 @@ class BackupRecoveryTest {
       run.network.run(Duration.ofSeconds(1));
       run.network.kill(run.all);
       run.restore(backups);
-      JointRecoveryConsent old = run.plan();
-      run.recover(new JointRecoveryConsent(old.height(), old.leaf(), List.of(), true), run.all);
+      RecoveryPlan old = run.plan();
+      run.recover(new RecoveryPlan(old.height(), old.leaf(), List.of(), true), run.all);
       assertWaits(run, 1, "at the block " + run.plan().height());
 
       assertRecovers(run, run.planFromBackups());
@@ -270,10 +270,10 @@ class BackupRecoveryTest {
       run.network.machine(0).isForced = true;
       run.restart(0);
       run.network.machine(0).isForced = false;
-      JointRecoveryConsent plan = run.planFromBackups();
+      RecoveryPlan plan = run.planFromBackups();
       run.recover(plan, run.all);
       run.network.run(Duration.ofSeconds(10));
-      assertTrue(run.detail(0).contains("once with StartMode.REJOINING alone"), run::toString);
+      assertTrue(run.detail(0).contains("first stop it and use NextStart.rejoin"), run::toString);
 
       run.network.machine(0).recovery = Optional.empty();
       run.restore(backUp(run, 0));
@@ -290,7 +290,7 @@ class BackupRecoveryTest {
       var complete = backUp(run, 0);
       loseAllBut(run, backUp(run, 3));
       run.network.options = run.network.options.withRetrieval(true);
-      JointRecoveryConsent plan = run.planFromBackups();
+      RecoveryPlan plan = run.planFromBackups();
       run.recover(plan, run.all);
       assertWaits(run, 0, "looking for the payload of block");
 

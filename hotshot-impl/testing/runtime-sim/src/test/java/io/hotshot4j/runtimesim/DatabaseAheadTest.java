@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.NodeOptions;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.app.BlockDraft;
 import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.app.DecidedBlock;
@@ -30,6 +29,7 @@ import io.hotshot4j.runtime.internal.wire.EpochChangeMessageCodec;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
 import io.hotshot4j.runtimesim.disk.Platter;
+import io.hotshot4j.runtimesim.node.Preparation;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -181,14 +181,14 @@ class DatabaseAheadTest {
   }
 
   @ParameterizedTest
-  @EnumSource(StartMode.class)
-  void aMemberRejoinsBeforeItSignsInEveryStartMode(StartMode mode) {
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "FORCED_REJOIN")
+  void aMemberRejoinsBeforeItSignsAfterAnyPreparation(Preparation preparation) {
     network.options = network.options.withRetainedBlocks(10);
     begin(4);
     decide(60);
     assertFalse(network.node(0).decided(new BlockHeight(1)).isPresent(), "it is not pruned");
     DurableState state = stateOf(SELF);
-    network.options = network.options.withStartMode(mode);
+    network.preparation = preparation;
     network.kill(2);
     network.machine(SELF).onSigned =
         statement -> assertFalse(statement.type() == StatementType.VOTE, "it has voted");
@@ -198,7 +198,7 @@ class DatabaseAheadTest {
     network.run(Duration.ofSeconds(20));
     assertTrue(network.node(SELF).status().rejoining().isPresent());
     network.machine(SELF).onSigned = statement -> {};
-    network.options = network.options.withStartMode(StartMode.EXISTING);
+    network.preparation = Preparation.NONE;
     network.start(2);
     assertContinuesFrom(state, SELF);
     assertVotes(SELF, 1);
@@ -206,21 +206,21 @@ class DatabaseAheadTest {
 
   /** With one of four members down, the network needs a member that has never run. */
   @ParameterizedTest(name = "the database is opened with {0}")
-  @EnumSource(StartMode.class)
-  void aLateFirstStartCountsOnlyIfItIsDeclaredAfterTheDatabaseWasOpened(StartMode first) {
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "FORCED_REJOIN")
+  void aMarkCountsOnlyIfItIsMadeAfterTheDatabaseWasOpened(Preparation first) {
     begin(3);
     DurableState state = stateOf(0);
     network.kill(2);
-    network.options = network.options.withStartMode(first);
+    network.preparation = first;
     startOn(SELF, new Platter(), state);
     network.require("the start", () -> network.machine(SELF).node != null);
     network.run(Duration.ofSeconds(5));
     assertTrue(network.node(SELF).status().rejoining().isPresent());
 
     network.kill(SELF);
-    network.options = network.options.withStartMode(StartMode.FOUNDING);
+    network.preparation = Preparation.MARK;
     network.start(SELF);
-    if (first == StartMode.FOUNDING || first == StartMode.REJOINING) {
+    if (first == Preparation.REJOIN) {
       network.run(Duration.ofSeconds(20));
       assertTrue(network.node(SELF).status().rejoining().isPresent());
     } else {
@@ -238,7 +238,7 @@ class DatabaseAheadTest {
     startOn(SELF, old, state);
     network.require("the start", () -> network.machine(SELF).node != null);
     network.kill(SELF);
-    network.options = network.options.withStartMode(StartMode.FOUNDING);
+    network.preparation = Preparation.MARK;
     network.start(SELF);
     assertTrue(network.node(SELF).status().rejoining().isPresent());
     network.start(2);

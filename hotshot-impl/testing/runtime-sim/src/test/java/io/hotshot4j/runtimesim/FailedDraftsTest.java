@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.HotShotNode;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.BlockDraft;
 import io.hotshot4j.api.app.BuildContext;
@@ -97,13 +96,9 @@ class FailedDraftsTest {
             Application application = application(builders.apply(i));
             hosts
                 .get(i)
+                .markNewKey()
                 .start(boot ->
-                    boot.node()
-                        .key(key)
-                        .genesis(GENESIS)
-                        .application(run -> application)
-                        .options(it -> it.withStartMode(StartMode.FOUNDING))
-                        .start())
+                    boot.node().key(key).genesis(GENESIS).application(run -> application).start())
                 .ifPresent(node -> nodes.add(node.engine()));
           }
           time.sleep(ofSeconds(3));

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.NodeReadiness;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
@@ -12,6 +11,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
+import io.hotshot4j.runtimesim.node.Preparation;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -76,8 +76,8 @@ abstract class HistoryFixture {
   }
 
   void startEmpty(int node, long retention) {
-    network.options =
-        network.options.withStartMode(StartMode.EXISTING).withRetainedBlocks(retention);
+    network.preparation = Preparation.NONE;
+    network.options = network.options.withRetainedBlocks(retention);
     network.machine(node).wipe();
     network.machine(node).ledger = network.new SnapshotLedger();
     network.machine(node).start();

@@ -4,16 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.RecoveryPlan;
 import io.hotshot4j.api.SigningHold;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.runtime.internal.context.JointRecoveryConsent;
 import io.hotshot4j.runtimesim.disk.Platter;
 import io.hotshot4j.runtimesim.kit.Fault;
+import io.hotshot4j.runtimesim.node.Preparation;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.FreshSeeds;
 import java.time.Duration;
@@ -50,7 +50,7 @@ class JointRecoveryTest {
   @Test
   void anIdleNetworkRecoversOnceForEachPlan() {
     try (LostDisks run = halted(4, 2, 3)) {
-      JointRecoveryConsent plan = run.plan();
+      RecoveryPlan plan = run.plan();
       assertTrue(
           run.detail(2)
               .endsWith("recoverJointly at the block " + plan.height() + ":" + plan.leaf()),
@@ -66,8 +66,7 @@ class JointRecoveryTest {
       run.network.require("the rejoin", () -> run.network.node(0).readiness().isReady());
 
       run.lose(1, 2);
-      assertHalted(
-          run, 2, "restart all members for a joint recovery with NodeBuilder.recoverJointly");
+      assertHalted(run, 2, "prepare a joint recovery with NextStart.recoverJointly");
       run.recover(run.plan(), run.all);
       assertTrue(run.decides(0, 20), run::toString);
     }
@@ -76,11 +75,11 @@ class JointRecoveryTest {
   @Test
   void everyParticipantMustHaveTheSamePlan() {
     try (LostDisks run = halted(4, 2, 3)) {
-      JointRecoveryConsent plan = run.plan();
+      RecoveryPlan plan = run.plan();
       run.recover(plan, 0, 1, 2);
       assertHalted(run, 0, "waiting for " + run.network.key(3));
       assertEquals(0, run.network.node(3).status().framesRejected());
-      run.recover(new JointRecoveryConsent(plan.height(), Hash.ZERO, List.of()), run.all);
+      run.recover(new RecoveryPlan(plan.height(), Hash.ZERO, List.of(), false), run.all);
       assertHalted(run, 3, "the last decided block is " + plan.height() + ":" + plan.leaf());
       run.recover(run.plan(3), 0, 2);
       run.recover(run.plan(2), 1, 3);
@@ -235,9 +234,9 @@ class JointRecoveryTest {
     try (LostDisks run = new LostDisks(1, 4, 4, Availability.ALL, 1)) {
       run.network.start(run.all);
       run.network.run(Duration.ofSeconds(5));
-      run.network.options = run.network.options.withStartMode(StartMode.EXISTING);
+      run.network.preparation = Preparation.NONE;
       run.lose(2, 3);
-      assertHalted(run, 2, "NodeBuilder.recoverJointly at the block 0:");
+      assertHalted(run, 2, "NextStart.recoverJointly at the block 0:");
       run.recoverByTheGuide();
     }
   }
@@ -278,8 +277,7 @@ class JointRecoveryTest {
     SigningHold hold = holdWhile(isHeld);
     try (LostDisks run = halted(3, 2)) {
       assertTrue(
-          run.detail(2)
-              .contains("restart all members for a joint recovery with NodeBuilder.recoverJointly"),
+          run.detail(2).contains("prepare a joint recovery with NextStart.recoverJointly"),
           run::toString);
       run.running().forEach(node -> run.network.machine(node).hold = Optional.of(hold));
       run.recover(run.plan(), run.all);

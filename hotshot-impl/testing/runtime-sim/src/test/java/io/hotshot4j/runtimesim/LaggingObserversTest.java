@@ -3,12 +3,12 @@ package io.hotshot4j.runtimesim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtimesim.internal.link.Links;
+import io.hotshot4j.runtimesim.node.Preparation;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
@@ -43,7 +43,7 @@ class LaggingObserversTest {
     network.blockSpacing = Duration.ofMillis(55);
     network.start(0, 1, 2, 3);
     load(Duration.ofSeconds(30));
-    network.options = network.options.withStartMode(StartMode.EXISTING);
+    network.preparation = Preparation.NONE;
     IntStream.range(MEMBERS, MEMBERS + observers).forEach(i -> network.machine(i).start());
   }
 

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.BlockHeight;
@@ -16,6 +15,7 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
+import io.hotshot4j.runtimesim.node.Preparation;
 import io.hotshot4j.sim.kit.Dice;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -92,7 +92,7 @@ final class LongHistory implements AutoCloseable {
     }
     history.putAll(network.machine(0).ledger.payloads);
     network.run(Duration.ofMinutes(2)); // The first snapshots are no longer served after this.
-    network.options = network.options.withStartMode(StartMode.EXISTING);
+    network.preparation = Preparation.NONE;
     int perChange = dice.pick(List.of(1, 2, MEMBERS));
     double first = 0;
     for (int disk = 0; disk < disks; disk++) {

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.NodeStatus;
-import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.RecoveryPlan;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
@@ -16,9 +16,9 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.StatementType;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.runtime.internal.context.JointRecoveryConsent;
 import io.hotshot4j.runtime.internal.context.ViewsAbandonedByRecovery;
 import io.hotshot4j.runtimesim.disk.Platter;
+import io.hotshot4j.runtimesim.node.Preparation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -68,8 +68,8 @@ final class LostDisks implements AutoCloseable {
   }
 
   /** Returns a plan from backups. Only blocks that are above its block now may be replaced. */
-  JointRecoveryConsent planFromBackups(int... absent) {
-    JointRecoveryConsent plan = plan(absent);
+  RecoveryPlan planFromBackups(int... absent) {
+    RecoveryPlan plan = plan(absent);
     long height = plan.height().value();
     View view =
         ledgers.stream()
@@ -80,14 +80,14 @@ final class LostDisks implements AutoCloseable {
     View last = signed.stream().map(it -> it.statement.view()).reduce(view, View::max);
     restored.put(Bytes.wrap(plan.leaf().toByteArray()), new ViewsAbandonedByRecovery(view, last));
     ledgers.forEach(it -> it.blocks.tailMap(height, false).clear());
-    return new JointRecoveryConsent(plan.height(), plan.leaf(), plan.absent(), true);
+    return new RecoveryPlan(plan.height(), plan.leaf(), plan.absent(), true);
   }
 
   LostDisks begin() {
     Arrays.stream(all).forEach(this::addLedger);
-    network.options = network.options.withStartMode(StartMode.FOUNDING);
+    network.preparation = Preparation.MARK;
     network.start(all);
-    network.options = network.options.withStartMode(StartMode.EXISTING);
+    network.preparation = Preparation.NONE;
     network.decide(0);
     return this;
   }
@@ -109,9 +109,9 @@ final class LostDisks implements AutoCloseable {
       addLedger(node);
       disks[node]++;
     });
-    network.options = network.options.withStartMode(StartMode.REJOINING);
+    network.preparation = Preparation.REJOIN;
     copies.keySet().forEach(network::start);
-    network.options = network.options.withStartMode(StartMode.EXISTING);
+    network.preparation = Preparation.NONE;
   }
 
   private void addLedger(int node) {
@@ -122,7 +122,7 @@ final class LostDisks implements AutoCloseable {
   }
 
   /** Returns the plan for the highest block of the running members. */
-  JointRecoveryConsent plan(int... absent) {
+  RecoveryPlan plan(int... absent) {
     NodeStatus highest =
         running()
             .filter(node ->
@@ -136,13 +136,14 @@ final class LostDisks implements AutoCloseable {
             .mapToObj(node -> network.node(node).status())
             .max(Comparator.comparing(NodeStatus::decidedHeight))
             .orElseThrow();
-    return new JointRecoveryConsent(
+    return new RecoveryPlan(
         highest.decidedHeight(),
         highest.decidedLeaf(),
-        Arrays.stream(absent).mapToObj(network::key).toList());
+        Arrays.stream(absent).mapToObj(network::key).toList(),
+        false);
   }
 
-  void recover(JointRecoveryConsent plan, int... nodes) {
+  void recover(RecoveryPlan plan, int... nodes) {
     Arrays.stream(nodes).forEach(node -> network.machine(node).recovery = Optional.of(plan));
     restart(nodes);
   }

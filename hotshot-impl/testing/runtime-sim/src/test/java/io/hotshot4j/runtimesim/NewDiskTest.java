@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.NodeReadiness;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
@@ -17,6 +16,7 @@ import io.hotshot4j.core.message.VidShare;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessageCodec;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
+import io.hotshot4j.runtimesim.node.Preparation;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -187,7 +187,8 @@ class NewDiskTest {
         network.machine(i).ledger = network.new SnapshotLedger();
       }
       List<Long> history = begin(network, 4, 20, 100);
-      network.options = network.options.withStartMode(StartMode.EXISTING).withRetrieval(retrieval);
+      network.preparation = Preparation.NONE;
+      network.options = network.options.withRetrieval(retrieval);
       for (int i = 0; i < 4; i++) {
         int member = i;
         network.machine(member).wipe();
@@ -281,7 +282,7 @@ class NewDiskTest {
   }
 
   private static void replaceDisk(QuietNetwork network, int member) {
-    network.options = network.options.withStartMode(StartMode.EXISTING);
+    network.preparation = Preparation.NONE;
     network.machine(member).wipe();
     network.start(member);
   }

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.runtimesim.disk.Platter;
+import io.hotshot4j.runtimesim.node.Preparation;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -93,7 +93,7 @@ class NewerObserverTest {
   private static void forceFromOldCopies(QuietNetwork network, int members, int later) {
     int observer = members;
     int[] forced = IntStream.range(0, members).toArray();
-    network.options = network.options.withStartMode(StartMode.FOUNDING);
+    network.preparation = Preparation.MARK;
     network.start(IntStream.rangeClosed(0, observer).toArray());
     network.decide(0);
     network.run(Duration.ofSeconds(1));

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.NodeStatus;
-import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.RecoveryPlan;
 import io.hotshot4j.api.app.BlockDraft;
 import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.app.DecidedBlock;
@@ -24,8 +24,8 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.runtime.StoredRecords;
-import io.hotshot4j.runtime.internal.context.JointRecoveryConsent;
 import io.hotshot4j.runtimesim.disk.Platter;
+import io.hotshot4j.runtimesim.node.Preparation;
 import io.hotshot4j.support.internal.chain.NoSkipAheadStorage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -126,8 +126,8 @@ class RecordInDoubtTest {
     return ((Database) network.machine(node).ledger).height;
   }
 
-  private void setMode(StartMode mode) {
-    network.options = network.options.withStartMode(mode);
+  private void prepare(Preparation preparation) {
+    network.preparation = preparation;
   }
 
   private void begin(int... nodes) {
@@ -189,11 +189,11 @@ class RecordInDoubtTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"FOUNDING", "JOINING", "EXISTING"})
-  void aRefusalIsRememberedWithAnyDatabaseUntilARejoin(StartMode mode) {
+  @EnumSource(names = {"MARK", "NEW_KEY", "NONE"})
+  void aRefusalIsRememberedWithAnyDatabaseUntilARejoin(Preparation preparation) {
     long newer = haltWithSelfBehind();
     long own = height(SELF);
-    setMode(mode);
+    prepare(preparation);
     refuse(SELF, newer);
     assertSignsNothingOn(own);
     assertSignsNothingOn(0);
@@ -283,9 +283,9 @@ class RecordInDoubtTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"FOUNDING", "JOINING"})
-  void membersThatWereRefusedWithoutRecordsStartNoChainOnEmptyDatabases(StartMode mode) {
-    setMode(mode);
+  @EnumSource(names = {"MARK", "NEW_KEY"})
+  void membersThatWereRefusedWithoutRecordsStartNoChainOnEmptyDatabases(Preparation preparation) {
+    prepare(preparation);
     IntStream.range(0, 4).forEach(node -> refuse(node, 7));
     for (int restarts = 0; restarts < 2; restarts++) {
       IntStream.range(0, SELF).forEach(node -> start(node, 0));
@@ -297,10 +297,10 @@ class RecordInDoubtTest {
   void aLateFirstStartIsStillPossibleAfterARefusal() {
     begin(0, 1, 2);
     network.kill(2);
-    setMode(StartMode.EXISTING);
+    prepare(Preparation.NONE);
     refuse(SELF, height(0));
     assertSignsNothingOn(height(0));
-    setMode(StartMode.FOUNDING);
+    prepare(Preparation.MARK);
     start(SELF, height(SELF));
     decide();
   }
@@ -379,8 +379,6 @@ class RecordInDoubtTest {
     refuse(SELF, newer + 100);
     // A rollback to this marked storage, with the statement still set, looks the same.
     self().intactStorage = at(newer + 100);
-    assertRefused(SELF, newer, "names another database");
-    self().intactStorage = Optional.empty();
     assertSignsNothingOn(newer);
     self().intactStorage = at(newer + 100);
     start(SELF, height(SELF));
@@ -435,17 +433,17 @@ class RecordInDoubtTest {
   void theStatementNeedsARecord() {
     long newer = haltWithSelfBehind();
     self().intactStorage = at(newer);
-    setMode(StartMode.REJOINING);
-    assertRefused(SELF, newer, "StartMode.REJOINING discards it");
+    prepare(Preparation.REJOIN);
+    assertRefused(SELF, newer, "no safety record to keep");
     self().intactStorage = Optional.empty();
     assertSignsNothingOn(0);
 
     self().intactStorage = at(newer);
-    setMode(StartMode.FOUNDING);
-    assertRefused(SELF, 0, "the storage has none");
+    prepare(Preparation.MARK);
+    assertRefused(SELF, 0, "no safety record to keep");
     for (long height : new long[] {0, newer}) {
       self().wipe();
-      assertRefused(SELF, height, "the storage has none");
+      assertRefused(SELF, height, "no safety record to keep");
     }
   }
 
@@ -461,7 +459,7 @@ class RecordInDoubtTest {
     begin(0, 1, 2, SELF);
     long last = height(0);
     NodeStatus status = network.node(0).status();
-    var plan = new JointRecoveryConsent(status.decidedHeight(), status.decidedLeaf(), List.of());
+    var plan = new RecoveryPlan(status.decidedHeight(), status.decidedLeaf(), List.of(), false);
     network.kill(0, 1, 2, SELF);
     IntStream.range(1, 4).forEach(node -> refuse(node, last + 1));
     IntStream.range(0, 4).forEach(node -> network.machine(node).recovery = Optional.of(plan));

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeRemovedException;
 import io.hotshot4j.api.NotAdmittedException;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Payload;
@@ -19,6 +18,7 @@ import io.hotshot4j.runtime.internal.context.SubmitterPolicy;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
 import io.hotshot4j.runtimesim.net.SimTransport;
+import io.hotshot4j.runtimesim.node.Preparation;
 import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.PeerId;
@@ -143,7 +143,7 @@ class RemovedMembersTest {
     network.start(0, 1, 2, 3);
     network.decide(0);
     network.run(SubmitterPolicy.HANDOVER);
-    network.options = network.options.withStartMode(StartMode.REJOINING);
+    network.preparation = Preparation.REJOIN;
     for (int member = 0; member < 4; member++) {
       network.kill(member);
       network.start(member);

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.NodeOptions;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.types.Availability;
@@ -14,6 +13,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.runtimesim.node.Preparation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,7 +98,7 @@ class RequestedSnapshotTest {
     network.decide(0);
     network.machine(3).wipe();
     network.machine(3).ledger = new Ledger();
-    network.options = network.options.withStartMode(StartMode.EXISTING);
+    network.preparation = Preparation.NONE;
     network.start(3);
     network.decide(3);
     assertEquals(height, network.machine(3).ledger.blocks.firstKey());

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.NodeReadiness;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.storage.ConsensusStorage;
@@ -18,6 +17,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessageCodec;
 import io.hotshot4j.runtimesim.disk.Platter;
+import io.hotshot4j.runtimesim.node.Preparation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -85,7 +85,7 @@ class RetainedHistoryTest extends HistoryFixture {
     assertTrue(files.keySet().removeIf(name -> name.contains("snapshot-history")));
     network.machine(NEW).replaceDisk(Platter.of(files));
     network.machine(NEW).ledger = network.new SnapshotLedger();
-    network.options = network.options.withStartMode(StartMode.REJOINING);
+    network.preparation = Preparation.REJOIN;
     alter((from, range) -> Optional.of(range));
     network.start(NEW);
     underLoad(() -> readiness().isReady());
@@ -369,7 +369,8 @@ class RetainedHistoryTest extends HistoryFixture {
   void aStoredSnapshotThatTheApplicationRejectsAllowsNoPruning() {
     begin(LONG, LONG, LONG);
     var ledger = new Unrestorable();
-    network.options = network.options.withStartMode(StartMode.EXISTING).withRetainedBlocks(10);
+    network.preparation = Preparation.NONE;
+    network.options = network.options.withRetainedBlocks(10);
     network.machine(OBSERVER).ledger = ledger;
     network.machine(OBSERVER).start();
     network.require("the restore", () -> ledger.restored.getNumberOfDependents() > 0);

@@ -1,5 +1,8 @@
 package io.hotshot4j.runtimesim;
 
+import io.hotshot4j.runtimesim.disks.DiskLossRun;
+import java.util.function.LongFunction;
+import java.util.List;
 import io.hotshot4j.runtimesim.load.LoadRun;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -9,10 +12,18 @@ import java.util.stream.Stream;
 
 /**
  * Runs consecutive seeds, each once with changes of members, once with a slow or failing
- * application, and once with an operator who prunes. The script {@code soak} starts it.
+ * application, and once each with an operator who prunes and one who loses disks. The script {@code soak} starts it.
  */
 public final class Soak {
   private static final int PROGRESS_EVERY = 250;
+
+  private static final List<Kind> OTHER_RUNS =
+      List.of(
+          new Kind("a slow or failing application", LoadRun::violation),
+          new Kind("an operator who prunes", PruningRun::violation),
+          new Kind("an operator who loses disks", DiskLossRun::violation));
+
+  private record Kind(String name, LongFunction<Optional<String>> violation) {}
 
   private Soak() {}
 
@@ -36,19 +47,15 @@ public final class Soak {
               failed.set(true);
               System.out.println(run.summary());
             }
-            Optional<String> underLoad = LoadRun.violation(first + i);
-            tally.addLoadRun(underLoad.isPresent());
-            if (underLoad.isPresent()) {
-              failed.set(true);
-              System.out.println(underLoad.get());
-            }
-            Optional<String> ofPruning = PruningRun.violation(first + i);
-            tally.addPruningRun(ofPruning.isPresent());
-            if (ofPruning.isPresent()) {
-              failed.set(true);
-              System.out.println(ofPruning.get());
-            }
-            if ((i + 1) % PROGRESS_EVERY == 0 && i + 1 < seeds) {
+            for (Kind kind : OTHER_RUNS) {
+Optional<String> violation = kind.violation().apply(first + i);
+tally.addRun(kind.name(), violation.isPresent());
+if (violation.isPresent()) {
+failed.set(true);
+System.out.println(violation.get());
+}
+}
+if ((i + 1) % PROGRESS_EVERY == 0 && i + 1 < seeds) {
               System.out.println(tally.totals());
             }
           }

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.EpochStatus;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.runtimesim.node.Preparation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -56,9 +56,9 @@ class StaleNodesTest {
 
   /** Like a restore, this keeps the chain and drops the safety record. */
   private void startRestored(int node) {
-    network.options = network.options.withStartMode(StartMode.REJOINING);
+    network.preparation = Preparation.REJOIN;
     network.start(node);
-    network.options = network.options.withStartMode(StartMode.JOINING);
+    network.preparation = Preparation.NEW_KEY;
   }
 
   @Test

@@ -32,14 +32,9 @@ final class Tally {
     report.faults().forEach((kind, count) -> faults.merge(kind, count, Long::sum));
   }
 
-  synchronized void addLoadRun(boolean hasViolation) {
+  synchronized void addRun(String kind, boolean hasViolation) {
     add("violations", hasViolation ? 1 : 0);
-    add("runs with a slow or failing application", 1);
-  }
-
-  synchronized void addPruningRun(boolean hasViolation) {
-    add("violations", hasViolation ? 1 : 0);
-    add("runs with an operator who prunes", 1);
+    add("runs with " + kind, 1);
   }
 
   private void add(String what, long count) {

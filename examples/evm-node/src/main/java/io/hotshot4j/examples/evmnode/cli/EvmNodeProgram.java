@@ -42,7 +42,8 @@ import picocli.CommandLine.Mixin;
       "  evm-node deposit AMOUNT     move ether from L1 to the chain",
       "  evm-node withdraw AMOUNT    move it back",
       "  evm-node members propose | show | approve | submit | status",
-      "  evm-node inspect | check | backup | restore | recover | export | import"
+      "  evm-node mark-new-key | inspect | check | backup | restore | export | import",
+      "  evm-node recover | rejoin | recover-from"
     })
 public final class EvmNodeProgram extends NodeProgram {
   static final String NAME = "evm-node";

@@ -8,6 +8,7 @@ import io.hotshot4j.ethereum.internal.http.JsonRpc;
 import io.hotshot4j.examples.sequencer.demo.Demo;
 import io.hotshot4j.examples.sequencer.demo.DemoException;
 import io.hotshot4j.examples.sequencer.demo.NodeClient;
+import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.members.ChangeFile;
 import io.hotshot4j.node.members.Seat;
 import java.net.URI;
@@ -169,6 +170,9 @@ public final class Chain {
     KeyPair pair = Ed25519.generate();
     Demo.attempt(() -> {
       KeyFiles.write(key(number), pair, Optional.empty());
+      if (number <= founders) {
+        NodeHome.of(space.file("member-" + number)).nextStart().markNewKey(pair.publicKey());
+      }
       return Files.writeString(entry(number), ChangeFile.format(Seat.of(pair)));
     });
     int port = space.port(number, Workspace.Port.API);

@@ -123,7 +123,6 @@ class FailedRequestsTest {
     l1.call("evm_setAutomine", true);
     l1.mine(65);
     node.start(
-        "--first-start",
         "--l1-provider=" + l1.url(),
         "--l1-inbox=" + bridge,
         "--light-client=" + lightClient,

@@ -43,7 +43,7 @@ class UnderfundedBridgeTest {
       l1.finalizeAll();
       LocalChain.Node member = chain.node(0);
       allocate(chain.file("evm-genesis.json"), member);
-      member.start("--first-start", "--l1-inbox=" + bridge, "--l1-provider=" + provider.url());
+      member.start("--l1-inbox=" + bridge, "--l1-provider=" + provider.url());
       Supplier<String> status = () -> member.ask("/v0/status/l1").toString();
       Eventually.until("the refusal", () -> status.get().contains("lacks 0.5 ether"), status::get);
       member.get("/readyz");

@@ -18,7 +18,7 @@ class AnchoredRouteTest {
   void aNetworkWithoutBlocksKnowsItsAnchor(@TempDir Path directory) throws Exception {
     try (LocalChain chain = new LocalChain(directory, 1)) {
       Node node = chain.node(0);
-      node.start("--first-start=true");
+      node.start();
       node.get("/v0/evm/block/2");
       node.stop();
       long anchor = node.client.latest().number();

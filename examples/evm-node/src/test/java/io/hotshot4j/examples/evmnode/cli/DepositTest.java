@@ -23,10 +23,7 @@ class DepositTest {
 
   static String[] following(FakeL1 l1, String bridge) {
     return new String[] {
-      "--peer-observers=2",
-      "--first-start",
-      "--l1-inbox=" + bridge,
-      "--l1-provider=" + l1.provider().url()
+      "--peer-observers=2", "--l1-inbox=" + bridge, "--l1-provider=" + l1.provider().url()
     };
   }
 

@@ -37,7 +37,7 @@ class FeesAndForksTest {
   void aNewChainPaysAFeeAddress() throws Exception {
     try (LocalChain chain = new LocalChain(directory, 1)) {
       Node node = chain.node(0);
-      node.start("--first-start", "--fee-address=" + COLD);
+      node.start("--fee-address=" + COLD);
 
       assertEquals(COLD, node.get("/v0/evm/block/1").path("fee_recipient").asText());
     }

@@ -62,6 +62,7 @@ public final class LocalChain implements AutoCloseable {
       add();
     }
     founders = List.copyOf(nodes);
+    founders.forEach(node -> node.markNewKey(node.storage()));
     node(0).client.writeJwtFile(file("jwt.hex"));
     node(0).client.writeGenesisFile(file("evm-genesis.json"));
     List<String> command = new ArrayList<>(List.of("genesis"));
@@ -169,6 +170,10 @@ public final class LocalChain implements AutoCloseable {
 
     public Path storage() {
       return file("state-" + index);
+    }
+
+    public void markNewKey(Path storage) {
+      NodeHome.of(storage).nextStart().markNewKey(key.publicKey());
     }
 
     public Bytes address() {

@@ -51,9 +51,7 @@ class PrunedBridgeTest {
         "--l1-provider=" + l1.provider().url()
       };
       Node member = chain.node(0);
-      member.startRetaining(
-          RETAINED,
-          Stream.concat(Stream.of(options), Stream.of("--first-start")).toArray(String[]::new));
+      member.startRetaining(RETAINED, options);
       DepositTest.awaitGwei(chain, member, EXIT, 1);
       long first = transfer(chain, member, 1);
       assertProves(chain, member, first, 1);

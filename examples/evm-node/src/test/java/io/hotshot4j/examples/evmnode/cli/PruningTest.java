@@ -30,15 +30,12 @@ class PruningTest {
   private static final int RETAINED = 30;
   private static final String[] OPTIONS = {"--block-period=20ms", "--peer-observers=2"};
 
-  /** Spares a sole member its wait for peers that might know of a later epoch. */
-  private static final String[] FOUNDING = {OPTIONS[0], OPTIONS[1], "--first-start"};
-
   @Test
   void aNewNodeStartsFromASnapshotAndBecomesAMember(@TempDir Path directory) throws Exception {
     try (LocalChain chain = new LocalChain(directory, 1)) {
       Node first = chain.node(0);
       Node second = chain.add();
-      first.start(FOUNDING);
+      first.start(OPTIONS);
       second.startRetaining(RETAINED, OPTIONS);
       second.get("/readyz");
       chain.admit(second);
@@ -98,7 +95,7 @@ class PruningTest {
       Node member = chain.node(0);
       Node observer = chain.add();
       // A member that has offered a snapshot keeps the blocks above it for two minutes.
-      member.start(FOUNDING);
+      member.start(OPTIONS);
       observer.startRetaining(RETAINED, OPTIONS);
       assertFollows(chain, observer);
       observer.stop();
@@ -131,7 +128,7 @@ class PruningTest {
   void aNewNodeRejectsAForgedTreeAndGetsTheTrueOne(@TempDir Path directory) throws Exception {
     try (LocalChain chain = new LocalChain(directory, 1)) {
       Node member = chain.node(0);
-      member.start(FOUNDING);
+      member.start(OPTIONS);
       awaitInSteps(chain, member, () -> latestHeight(member) > 5);
       member.stop();
       try (FileStorage storage = FileStorage.open(member.storage().resolve("consensus"))) {

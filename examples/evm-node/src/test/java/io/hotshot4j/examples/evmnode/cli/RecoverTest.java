@@ -21,7 +21,7 @@ class RecoverTest {
       Node member = chain.node(0);
       Node observer = chain.add();
       String backup = chain.file("backup").toString();
-      member.start("--first-start");
+      member.start();
       member.get("/v0/evm/block/2");
       Command.run("backup", member.storage().toString(), backup).output();
       int saved = member.client.chain().size();
@@ -29,17 +29,18 @@ class RecoverTest {
       member.stop();
       Files.move(member.storage(), observer.storage());
       Command.run("restore", backup, member.storage().toString()).output();
-      member.start("--existing-network");
+      member.start();
       member.get("/v0/status/recovery");
 
       String advice = recover(member, member);
       assertTrue(advice.matches("(?s).*State elsewhere: an execution client.*Next:.*"), advice);
       member.stop();
       member.client.wipe();
-      String plan = advice.replaceFirst("(?s).*(--recover-from-backups) (\\S+).*", "$1=$2");
-      member.start("--existing-network", "--idle-period=10s", plan);
+      String start = advice.replaceFirst("(?s).* recover-from \\S+ (\\S+) --backups.*", "$1");
+      Command.run("recover-from", member.storage().toString(), start, "--backups").output();
+      member.start("--idle-period=10s");
       member.get("/readyz");
-      assertTrue(recover(member, member).contains("the recovery is over"));
+      assertTrue(recover(member, member).contains("this node is ready"));
 
       // A backup of the abandoned chain belongs to no key, so it stands in for an observer.
       String late = chain.file("late").toString();
@@ -47,7 +48,7 @@ class RecoverTest {
       Files.move(observer.storage(), chain.file("lost"));
       Command.run("restore", late, observer.storage().toString()).output();
       String route = "/v0/status/recovery";
-      String start = member.get(route).at("/plan/block").asText();
+
       chain.await("a new block", () -> !member.get(route).path("decided").asText().equals(start));
       advice = recover(observer, member);
       assertTrue(advice.contains("the members continue another chain"), advice);

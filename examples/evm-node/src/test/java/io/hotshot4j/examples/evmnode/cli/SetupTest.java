@@ -135,10 +135,9 @@ class SetupTest {
     assertEquals(first.client.genesisHash(), GenesisFile.parse(old.output()).initialState());
     assertTrue(old.err().contains("cannot continue it after block 0"), old.err());
 
+    first.markNewKey(chain.file("new"));
     first.start(
-        "--genesis=" + write(genesisAt("latest").output()),
-        "--storage=" + chain.file("new"),
-        "--first-start");
+        "--genesis=" + write(genesisAt("latest").output()), "--storage=" + chain.file("new"));
     first.get("/v0/evm/block/" + (anchor + 4));
     for (long number = anchor + 1; number <= anchor + 4; number++) {
       assertEquals(

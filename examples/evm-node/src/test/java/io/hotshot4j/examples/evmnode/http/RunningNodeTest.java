@@ -50,7 +50,6 @@ class RunningNodeTest {
   void followsItsClient() throws Exception {
     node.client.stop();
     node.start(
-        "--first-start",
         "--idle-period=1h",
         "--engine-url=" + node.client.engineUrl().resolve("/?key=" + URL_SECRET),
         "--eth-url=" + node.client.ethUrl().resolve("/?key=" + URL_SECRET));

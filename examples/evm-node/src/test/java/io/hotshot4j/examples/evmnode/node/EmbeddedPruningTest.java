@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
@@ -46,7 +45,7 @@ class EmbeddedPruningTest {
             .withInitialState(old.genesisHash());
     try (EngineClient first = connect(old);
         EngineClient second = connect(fresh);
-        Node member = start(home, genesis, first, StartMode.FOUNDING)) {
+        Node member = start(home, genesis, first)) {
       for (int nonce = 0; nonce < 30; nonce++) {
         Bytes transfer = Transactions.transfer(nonce);
         old.send(transfer);
@@ -57,7 +56,7 @@ class EmbeddedPruningTest {
       assertTrue(member.engine().decided(new BlockHeight(1)).isEmpty());
 
       NodeHome other = NodeHome.of(directory.resolve("observer"));
-      try (Node observer = start(other, genesis, second, StartMode.EXISTING)) {
+      try (Node observer = start(other, genesis, second)) {
         Eventually.until("it says why", () -> observer.readiness().toString().contains("no peers"));
         fresh.syncFrom(old);
         Eventually.until("it has synced", () -> fresh.safe().equals(old.safe()));
@@ -98,11 +97,11 @@ class EmbeddedPruningTest {
         .build();
   }
 
-  private Node start(NodeHome home, Genesis genesis, EngineClient client, StartMode mode) {
+  private Node start(NodeHome home, Genesis genesis, EngineClient client) {
     return Node.builder(home)
         .genesis(genesis)
         .transport(run -> network.endpoint(run.id()))
-        .options(it -> it.withSnapshotEvery(10).withRetainedBlocks(0).withStartMode(mode))
+        .options(it -> it.withSnapshotEvery(10).withRetainedBlocks(0))
         .application(run ->
             EngineApplication.builder(client, genesis, ForkSchedule.cancun().withPrague(0))
                 .snapshots(true)

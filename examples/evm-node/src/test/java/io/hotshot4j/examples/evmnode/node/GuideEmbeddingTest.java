@@ -16,6 +16,7 @@ import io.hotshot4j.engine.JwtSecret;
 import io.hotshot4j.engine.scripted.ScriptedClient;
 import io.hotshot4j.engine.scripted.Transactions;
 import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.Founders;
 import io.hotshot4j.node.Node;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.members.Change;
@@ -84,7 +85,7 @@ class GuideEmbeddingTest {
       for (int stake : List.of(2, 3)) {
         Members members = Members.create();
         try (Node node =
-            Node.builder(NodeHome.of(directory.resolve("home")))
+            Node.builder(NodeHome.of(Founders.home(directory.resolve("home"), key.publicKey())))
                 .key(key)
                 .genesis(Genesis.of(committee).withInitialState(client.genesisHash()))
                 .transport(run -> MemoryNetwork.create().endpoint(run.id()))

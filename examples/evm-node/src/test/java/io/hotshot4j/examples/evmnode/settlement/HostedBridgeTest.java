@@ -83,7 +83,6 @@ class HostedBridgeTest {
           PAYER,
           "--l1-inbox=" + bridge,
           "--light-client=" + printed("light client", deployed),
-          "--first-start",
           "--batch-interval=3s",
           "--block-period=1s",
           "--finalized=settled");

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.common.collect.ObjectArrays;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.examples.contracts.Tools;
+import io.hotshot4j.examples.evmnode.cli.Command;
 import io.hotshot4j.examples.evmnode.cli.LocalChain;
 import io.hotshot4j.examples.evmnode.cli.LocalChain.Node;
 import io.hotshot4j.harness.Anvil;
@@ -70,7 +70,7 @@ class SettlementAlertsTest {
         "--sequencer-mnemonic=" + Anvil.MNEMONIC,
         "--batch-interval=1s"
       };
-      node.start(ObjectArrays.concat("--first-start", options));
+      node.start(options);
 
       await(
           prometheus,
@@ -100,7 +100,9 @@ class SettlementAlertsTest {
 
       // A forced member is held while it cannot read the light client.
       node.stop();
-      node.start(ObjectArrays.concat("--force-rejoin", options));
+      Command.run("rejoin", "--force", node.storage().toString(), "--key=" + node.keyFile())
+          .output();
+      node.start(options);
       await(prometheus, node, "HotShotCannotSign");
       assertEquals(prometheus.names().get(GROUP), fired);
 

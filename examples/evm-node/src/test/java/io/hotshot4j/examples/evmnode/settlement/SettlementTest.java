@@ -123,7 +123,7 @@ class SettlementTest {
 
     void aLateWriterSettlesAPrunedChain() {
       String fast = "--block-period=20ms";
-      writer.startRetaining(30, fast, "--peer-observers=1", "--first-start");
+      writer.startRetaining(30, fast, "--peer-observers=1");
       chain.await(
           "it prunes", () -> writer.ask("/v0/evm/block/1").toString().contains("been pruned"));
       writer.stop();

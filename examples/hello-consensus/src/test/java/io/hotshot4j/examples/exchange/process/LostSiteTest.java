@@ -89,7 +89,7 @@ class LostSiteTest {
     follow(List.of(2), "which this node has not reached.*the recovery is held", recent);
     follow(MEMBERS, "until L1 passes its height", recent);
     MEMBERS.forEach(operators::awaitReady);
-    awaitAdvice(0, "the recovery is over");
+    awaitAdvice(0, "this node is ready");
 
     long restored = (balance(users.get(1)) - DEPOSIT + EARLY_WITHDRAWAL + 1) / 10;
     assertTrue(
@@ -106,7 +106,7 @@ class LostSiteTest {
 
   private String setUp() throws IOException, InterruptedException {
     String bridge = operators.createNetwork();
-    MEMBERS.forEach(node -> operators.start(node, 1, "--first-start"));
+    MEMBERS.forEach(operators::found);
     MEMBERS.forEach(operators::awaitReady);
     try (L1Wallet account = L1Wallet.connect(l1.url(), bridge, Anvil.MNEMONIC)) {
       Eventually.retryUntil("the bridge opens", account::isOpen);

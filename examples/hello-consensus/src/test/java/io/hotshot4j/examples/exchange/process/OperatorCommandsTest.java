@@ -130,7 +130,7 @@ class OperatorCommandsTest {
 
   private void setUp() throws IOException, InterruptedException {
     String bridge = operators.createNetwork();
-    IntStream.range(0, 4).forEach(node -> operators.start(node, 1, "--first-start"));
+    IntStream.range(0, 4).forEach(operators::found);
     Genesis genesis = GenesisFile.read(operators.file("genesis.json"));
     for (int i = 0; i < Operators.NODES; i++) {
       wallets.add(

@@ -90,6 +90,12 @@ final class Operators implements AutoCloseable {
     }
   }
 
+  /** Starts a founder for the first time. */
+  void found(int node) {
+    command("mark-new-key", home(node));
+    start(node, 1);
+  }
+
   void start(int node, int version, String... options) {
     List<String> command = program(version);
     command.addAll(List.of("run", "--home=" + home(node)));

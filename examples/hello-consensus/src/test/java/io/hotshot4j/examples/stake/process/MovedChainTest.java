@@ -39,6 +39,7 @@ class MovedChainTest {
   @TempDir private Path directory;
   private final int port = ProcessNetwork.freePort();
   private final List<String> keys = new ArrayList<>();
+  private int starts;
   private final List<Program> programs = new ArrayList<>();
 
   @AfterEach
@@ -63,8 +64,8 @@ class MovedChainTest {
     ProcessNetwork.wipe(directory.resolve("home3"));
     long kept = select(3, LAST_BLOCK);
     long copied = copyDatabase(NEWCOMER);
-    Program returned = start(3, "EXISTING");
-    Program newcomer = start(NEWCOMER, "EXISTING");
+    Program returned = start(3);
+    Program newcomer = start(NEWCOMER);
     assertContinues(returned, kept);
     assertContinues(newcomer, copied);
     awaitVote(returned, 3);
@@ -93,14 +94,17 @@ class MovedChainTest {
     // This copy has stopped one block early.
     text(OTHER_BLOCK, "DELETE FROM blocks WHERE number = 1000");
     text(OTHER_BLOCK, "UPDATE accounts SET balance = 999");
-    return Stream.of(0, 1, 2, 3).map(node -> start(node, "FOUNDING")).toList();
+    for (int node = 0; node < 4; node++) {
+      launch("mark", VALIDATOR, "mark home%d key%1$d".formatted(node)).awaitSuccess();
+    }
+    return Stream.of(0, 1, 2, 3).map(this::start).toList();
   }
 
   private void refusesOtherStates() {
     long copied = copyDatabase(TAMPERED);
     text(TAMPERED, "UPDATE accounts SET balance = 5000 WHERE key = '" + keys.get(1) + "'");
-    Program tampered = start(TAMPERED, "EXISTING");
-    Program otherBlock = start(OTHER_BLOCK, "EXISTING");
+    Program tampered = start(TAMPERED);
+    Program otherBlock = start(OTHER_BLOCK);
     assertRefused(tampered, "database does not belong to this chain");
     assertEquals(copied, select(TAMPERED, LAST_BLOCK));
 
@@ -173,10 +177,10 @@ class MovedChainTest {
         .toList();
   }
 
-  private Program start(int node, String mode) {
+  private Program start(int node) {
     String arguments =
-        "run home%d key%d genesis.json %s tcp://127.0.0.1:%d".formatted(node, node, mode, port);
-    return launch("node" + node + "-" + mode, PruningValidator.class.getName(), arguments);
+        "run home%d key%d genesis.json tcp://127.0.0.1:%d".formatted(node, node, port);
+    return launch("node" + node + "-" + starts++, PruningValidator.class.getName(), arguments);
   }
 
   /** Starts a program in the test's directory. Member 0 reads from the named pipe "input". */

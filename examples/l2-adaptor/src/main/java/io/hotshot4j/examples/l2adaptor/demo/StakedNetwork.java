@@ -121,7 +121,6 @@ final class StakedNetwork {
                 .collect(Collectors.joining(",", "--peers=", "")),
             "--genesis=" + directory.resolve("genesis.json"),
             "--storage=" + directory.resolve(name(member)),
-            "--first-start=" + (member < FOUNDERS),
             "--retain=" + RETAINED,
             "--min-propose-time=0s",
             "--max-propose-time=2s",

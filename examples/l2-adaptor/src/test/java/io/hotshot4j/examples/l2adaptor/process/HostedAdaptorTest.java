@@ -49,7 +49,7 @@ class HostedAdaptorTest {
       l1.anvil().fund(StakeTable.accountOf(USER));
       Genesis genesis = Settlement.genesis(List.of(Seat.of(node.key)));
       Path file = Files.writeString(directory.resolve("genesis.json"), GenesisFile.format(genesis));
-      node.start(file, List.of(node), List.of("--first-start"));
+      node.found(file, List.of(node));
       l1.await("the sequencer is ready", node.api::isReady);
       String provider = "--l1-provider=" + l1.url();
       String network = " %s --sequencer-url=%s".formatted(provider, node.api.url());

@@ -1,7 +1,6 @@
 package io.hotshot4j.examples.l2adaptor.process;
 
 import io.hotshot4j.api.Ratio;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Genesis;
@@ -15,6 +14,7 @@ import io.hotshot4j.examples.sequencer.node.NetworkSettings;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
 import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.program.internal.http.Access;
 import io.hotshot4j.program.internal.http.PageOrigins;
 import io.hotshot4j.program.internal.http.TrustedProxies;
@@ -91,7 +91,7 @@ final class HotshotNetwork implements AutoCloseable {
 
   /** Starts the node with the next index. After the members, it is an observer. */
   Sequencer add() {
-    Sequencer node = Sequencer.start(settings(nodes.size(), Optional.empty(), false));
+    Sequencer node = Sequencer.start(settings(nodes.size(), Optional.empty()));
     nodes.add(node);
     return node;
   }
@@ -99,14 +99,16 @@ final class HotshotNetwork implements AutoCloseable {
   /** Restarts a node, on another port, with a follower of L1. */
   void follow(int index, Ethereum.Builder follower) {
     nodes.get(index).close();
-    nodes.set(index, Sequencer.start(settings(index, Optional.of(follower), false)));
+    nodes.set(index, Sequencer.start(settings(index, Optional.of(follower))));
     Eventually.retryUntil("it is ready", () -> nodes.get(index).gateway().readiness().ready());
   }
 
   /** Restarts a node with a forced rejoin, and does not wait for it. */
   void force(int index, Optional<Ethereum.Builder> l1) {
     nodes.get(index).close();
-    nodes.set(index, Sequencer.start(settings(index, l1, true)));
+    NodeHome home = NodeHome.of(directory.resolve("node-" + index));
+    home.nextStart().forceRejoin(home.genesis().orElseThrow(), home.publicKey());
+    nodes.set(index, Sequencer.start(settings(index, l1)));
   }
 
   Sequencer node(int index) {
@@ -125,8 +127,7 @@ final class HotshotNetwork implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + nodes.get(index).port());
   }
 
-  private SequencerSettings settings(
-      int index, Optional<Ethereum.Builder> follower, boolean isForced) {
+  private SequencerSettings settings(int index, Optional<Ethereum.Builder> follower) {
     return new SequencerSettings(
         OptionalLong.of(0),
         Optional.of("127.0.0.1"),
@@ -143,8 +144,6 @@ final class HotshotNetwork implements AutoCloseable {
         Optional.empty(),
         Optional.of(directory.resolve("node-" + index)),
         Optional.empty(),
-        isForced ? StartMode.REJOINING : StartMode.JOINING,
-        isForced,
         true,
         Duration.ZERO,
         NodeBuilder.DEFAULT_VOTE_BROADCAST_LIMIT,
@@ -156,10 +155,7 @@ final class HotshotNetwork implements AutoCloseable {
             /* commitVotes= */ true,
             NodeBuilder.DEFAULT_CHANGE_PATIENCE,
             Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            List.of(),
-            false),
+            Optional.empty()),
         follower);
   }
 

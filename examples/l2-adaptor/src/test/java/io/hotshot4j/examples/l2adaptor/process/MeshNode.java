@@ -8,6 +8,7 @@ import io.hotshot4j.examples.sequencer.cli.NodeProgram;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.harness.NodeApi;
 import io.hotshot4j.harness.Program;
+import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.testkit.FreePorts;
 import java.io.IOException;
 import java.net.URI;
@@ -66,6 +67,12 @@ final class MeshNode implements AutoCloseable {
     this.isProcess = isProcess;
     keyFile = home.resolve("key.pem");
     KeyFiles.write(keyFile, key, Optional.empty());
+  }
+
+  /** Starts a founder for the first time. */
+  void found(Path genesis, List<MeshNode> peers) throws Exception {
+    NodeHome.of(home.resolve("state")).nextStart().markNewKey(key.publicKey());
+    start(genesis, peers, List.of());
   }
 
   /** Stops the node if it runs, and starts it. */

@@ -51,7 +51,7 @@ class OutageAtStartTest {
         IOException refusal = assertThrows(IOException.class, () -> wallet.call("eth_chainId"));
         assertTrue(refusal.toString().contains("waiting for HotShot"), refusal::toString);
 
-        node.start(file, List.of(node), List.of("--first-start"));
+        node.found(file, List.of(node));
         adaptor.await("it is ready", () -> readiness(url).startsWith("200 "));
         assertEquals(Wallet.CHAIN, wallet.call("eth_chainId").counter());
         assertEquals(1, misled.awaitEnd());

@@ -156,7 +156,7 @@ class ReplacedFoundersTest {
     genesis = directory.resolve("genesis.json");
     Files.writeString(genesis, GenesisFile.format(network));
     for (MeshNode node : founders) {
-      node.start(genesis, founders, List.of("--first-start"));
+      node.found(genesis, founders);
     }
     founders.forEach(node -> Eventually.until("a founder is ready", node.api::isReady));
     String urls =

@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.sequencer.cli;
 
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
@@ -69,15 +68,13 @@ public abstract class NodeProgram extends Program {
             arguments.keyPasswordFile, SequencerArguments.PASSWORD_VARIABLE, environment()),
         arguments.storageDirectory(),
         Optional.ofNullable(arguments.genesis),
-        arguments.start.mode(arguments.existingNetwork ? StartMode.EXISTING : StartMode.JOINING),
-        arguments.start.forcesRejoin(),
         arguments.retrieval,
         arguments.spinWait,
         arguments.voteBroadcastLimit,
         arguments.retention,
         api.version(),
         Optional.ofNullable(arguments.queryDb).map(this::queryServer),
-        arguments.epochs.get(arguments.start),
+        arguments.epochs.get(),
         l1());
   }
 

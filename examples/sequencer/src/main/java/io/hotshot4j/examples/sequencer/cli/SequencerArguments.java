@@ -8,8 +8,8 @@ import io.hotshot4j.program.internal.cli.Storage;
 import io.hotshot4j.program.internal.options.ApiArguments;
 import io.hotshot4j.program.internal.options.EpochArguments;
 import io.hotshot4j.program.internal.options.NodeConverters;
+import io.hotshot4j.program.internal.options.RemovedStartOptions;
 import io.hotshot4j.program.internal.options.Retain;
-import io.hotshot4j.program.internal.options.StartArguments;
 import io.hotshot4j.program.internal.options.WarmUpArgument;
 import io.hotshot4j.query.Retention;
 import java.nio.file.Path;
@@ -113,19 +113,7 @@ final class SequencerArguments {
               + " it has a CDN server.")
   @Nullable Path genesis;
 
-  @Option(
-      names = "--existing-network",
-      arity = "0..1",
-      fallbackValue = "true",
-      paramLabel = "BOOLEAN",
-      converter = Converters.YesNo.class,
-      description =
-          "Never bootstrap a new network: on an empty data directory, wait for the peers however"
-              + " long they are unreachable. Leave it in every member's configuration, so that a"
-              + " lost disk cannot start a second chain.")
-  boolean existingNetwork;
-
-  @Mixin StartArguments start = new StartArguments();
+  @Mixin RemovedStartOptions removed = new RemovedStartOptions();
 
   @Option(
       names = "--retrieval",

@@ -1,7 +1,6 @@
 package io.hotshot4j.examples.sequencer.cli;
 
 import com.google.common.base.Throwables;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
@@ -48,11 +47,14 @@ import picocli.CommandLine.ParameterException;
       "To define a new network: sequencer genesis ENTRY.json...",
       "",
       "Commands for a data directory, each with its own --help:",
+      "  sequencer mark-new-key DIR   declare a founder's key as new, before its first start",
       "  sequencer inspect DIR        summarize its contents",
       "  sequencer check DIR          verify its chain",
       "  sequencer backup DIR FILE    back it up, even while the sequencer runs",
       "  sequencer restore FILE DIR   create it from a backup",
       "  sequencer recover DIR URL... print the next step of its recovery",
+      "  sequencer rejoin DIR         discard the safety record of a copy",
+      "  sequencer recover-from DIR   take part in a joint recovery",
       "  sequencer export DIR FILE    export its chain for another node",
       "  sequencer import FILE DIR    create it from an exported chain",
       "  sequencer resubmit DIR       submit its pending transactions to another node",
@@ -150,14 +152,11 @@ public final class SequencerProgram extends NodeProgram {
    * does, because it would get whichever is free.
    */
   private Path networkDirectory(SequencerSettings settings) {
-    if (settings.network().cdn().isEmpty()
-        || settings.key().isPresent()
-        || settings.startMode() != StartMode.JOINING) {
+    if (settings.network().cdn().isEmpty() || settings.key().isPresent()) {
       throw new ParameterException(
           program(),
           "missing --port (or ESPRESSO_SEQUENCER_API_PORT) or --storage: a node needs a fixed data"
-              + " directory if it has --key, --existing-network, --first-start, --rejoin or"
-              + " --force-rejoin, or no --cdn-url");
+              + " directory if it has --key or no --cdn-url");
     }
     return NodeSlot.network(settings.network().cdn().get());
   }

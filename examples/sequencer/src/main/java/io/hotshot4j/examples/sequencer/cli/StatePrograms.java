@@ -11,6 +11,7 @@ import io.hotshot4j.program.internal.commands.MembersProgram;
 import io.hotshot4j.program.internal.commands.RestoreProgram;
 import io.hotshot4j.program.internal.commands.StateProgram;
 import io.hotshot4j.program.internal.recovery.ExternalState;
+import io.hotshot4j.program.internal.recovery.PrepareProgram;
 import io.hotshot4j.program.internal.recovery.RecoverProgram;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -68,15 +69,16 @@ final class StatePrograms {
           case "restore" -> Optional.of(new RestoreProgram(SequencerChain::tools));
           case "recover" ->
               Optional.of(
-                  new RecoverProgram(
-                      SequencerChain::tools, "--existing-network --storage", externalState(names)));
+                  new RecoverProgram(SequencerChain::tools, "--storage", externalState(names)));
           case "resubmit" -> Optional.of(new ResubmitProgram());
           case "export" -> Optional.of(new ExportProgram(SequencerChain::tools, out));
           case "import" -> Optional.of(new ImportProgram(SequencerChain::tools, in));
           default -> Optional.empty();
         };
     Map<String, String> variables = name.equals("recover") ? MemberKey.variables(names) : Map.of();
-    return program.map(found -> Programs.commandLine(found, names, variables, environment));
+    return program
+        .map(found -> Programs.commandLine(found, names, variables, environment))
+        .or(() -> PrepareProgram.commandLine(name, names, environment));
   }
 
   /**

@@ -111,7 +111,7 @@ public interface NodeGateway extends MemberGateway {
 
   /**
    * Returns whether this node may sign finalized states for L1 contracts. False while signing is
-   * suspended after {@code --force-rejoin}, or the node cannot tell yet.
+   * suspended after a forced rejoin, or the node cannot tell yet.
    */
   default boolean maySignStates() {
     return true;

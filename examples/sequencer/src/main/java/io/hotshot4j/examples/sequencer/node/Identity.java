@@ -2,7 +2,6 @@ package io.hotshot4j.examples.sequencer.node;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
@@ -16,6 +15,7 @@ import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.program.internal.members.GenesisFile;
 import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.storage.StorageView;
+import io.hotshot4j.support.internal.file.FileTrees;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import io.hotshot4j.transport.cdn.CdnClientOptions;
 import java.io.IOException;
@@ -29,9 +29,9 @@ import org.slf4j.LoggerFactory;
  * A node's key and the network that it belongs to.
  *
  * @param genesis the network, if known before the start
- * @param isNewKey whether this process has generated the key
+ * @param isGenerated whether this process has generated the key in the data directory
  */
-record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
+record Identity(KeyPair key, Optional<Genesis> genesis, boolean isGenerated) {
   private static final Logger LOG = LoggerFactory.getLogger(Identity.class);
 
   /** The names, in the data directory, of the query database and the {@link AcceptedLog} file. */
@@ -44,8 +44,11 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
    * configured. {@code executes} is whether the node has an {@link Execution}.
    */
   static Identity of(SequencerSettings settings, Optional<NodeHome> state, boolean executes) {
-    Optional<Genesis> stored = state.flatMap(NodeHome::genesis);
     Optional<Genesis> given = settings.genesis().map(GenesisFile::read);
+    // A refused or interrupted first start may have left a genesis that has been corrected since.
+    boolean isUnstarted = state.filter(NodeHome::isUnstarted).isPresent();
+    Optional<Genesis> stored =
+        state.filter(_ -> !isUnstarted || given.isEmpty()).flatMap(NodeHome::genesis);
     stored.ifPresent(
         it -> ExecutedChain.require(executes, it, "the data directory " + state.get().path()));
     given.ifPresent(
@@ -92,10 +95,35 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
                   stored.isPresent() ? "the data directory " + state.get().path() : "the genesis",
                   genesis.get().chainId()));
     }
-    boolean isNewKey =
-        settings.key().isEmpty() && state.map(it -> Files.notExists(it.keyFile())).orElse(true);
+    boolean isGenerated =
+        settings.key().isEmpty() && state.filter(it -> Files.notExists(it.keyFile())).isPresent();
     KeyPair key = key(settings, state, genesis.isPresent());
-    return new Identity(key, genesis, isNewKey);
+    state.filter(_ -> isUnstarted).ifPresent(Identity::clearQueryDatabase);
+    return new Identity(key, genesis, isGenerated);
+  }
+
+  /** Deletes a query database that has no block yet, but may be bound to an earlier genesis. */
+  private static void clearQueryDatabase(NodeHome state) {
+    Path directory = state.path().resolve(QUERY);
+    if (Files.isDirectory(directory)) {
+      try (var files = Files.newDirectoryStream(directory, it -> !it.endsWith("lost+found"))) {
+        for (Path file : files) {
+          FileTrees.delete(file);
+        }
+      } catch (IOException e) {
+        throw new SequencerException("cannot clear " + directory + ": " + e.getMessage(), e);
+      }
+    }
+  }
+
+  /**
+   * Returns whether this process has generated the key of a network's only member. That network
+   * cannot have run, so the node need not ask its peers.
+   */
+  boolean isSoleFounderOf(Genesis network) {
+    return isGenerated
+        && network.committee().size() == 1
+        && network.committee().indexOf(key.publicKey()).isPresent();
   }
 
   /**
@@ -110,7 +138,9 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
         return;
       }
       other =
-          signed(state).map(StoredRecords.Signed::genesis).filter(it -> !it.equals(stored.hash()));
+          signed(state)
+              .flatMap(StoredRecords.Signed::genesis)
+              .filter(it -> !it.equals(stored.hash()));
     } catch (IOException | SequencerException e) {
       return; // Damage to the storage is for the engine to repair or report.
     }
@@ -120,16 +150,6 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
                   + " node of this network")
               .formatted(state.genesisFile(), stored.hash(), other.get()));
     }
-  }
-
-  /**
-   * Returns the start mode to use. A sole member with a newly generated key bootstraps at once,
-   * because that key cannot have signed anything.
-   */
-  StartMode startMode(StartMode configured, Genesis network) {
-    boolean isAlone =
-        network.committee().size() == 1 && network.committee().indexOf(key.publicKey()).isPresent();
-    return configured == StartMode.JOINING && isNewKey && isAlone ? StartMode.FOUNDING : configured;
   }
 
   /**
@@ -165,20 +185,18 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
       }
       Path file = state.get().keyFile();
       if (Files.notExists(file)) {
-        requireNewNode(settings, state.get());
-        KeyFiles.write(file, Ed25519.generate(), settings.keyPassword());
+        requireNewNode(state.get());
+        settings.keyPassword().map(state.get()::withPassword).orElse(state.get()).generateKey();
         LOG.info("generated a key in {}", file);
         // A directory with an imported chain is evidently the intended one, so it needs no advice
         // to check --storage.
-        if ((knowsMembers || settings.startMode() == StartMode.EXISTING) && !state.get().hasRun()) {
+        if (knowsMembers && !state.get().hasRun()) {
           LOG.warn(
               "the new key in {} is not in the genesis, so this node is an observer; if it"
                   + " should be a member, stop it and delete this new key first, then"
                   + " check --key and --storage, and that the disk is mounted. A new observer or"
                   + " a future member needs no action",
               file);
-        } else if (settings.startMode() == StartMode.EXISTING) {
-          LOG.warn("the key in {} is new; if this node is a member, restore its key", file);
         }
       }
       return KeyFiles.read(file, settings.keyPassword());
@@ -198,7 +216,7 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
    * Throws if the key file is missing although the node had a key, because a newly generated one
    * would make it a non-voting observer. A directory with only an imported chain counts as new.
    */
-  private static void requireNewNode(SequencerSettings settings, NodeHome state) {
+  private static void requireNewNode(NodeHome state) {
     Optional<StoredRecords.Signed> signed = signed(state);
     Optional<PublicKey> owner = signed.flatMap(StoredRecords.Signed::key);
     String why;
@@ -207,8 +225,6 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
     } else if (Files.exists(state.path().resolve(ACCEPTED))
         || !NodeHome.of(state.path().resolve(QUERY)).isUnused()) {
       why = "a node has already run in the directory";
-    } else if (settings.startMode() == StartMode.REJOINING) {
-      why = "--rejoin is for a member";
     } else {
       return;
     }

@@ -63,7 +63,7 @@ public final class Sequencer implements AutoCloseable {
               .map(any -> ExternalState.EXECUTION_CLIENT)
               .or(() -> settings.queryServer().map(any -> ExternalState.QUERY_DATABASE))
               .orElse(ExternalState.NONE);
-      gateway.reportsWith(new Reporter(identity.key().publicKey(), settings.epochs(), external));
+      gateway.reportsWith(new Reporter(identity.key().publicKey(), external));
       gateway.readsL1With(settings.l1().map(Ethereum.Builder::build), execution);
       Optional<LogPayloads> payloads =
           state

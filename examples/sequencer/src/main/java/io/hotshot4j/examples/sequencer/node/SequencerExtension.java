@@ -7,6 +7,7 @@ import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.storage.ForwardingStorage;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
@@ -100,15 +101,13 @@ final class SequencerExtension implements NodeExtension {
         Settlement.builder().members(members).root(this::rootBelow).paths(this::path).build();
     settings.epochs().uncertifiedEnd().ifPresent(settlement::allowUncertifiedEnd);
     boolean hasRelay = settings.network().cdn().isPresent() || nats.isPresent();
-    this.gate =
-        new SubmitGate(
-            identity, state, settings.startMode(), hasRelay, gateway.activity()::isPresent);
+    this.gate = new SubmitGate(identity, state, hasRelay, gateway.activity()::isPresent);
   }
 
   /** Returns a node builder configured with the sequencer's settings and this extension. */
   Node.Builder builder() {
     Node.Builder node =
-        state.map(Node::builder).orElseGet(() -> Node.builder().storage(MemoryStorage::create));
+        state.map(Node::builder).orElseGet(() -> Node.builder().storage(this::memoryStorage));
     identity.genesis().ifPresent(node::genesis);
     gateway.submissions().guardWith(gate);
     gateway.changesWith(members);
@@ -121,7 +120,7 @@ final class SequencerExtension implements NodeExtension {
         .options(this::configured)
         .engine(settings.epochs()::applyTo)
         .engine(it -> it.stayWhile(gateway::undecidedTransactions))
-        .engine(it -> it.spinWait(settings.spinWait()).forceRejoin(settings.forceRejoin()))
+        .engine(it -> it.spinWait(settings.spinWait()))
         .engine(it -> it.voteBroadcastLimit(settings.voteBroadcastLimit()))
         .engine(it -> it.deny(settings.network().denied()))
         .engine(it -> it.trailingBlock(execution.isEmpty()))
@@ -132,6 +131,16 @@ final class SequencerExtension implements NodeExtension {
         .with(members);
   }
 
+  /** Returns a storage in memory. A key from a file may have signed in an earlier process. */
+  private ConsensusStorage memoryStorage() {
+    return new ForwardingStorage(MemoryStorage.create()) {
+      @Override
+      public boolean hasNewKey() {
+        return settings.key().isEmpty();
+      }
+    };
+  }
+
   private NodeOptions configured(NodeOptions defaults) {
     // With a CDN server, pass the default timing, so that the server's timing applies.
     NetworkSettings network = settings.network();
@@ -139,7 +148,6 @@ final class SequencerExtension implements NodeExtension {
         defaults
             .withTiming(network.cdn().isPresent() ? defaults.timing() : network.timing())
             .withPool(Sequencer.POOL)
-            .withStartMode(settings.startMode())
             .withRetrieval(settings.retrieval());
     // The engine itself retains no blocks; the log keeps them as long as the database does.
     long every = Math.min(SNAPSHOT_EVERY, settings.retention().blocks());
@@ -162,6 +170,9 @@ final class SequencerExtension implements NodeExtension {
     run.useGenesis(genesis);
     ExecutedChain.require(
         execution.isPresent(), genesis, "the genesis from " + settings.network().describe());
+    state
+        .filter(home -> !hasRun && identity.isSoleFounderOf(genesis))
+        .ifPresent(home -> home.nextStart().markNewKey(identity.key().publicKey()));
     // Store the genesis before the query database is bound to it.
     state.filter(home -> !hasRun).ifPresent(home -> home.store(genesis));
     if (!settings.retention().isAll()
@@ -247,13 +258,6 @@ final class SequencerExtension implements NodeExtension {
       return new PruningExecution(able, decideLog(), check, trees, settlement);
     }
     return new ExecutingApplication(application, new SequencerApplication(decideLog()));
-  }
-
-  @Override
-  public NodeOptions options(NodeRun run, NodeOptions given) {
-    return hasStarted
-        ? given
-        : given.withStartMode(identity.startMode(given.startMode(), run.genesis()));
   }
 
   @Override

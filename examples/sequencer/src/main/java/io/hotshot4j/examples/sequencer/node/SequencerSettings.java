@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.sequencer.node;
 
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.program.internal.http.Access;
 import io.hotshot4j.program.internal.http.ApiSettings;
 import io.hotshot4j.program.internal.http.PageOrigins;
@@ -28,10 +27,6 @@ import java.util.OptionalLong;
  * @param keyPassword the password of the key file
  * @param storage the data directory; empty to keep state in memory
  * @param genesis the genesis file; empty to get the genesis from the CDN server
- * @param startMode what to do if the stored record of the member's votes is missing, or whether to
- *     discard it
- * @param forceRejoin whether a member that lost that record signs again without waiting for the
- *     other members' reports
  * @param retrieval whether to fetch payloads that this node does not already store
  * @param spinWait how long the replica busy-waits for the next message
  * @param voteBroadcastLimit the largest committee in which this member broadcasts its votes
@@ -53,8 +48,6 @@ public record SequencerSettings(
     Optional<char[]> keyPassword,
     Optional<Path> storage,
     Optional<Path> genesis,
-    StartMode startMode,
-    boolean forceRejoin,
     boolean retrieval,
     Duration spinWait,
     int voteBroadcastLimit,
@@ -78,8 +71,6 @@ public record SequencerSettings(
         keyPassword,
         storage,
         genesis,
-        startMode,
-        forceRejoin,
         retrieval,
         spinWait,
         voteBroadcastLimit,

@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.sequencer.node;
 
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Transaction;
@@ -83,8 +82,6 @@ record SequencerWorkload(SequencerSettings real) implements WarmUpWorkload, Node
         Optional.empty(),
         Optional.of(home),
         Optional.empty(),
-        StartMode.FOUNDING,
-        /* forceRejoin= */ false,
         /* retrieval= */ true,
         Duration.ZERO,
         real.voteBroadcastLimit(),
@@ -96,10 +93,7 @@ record SequencerWorkload(SequencerSettings real) implements WarmUpWorkload, Node
             epochs.commitVotes(),
             epochs.changePatience(),
             Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            List.of(),
-            false),
+            Optional.empty()),
         Optional.empty());
   }
 }

@@ -3,7 +3,6 @@ package io.hotshot4j.examples.sequencer.node;
 import com.google.common.base.Suppliers;
 import io.hotshot4j.api.NodeRemovedException;
 import io.hotshot4j.api.NotAdmittedException;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.storage.StoredBlock;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
@@ -65,19 +64,15 @@ final class SubmitGate {
    *     submit
    */
   SubmitGate(
-      Identity identity,
-      Optional<NodeHome> state,
-      StartMode mode,
-      boolean hasRelay,
-      Predicate<PeerId> isPresent) {
+      Identity identity, Optional<NodeHome> state, boolean hasRelay, Predicate<PeerId> isPresent) {
     this.key = identity.key().publicKey();
     this.hasRelay = hasRelay;
     this.isPresent = isPresent;
     this.committees = Suppliers.memoize(() -> stored(identity, state))::get;
-    this.wasAbsent = Suppliers.memoize(() -> wasAbsent(identity, state, mode))::get;
+    this.wasAbsent = Suppliers.memoize(() -> wasAbsent(identity, state))::get;
   }
 
-  private boolean wasAbsent(Identity identity, Optional<NodeHome> state, StartMode mode) {
+  private boolean wasAbsent(Identity identity, Optional<NodeHome> state) {
     Optional<Block> last = identity.genesis().map(Genesis::block);
     if (state.filter(NodeHome::hasRun).isPresent()) {
       try (StorageView view = StorageView.openInUse(state.get().consensus())) {
@@ -93,7 +88,11 @@ final class SubmitGate {
     List<Committee> known = committees.get();
     return last.isPresent()
         && IsolatedMemberSubmissionCutoff.isTooLong(
-            key, known.get(known.size() - 1), last.get(), mode, System.currentTimeMillis());
+            key,
+            known.get(known.size() - 1),
+            last.get(),
+            state.filter(it -> it.isNewKey(key)).isPresent(),
+            System.currentTimeMillis());
   }
 
   private static List<Committee> stored(Identity identity, Optional<NodeHome> state) {

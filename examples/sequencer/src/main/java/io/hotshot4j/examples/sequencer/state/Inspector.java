@@ -81,10 +81,9 @@ public final class Inspector {
     try {
       Optional<StoredRecords.Signed> signed = storage.flatMap(this::signed);
       Optional<Membership> latest = genesis.map(Membership::of);
-      if (signed.isPresent()
-          && genesis.isPresent()
-          && !signed.get().genesis().equals(genesis.get().hash())) {
-        problems.add("consensus/ belongs to the network with genesis " + signed.get().genesis());
+      Optional<Hash> bound = signed.flatMap(StoredRecords.Signed::genesis);
+      if (bound.isPresent() && genesis.isPresent() && !bound.equals(genesis.map(Genesis::hash))) {
+        problems.add("consensus/ belongs to the network with genesis " + bound.get());
       } else if (genesis.isPresent() && storage.isPresent()) {
         latest = latestEpoch();
       }

@@ -169,12 +169,12 @@ class ConfigFileTest {
             Map.of(
                 "ESPRESSO_SEQUENCER_API_HOST", "c", "ESPRESSO_SEQUENCER_KEY_PASSWORD", "s3cr3t"));
     program.parseArgs(
-        "--config", file.toString(), "-c", "http://me:pa,ss@b:2/v3/key?x=1", "--rejoin");
+        "--config", file.toString(), "-c", "http://me:pa,ss@b:2/v3/key?x=1", "--retrieval=false");
     String told = Sources.inForce(program.getCommandSpec());
     assertEquals(
         "--chain-id 5, --port 8, --storage /var/my node (%s); --host c (environment);"
                 .formatted(file)
-            + " --cdn-url http://b:2/..., --rejoin true, --config %s (command line)"
+            + " --cdn-url http://b:2/..., --retrieval false, --config %s (command line)"
                 .formatted(file),
         told);
     assertFalse(told.contains("s3cr3t"), told);

@@ -55,7 +55,8 @@ import org.slf4j.LoggerFactory;
 @Tag("slow")
 class DamagedFilesTest {
   private static final Pattern REMEDY =
-      Pattern.compile("(?i)--rejoin|restore|replace it|copy |move .* away|submit .*again|resubmit");
+      Pattern.compile(
+          "(?i)sequencer rejoin|restore|replace it|copy |move .* away|submit .*again|resubmit");
 
   /** Every start verifies these, and the peers supply what is lost. */
   private static final Set<String> UNCHECKED = Set.of("peers", "end-signatures");
@@ -163,7 +164,7 @@ class DamagedFilesTest {
     Optional<String> refusal = run(rich, copy, file, checked.startsWith("good"));
     if (refusal.isPresent()) {
       assertTrue(explains(refusal.get(), name), "no file or no remedy in: " + refusal.get());
-      assertFalse(refusal.get().matches("(?s).*(Exception|StartMode).*"), refusal.get());
+      assertFalse(refusal.get().matches("(?s).*(Exception|NextStart).*"), refusal.get());
       assertFalse(file.startsWith("query"), "derived data has stopped the node");
       assertTrue(explains(checked, name), "check says: " + checked);
       // The key may be given with --key instead.

@@ -15,6 +15,7 @@ import io.hotshot4j.ethereum.internal.http.Http;
 import io.hotshot4j.examples.sequencer.demo.NodeClient;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.Founders;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.program.internal.cli.LogLevel;
 import io.hotshot4j.program.internal.commands.KeyProgram;
@@ -83,6 +84,9 @@ class LargestBlockTest {
                 SigningDomain.NEWEST_VERSION,
                 Genesis.MOST_BLOCK_BYTES,
                 String.join(",", entries.subList(0, 2))));
+    for (int node = 0; node < 2; node++) {
+      Founders.home(directory.resolve("state-" + node), genesis().committee().member(node).key());
+    }
   }
 
   @AfterEach

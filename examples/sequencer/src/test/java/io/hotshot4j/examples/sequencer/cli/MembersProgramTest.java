@@ -18,6 +18,7 @@ import io.hotshot4j.examples.sequencer.node.SampleSettings;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
 import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.Founders;
 import io.hotshot4j.program.internal.cli.LogLevel;
 import io.hotshot4j.program.internal.commands.KeyProgram;
 import io.hotshot4j.program.internal.commands.MembersProgram;
@@ -84,6 +85,7 @@ class MembersProgramTest {
             CdnServerOptions.of(0, 1).withStartDelay(Duration.ZERO), Ed25519.verifier());
     running.add(server);
     cdnPort = server.port();
+    Founders.home(directory.resolve("state-0"), key(0).publicKey());
     founder = node(0);
     newcomer = node(1);
   }
@@ -96,7 +98,6 @@ class MembersProgramTest {
             Optional.of(directory.resolve(seed + ".pem")),
             Optional.of(directory.resolve("state-" + seed)),
             Optional.of(directory.resolve("genesis.json")),
-            false,
             Retention.ALL);
     Sequencer node = Sequencer.start(settings);
     running.add(0, node);

@@ -6,9 +6,11 @@ import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.examples.sequencer.demo.NodeClient;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.Founders;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.program.internal.cli.LogLevel;
 import io.hotshot4j.program.internal.commands.KeyProgram;
+import io.hotshot4j.storage.GenesisFile;
 import io.hotshot4j.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -129,6 +131,9 @@ class NatsCutOffTest {
         "{\"protocolVersion\": %s, \"members\": [%s]}"
             .formatted(SigningDomain.NEWEST_VERSION, String.join(",", entries)));
     for (int member = 0; member < SERVER_OF_MEMBER.length; member++) {
+      Founders.home(
+          directory.resolve("state-" + member),
+          GenesisFile.read(genesis).committee().member(member).key());
       CommandLine program = SequencerProgram.commandLine(Map.of());
       program.parseArgs(
           "--nats-url=" + url(clientPorts[SERVER_OF_MEMBER[member]]),

@@ -43,10 +43,6 @@ class OptionVariablesTest {
           Map.entry("--chain-id", List.of("7", "8")),
           Map.entry("--checkpoint", List.of("7:0x" + "7".repeat(64), "8:0x" + "8".repeat(64))),
           Map.entry("--allow-uncertified-end", List.of("7", "8")),
-          Map.entry("--recover-from", List.of("7:0x" + "7".repeat(64), "8:0x" + "8".repeat(64))),
-          Map.entry(
-              "--recover-from-backups", List.of("7:0x" + "7".repeat(64), "8:0x" + "8".repeat(64))),
-          Map.entry("--recover-without", List.of("7".repeat(64), "8".repeat(64))),
           Map.entry("--change-patience", List.of("7s", "8d")),
           Map.entry("--protocol-version", List.of("2", "1")),
           Map.entry("--commit-votes", List.of("true", "false")),
@@ -92,10 +88,6 @@ class OptionVariablesTest {
           Map.entry(
               "--query-db",
               List.of("jdbc:postgresql://a/b?user=c", "jdbc:postgresql://d/e?user=f")),
-          Map.entry("--existing-network", List.of("true", "false")),
-          Map.entry("--first-start", List.of("true", "false")),
-          Map.entry("--force-rejoin", List.of("true", "false")),
-          Map.entry("--rejoin", List.of("true", "false")),
           Map.entry("--retain", List.of("1000", "30d")),
           Map.entry("--retrieval", List.of("true", "false")),
           Map.entry("--round-start-delay", List.of("7s", "8s")),

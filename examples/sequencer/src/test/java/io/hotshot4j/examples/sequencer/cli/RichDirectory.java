@@ -23,6 +23,7 @@ import io.hotshot4j.examples.sequencer.node.SampleSettings;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
 import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.Founders;
 import io.hotshot4j.light.NamespacedTransaction;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.Roster;
@@ -94,6 +95,7 @@ final class RichDirectory implements AutoCloseable {
 
   void fill() throws IOException {
     KeyFiles.write(Files.createDirectories(path).resolve("key.pem"), key(0), Optional.empty());
+    Founders.home(path, key(0).publicKey());
     long last = 0;
     try (Sequencer node = ready()) {
       endEpoch(node, 1);
@@ -158,7 +160,6 @@ final class RichDirectory implements AutoCloseable {
         Optional.empty(),
         Optional.of(directory),
         Optional.empty(),
-        false,
         AMPLE);
   }
 
@@ -304,8 +305,6 @@ final class RichDirectory implements AutoCloseable {
         settings.keyPassword(),
         settings.storage(),
         settings.genesis(),
-        settings.startMode(),
-        false,
         true,
         settings.spinWait(),
         settings.voteBroadcastLimit(),

@@ -284,9 +284,7 @@ class SequencerProgramTest {
       strings = {
         "--peers=localhost:1",
         CDN + " --key=k.pem",
-        CDN + " --key=k.pem --storage=memory",
-        CDN + " --rejoin",
-        CDN + " --first-start"
+        CDN + " --key=k.pem --storage=memory"
       })
   void aParticularNodeDoesNotTakeAnyFreeDirectory(String options) {
     Run run = run(options.split(" "));

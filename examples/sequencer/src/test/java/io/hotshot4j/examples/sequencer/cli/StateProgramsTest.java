@@ -358,6 +358,7 @@ class StateProgramsTest {
             return CompletableFuture.completedStage(null);
           }
         };
+    home.nextStart().markNewKey(home.publicKey());
     try (HotShotNode node =
         HotShot.node(genesis)
             .crypto(Ed25519.suite(home.key()))

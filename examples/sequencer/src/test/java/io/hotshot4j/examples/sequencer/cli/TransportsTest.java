@@ -17,6 +17,7 @@ import io.hotshot4j.examples.sequencer.demo.DemoException;
 import io.hotshot4j.examples.sequencer.demo.NodeClient;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.Founders;
 import io.hotshot4j.harness.ScenarioException;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.program.internal.cli.LogLevel;
@@ -47,6 +48,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -78,6 +80,9 @@ class TransportsTest {
         directory.resolve("genesis.json"),
         "{\"protocolVersion\": %s, \"members\": [%s]}"
             .formatted(SigningDomain.NEWEST_VERSION, String.join(",", entries)));
+    for (int node = 0; node < 2; node++) {
+      Founders.home(directory.resolve("state-" + node), genesis().committee().member(node).key());
+    }
   }
 
   @AfterEach
@@ -87,6 +92,25 @@ class TransportsTest {
     for (AutoCloseable part : running) {
       part.close();
     }
+  }
+
+  @Test
+  void foundersRefuseAnOldGenesisAndStartOnceItIsCorrected() throws Exception {
+    Path file = directory.resolve("genesis.json");
+    String corrected = Files.readString(file);
+    Files.writeString(file, corrected.replaceFirst("\"protocolVersion\": \\d+, ", ""));
+    try (CdnServer _ = server(cdnPort, genesis())) {
+      for (Sequencer node : List.of(node(0, cdn), node(1, cdn))) {
+        String refusal =
+            assertThrows(CompletionException.class, node.ended().toCompletableFuture()::join)
+                .toString();
+        assertTrue(refusal.contains("put \"protocolVersion\": 3 into its file"), refusal);
+        node.close();
+      }
+    }
+    Files.writeString(file, corrected);
+    server(cdnPort, genesis());
+    decide(node(0, cdn), node(1, cdn));
   }
 
   @Test

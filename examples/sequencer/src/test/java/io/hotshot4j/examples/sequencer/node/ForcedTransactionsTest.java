@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.hotshot4j.api.PoolLimits;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
@@ -160,7 +159,6 @@ class ForcedTransactionsTest {
             Optional.empty(),
             Optional.of(state),
             Optional.empty(),
-            StartMode.JOINING,
             Retention.ALL,
             l1));
   }

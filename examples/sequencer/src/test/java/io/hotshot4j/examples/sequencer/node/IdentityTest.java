@@ -9,7 +9,6 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.storage.Durability;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
@@ -45,38 +44,31 @@ class IdentityTest {
     Files.createDirectories(directory.resolve("lost+found"));
     Files.createDirectories(directory.resolve("consensus/lost+found"));
     Files.createDirectories(directory.resolve("query/lost+found"));
-    assertEquals(start(false), start(true));
+    PublicKey key = start();
+    assertEquals(key, start());
+    assertTrue(NodeHome.of(directory).isNewKey(key));
   }
 
   @Test
   void anImportedChainGetsAKey() throws IOException {
     store(Optional.empty());
-    assertEquals(0, warningsOfAStart(StartMode.JOINING));
-    assertEquals(start(false), start(false));
+    assertEquals(0, warningsOfAStart());
+    assertEquals(start(), start());
   }
 
   @Test
   void aDirectoryWithoutAChainMayBeThatOfAMember() {
     NodeHome.of(directory).store(GENESIS);
-    assertEquals(1, warningsOfAStart(StartMode.JOINING));
+    assertEquals(1, warningsOfAStart());
   }
 
-  @Test
-  void aNewKeyInAnExistingNetworkIsWarnedOf() throws IOException {
-    assertEquals(1, warningsOfAStart(StartMode.EXISTING));
-    assertEquals(0, warningsOfAStart(StartMode.EXISTING));
-    Files.delete(directory.resolve("key.pem"));
-    store(Optional.empty());
-    assertEquals(1, warningsOfAStart(StartMode.EXISTING));
-  }
-
-  private long warningsOfAStart(StartMode mode) {
+  private long warningsOfAStart() {
     Logger logger = (Logger) LoggerFactory.getLogger(Identity.class);
     ListAppender<ILoggingEvent> lines = new ListAppender<>();
     lines.start();
     logger.addAppender(lines);
     try {
-      start(mode);
+      start();
     } finally {
       logger.detachAppender(lines);
     }
@@ -91,9 +83,9 @@ class IdentityTest {
   @Test
   void aRestoredMemberNeedsItsKey() throws IOException {
     store(Optional.of(MEMBER.publicKey()));
-    assertRefused(false, "the state of node " + MEMBER.publicKey());
+    assertRefused("the state of node " + MEMBER.publicKey());
     KeyFiles.write(directory.resolve("key.pem"), MEMBER, Optional.empty());
-    assertEquals(MEMBER.publicKey(), start(false));
+    assertEquals(MEMBER.publicKey(), start());
   }
 
   @Test
@@ -102,21 +94,16 @@ class IdentityTest {
     Path file = directory.resolve("genesis.json");
     String text = "{\"members\": [{\"key\": \"" + MEMBER.publicKey() + "\", \"stake\": %d}]}";
     Files.writeString(file, text.formatted(1));
-    start(false);
+    start();
     Files.writeString(file, text.formatted(3));
-    String message = "" + assertThrows(SequencerException.class, () -> start(false)).getMessage();
+    String message = "" + assertThrows(SequencerException.class, () -> start()).getMessage();
     assertTrue(message.startsWith(file + " has genesis"), message);
   }
 
   @Test
   void aNodeThatHasRunNeedsItsKey() throws IOException {
     Files.createFile(directory.resolve("accepted.log"));
-    assertRefused(false, "has already run");
-  }
-
-  @Test
-  void rejoiningNeedsAKey() {
-    assertRefused(true, "--rejoin is for a member");
+    assertRefused("has already run");
   }
 
   private void store(Optional<PublicKey> owner) throws IOException {
@@ -131,18 +118,14 @@ class IdentityTest {
     }
   }
 
-  private void assertRefused(boolean rejoin, String why) {
+  private void assertRefused(String why) {
     String message =
-        String.valueOf(assertThrows(SequencerException.class, () -> start(rejoin)).getMessage());
+        String.valueOf(assertThrows(SequencerException.class, () -> start()).getMessage());
     assertTrue(message.contains(why) && message.contains("--key"), message);
     assertFalse(Files.exists(directory.resolve("key.pem")));
   }
 
-  private PublicKey start(boolean rejoin) {
-    return start(rejoin ? StartMode.REJOINING : StartMode.JOINING);
-  }
-
-  private PublicKey start(StartMode mode) {
+  private PublicKey start() {
     SequencerSettings settings =
         SampleSettings.of(
             0,
@@ -150,7 +133,6 @@ class IdentityTest {
             Optional.empty(),
             Optional.of(directory),
             Optional.empty(),
-            mode,
             Retention.ALL,
             Optional.empty());
     try (NodeHome state = NodeHome.of(directory).lock()) {

@@ -3,9 +3,7 @@ package io.hotshot4j.examples.sequencer.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotshot4j.api.HotShotNode;
-import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.NodeState;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
@@ -55,7 +53,6 @@ class LargeCommitteeTest {
               .crypto(Ed25519.suite(keys.get(0)))
               .transport(client.transport())
               .storage(MemoryStorage.create())
-              .options(NodeOptions.defaults().withStartMode(StartMode.FOUNDING))
               .application(
                   new SequencerApplication(
                       new DecideLog(

@@ -6,9 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.HotShotNode;
-import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.NodeStatus;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
@@ -73,11 +71,12 @@ class LeavingSequencerTest {
       directory.store(GENESIS);
       KeyFiles.write(directory.keyFile(), KEY, Optional.empty());
       leaveRecord(directory);
+      directory.nextStart().rejoin();
     }
     FullOnce disk = new FullOnce(() -> {});
     int port = FreePorts.next();
     try (Sequencer sequencer =
-        Sequencer.start(settings(path, port, true, Retention.ALL), directory -> disk)) {
+        Sequencer.start(settings(path, port, Retention.ALL), directory -> disk)) {
       assertTrue(disk.roomy.await(60, TimeUnit.SECONDS));
       try (CdnServer server = CdnServer.start(CdnServerOptions.of(port, 4), Ed25519.verifier())) {
         assertEquals(port, server.port());
@@ -107,8 +106,7 @@ class LeavingSequencerTest {
     try (CdnServer server = CdnServer.start(CdnServerOptions.of(0, 4), Ed25519.verifier());
         Sequencer sequencer =
             Sequencer.start(
-                settings(path, server.port(), false, Retention.ofBlocks(1_000)),
-                directory -> disk)) {
+                settings(path, server.port(), Retention.ofBlocks(1_000)), directory -> disk)) {
       assertTrue(disk.roomy.await(60, TimeUnit.SECONDS));
       Eventually.value(
           "the node runs or has failed",
@@ -121,6 +119,7 @@ class LeavingSequencerTest {
   }
 
   private static void leaveRecord(NodeHome directory) throws Exception {
+    directory.nextStart().markNewKey(KEY.publicKey());
     try (QueryDatabase database = QueryDatabase.inMemory()) {
       database.bind(GENESIS);
       HotShotNode founder =
@@ -129,20 +128,18 @@ class LeavingSequencerTest {
               .transport(MemoryNetwork.create().endpoint(KEY.publicKey().toPeerId()))
               .storage(FileStorage.open(directory.consensus()))
               .application(new SequencerApplication(database))
-              .options(NodeOptions.defaults().withStartMode(StartMode.FOUNDING))
               .start();
       founder.close();
     }
   }
 
-  static SequencerSettings settings(Path directory, int port, boolean rejoin, Retention retention) {
+  static SequencerSettings settings(Path directory, int port, Retention retention) {
     return SampleSettings.of(
         GENESIS.chainId(),
         new CdnAddress("localhost", port),
         Optional.empty(),
         Optional.of(directory),
         Optional.empty(),
-        rejoin,
         retention);
   }
 }

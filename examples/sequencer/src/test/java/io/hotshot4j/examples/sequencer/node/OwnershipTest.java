@@ -9,7 +9,6 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.storage.Durability;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
@@ -50,22 +49,24 @@ class OwnershipTest {
 
   @Test
   void aMemberIsRefused() throws IOException {
-    start(1, StartMode.FOUNDING);
-    assertNames(home.keyFile(), () -> start(2, StartMode.EXISTING));
-    assertNames(home.keyFile(), () -> start(2, StartMode.REJOINING));
+    home.nextStart().markNewKey(MEMBER.publicKey());
+    start(1);
+    assertNames(home.keyFile(), () -> start(2));
+
     assertNames(home.keyFile(), () -> ChainTools.of(home).check(repair -> {}));
 
     Files.writeString(
         home.genesisFile(),
         "{\"members\": [{\"key\": \"%s\", \"stake\": 3}]}".formatted(MEMBER.publicKey()));
-    assertNames(home.genesisFile(), () -> start(1, StartMode.EXISTING));
+    assertNames(home.genesisFile(), () -> start(1));
     assertNames(home.genesisFile(), () -> ChainTools.of(home).check(repair -> {}));
   }
 
   /** Only the operator knows whether the file is unused, or has replaced the node's key. */
   @Test
   void checkSaysWhatToDoWithAKeyFileThatTheNodeDoesNotUse() throws IOException {
-    start(1, StartMode.FOUNDING);
+    home.nextStart().markNewKey(MEMBER.publicKey());
+    start(1);
     Files.delete(home.keyFile());
     KeyFiles.write(home.keyFile(), Ed25519.insecureKeyPair(2), Optional.empty());
     Executable check = () -> ChainTools.of(home).check(repair -> {});
@@ -77,7 +78,7 @@ class OwnershipTest {
 
   @Test
   void anObserverReportsItsNewKeyOnce() throws IOException {
-    start(2, StartMode.EXISTING);
+    start(2);
     assertReportedOnce(Ed25519.insecureKeyPair(2).publicKey());
   }
 
@@ -98,8 +99,8 @@ class OwnershipTest {
     log.setLevel(Level.WARN);
     log.addAppender(lines);
     try {
-      start(3, StartMode.EXISTING);
-      start(3, StartMode.EXISTING);
+      start(3);
+      start(3);
     } finally {
       log.detachAppender(lines);
       log.setLevel(null);
@@ -114,7 +115,7 @@ class OwnershipTest {
     assertTrue(message.contains("If " + file + " is damaged or wrong, re"), message);
   }
 
-  private void start(int key, StartMode mode) throws IOException {
+  private void start(int key) throws IOException {
     Files.deleteIfExists(home.keyFile());
     KeyFiles.write(home.keyFile(), Ed25519.insecureKeyPair(key), Optional.empty());
     try (QueryDatabase database = QueryDatabase.inMemory()) {
@@ -122,7 +123,6 @@ class OwnershipTest {
       Node.builder(home)
           .application(run -> new SequencerApplication(database))
           .transport(run -> MemoryNetwork.create().endpoint(run.id()))
-          .options(options -> options.withStartMode(mode))
           .start()
           .close();
     }

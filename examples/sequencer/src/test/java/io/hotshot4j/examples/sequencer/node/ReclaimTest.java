@@ -55,7 +55,7 @@ class ReclaimTest {
             return false;
           });
       database.pruner().retain(RETENTION);
-      SequencerSettings settings = LeavingSequencerTest.settings(directory, 1, false, RETENTION);
+      SequencerSettings settings = LeavingSequencerTest.settings(directory, 1, RETENTION);
 
       new Reclaim(settings, home, database, Disk.of(directory)).reclaim();
       database.pruner().prune();
@@ -88,7 +88,7 @@ class ReclaimTest {
         QueryStore.open(directory.resolve(Identity.QUERY), chain.genesis())) {
       blocks.forEach(block -> database.application().onDecide(block).toCompletableFuture().join());
       database.pruner().retain(RETENTION);
-      SequencerSettings settings = LeavingSequencerTest.settings(directory, 1, false, RETENTION);
+      SequencerSettings settings = LeavingSequencerTest.settings(directory, 1, RETENTION);
       new Reclaim(settings, home, database, Disk.of(directory)).reclaim();
     }
     try (StorageView log = StorageView.open(home.consensus())) {
@@ -117,7 +117,7 @@ class ReclaimTest {
       writer.close();
       writer.resumeFrom(150);
       assertTrue(database.trouble().orElseThrow().contains("it has block 40 of 150"));
-      SequencerSettings settings = LeavingSequencerTest.settings(directory, 1, false, RETENTION);
+      SequencerSettings settings = LeavingSequencerTest.settings(directory, 1, RETENTION);
       new Reclaim(settings, home, database, Disk.of(directory)).reclaim();
     }
     try (StorageView log = StorageView.open(home.consensus())) {

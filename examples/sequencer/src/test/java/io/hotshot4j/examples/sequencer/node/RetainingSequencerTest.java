@@ -117,7 +117,7 @@ class RetainingSequencerTest {
       KeyFiles.write(state.resolve("key.pem"), SampleChain.KEYS.get(0), Optional.empty());
     }
     return Sequencer.start(
-        LeavingSequencerTest.settings(state, server.port(), false, retention),
+        LeavingSequencerTest.settings(state, server.port(), retention),
         directory ->
             new Disk() {
               @Override

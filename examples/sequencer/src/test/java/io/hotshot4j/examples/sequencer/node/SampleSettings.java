@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.sequencer.node;
 
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.program.internal.http.Access;
@@ -14,7 +13,6 @@ import io.hotshot4j.settlement.Ethereum;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -29,23 +27,20 @@ public final class SampleSettings {
       Optional<Path> key,
       Optional<Path> storage,
       Optional<Path> genesis,
-      boolean rejoin,
       Retention retention) {
-    StartMode mode = rejoin ? StartMode.REJOINING : StartMode.JOINING;
-    return of(chainId, cdn, key, storage, genesis, mode, retention, Optional.empty());
+    return of(chainId, cdn, key, storage, genesis, retention, Optional.empty());
   }
 
-  /** The same, for any start mode and a node that may read L1. */
+  /** The same, for a node that may read L1. */
   static SequencerSettings of(
       long chainId,
       CdnAddress cdn,
       Optional<Path> key,
       Optional<Path> storage,
       Optional<Path> genesis,
-      StartMode mode,
       Retention retention,
       Optional<Ethereum.Builder> l1) {
-    return of(chainId, cdn, key, storage, genesis, mode, retention, l1, true);
+    return of(chainId, cdn, key, storage, genesis, retention, l1, true);
   }
 
   /** Returns the settings of a node that does not retrieve payloads. */
@@ -56,7 +51,6 @@ public final class SampleSettings {
         Optional.empty(),
         Optional.of(storage),
         Optional.empty(),
-        StartMode.JOINING,
         retention,
         Optional.empty(),
         false);
@@ -68,7 +62,6 @@ public final class SampleSettings {
       Optional<Path> key,
       Optional<Path> storage,
       Optional<Path> genesis,
-      StartMode mode,
       Retention retention,
       Optional<Ethereum.Builder> l1,
       boolean retrieval) {
@@ -88,8 +81,6 @@ public final class SampleSettings {
         Optional.empty(),
         storage,
         genesis,
-        mode,
-        false,
         retrieval,
         Duration.ZERO,
         NodeBuilder.DEFAULT_VOTE_BROADCAST_LIMIT,
@@ -101,10 +92,7 @@ public final class SampleSettings {
             /* commitVotes= */ true,
             NodeBuilder.DEFAULT_CHANGE_PATIENCE,
             Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            List.of(),
-            false),
+            Optional.empty()),
         l1);
   }
 }

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrowsExactly;
 
 import io.hotshot4j.api.NodeRemovedException;
 import io.hotshot4j.api.NotAdmittedException;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.examples.sequencer.state.SampleChains;
 import io.hotshot4j.node.NodeHome;
@@ -24,18 +23,16 @@ class SubmitGateTest {
   private static final List<KeyPair> KEYS = SampleChain.keys(0, 8);
 
   private final Set<PeerId> present = new HashSet<>();
-  private StartMode mode = StartMode.JOINING;
   @TempDir private Path directory;
 
   private SubmitGate gate(int key, boolean hasRelay) {
     Identity identity = new Identity(KEYS.get(key), Optional.of(GENESIS), false);
     return new SubmitGate(
-        identity, Optional.of(NodeHome.of(directory)), mode, hasRelay, present::contains);
+        identity, Optional.of(NodeHome.of(directory)), hasRelay, present::contains);
   }
 
   @Test
   void aMemberThatMayHaveMissedItsRemovalRefusesUntilItsEngineAnswers() {
-    mode = StartMode.EXISTING;
     SubmitGate gate = gate(0, true);
     assertThrowsExactly(NotAdmittedException.class, () -> gate.check(false));
     gate.check(true);
@@ -43,7 +40,6 @@ class SubmitGateTest {
 
   @Test
   void aNodeThatHasStoredItsRemovalRefusesUntilItsEngineAnswers() {
-    gate(0, false).check(false);
     SampleChains.fillWithAChange(directory);
     gate(4, false).check(false);
     SubmitGate removed = gate(0, true);
@@ -54,6 +50,7 @@ class SubmitGateTest {
 
   @Test
   void aRemovalIsRememberedWhileTheEngineRestarts() {
+    NodeHome.of(directory).nextStart().markNewKey(KEYS.get(0).publicKey());
     SubmitGate gate = gate(0, true);
     gate.check(false);
     SampleChain chain = new SampleChain();

@@ -54,7 +54,6 @@ class WaitingSequencerTest {
             Optional.empty(),
             Optional.empty(),
             Optional.of(genesis),
-            false,
             Retention.ALL));
   }
 

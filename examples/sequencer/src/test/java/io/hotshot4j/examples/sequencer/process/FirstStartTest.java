@@ -1,7 +1,6 @@
 package io.hotshot4j.examples.sequencer.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
@@ -20,16 +19,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members that are configured for an existing network, as the operator's guide describes. */
+/** Members with keys from elsewhere, as the operator's guide describes. */
 @Tag("slow")
 class FirstStartTest {
   private static void start(ProcessNetwork network, Path directory, int node, boolean first) {
-    network.start(
-        node,
-        "--genesis=" + directory.resolve("genesis.json"),
-        "--key=" + directory.resolve(node + ".pem"),
-        "--existing-network",
-        "--first-start=" + first);
+    String key = "--key=" + directory.resolve(node + ".pem");
+    if (first) {
+      network.prepare(node, "mark-new-key", key);
+    }
+    network.start(node, "--genesis=" + directory.resolve("genesis.json"), key);
   }
 
   private static void awaitUnready(ProcessNetwork network, int node, String why) {
@@ -44,7 +42,7 @@ class FirstStartTest {
   }
 
   @Test
-  void aWaitingMemberCompletesTheQuorumWithAFirstStart(@TempDir Path directory) throws Exception {
+  void aWaitingMemberCompletesTheQuorumWithAMark(@TempDir Path directory) throws Exception {
     List<KeyPair> keys = IntStream.range(0, 4).mapToObj(Ed25519::insecureKeyPair).toList();
     for (int node = 1; node <= 4; node++) {
       KeyFiles.write(directory.resolve(node + ".pem"), keys.get(node - 1), Optional.empty());
@@ -65,7 +63,6 @@ class FirstStartTest {
       network.awaitReady(4);
       network.api(1).awaitTransaction(network.api(4).submit(1, "after"));
       network.awaitReady(3);
-      assertTrue(network.sequencer(4).log().contains("--first-start is set"));
     }
   }
 }

@@ -46,12 +46,15 @@ class NewNetworkTest {
       network.start(2);
       assertEquals(1, network.sequencer(2).awaitEnd());
       assertTrue(network.sequencer(2).log().contains("--genesis"), "the way out");
-      for (String option : List.of("--rejoin", "--retrieval=true")) {
+      for (boolean rejoins : List.of(true, false)) {
         Files.deleteIfExists(genesis(network, 2));
-        network.start(2, "--genesis=" + given, option);
+        if (rejoins) {
+          network.prepare(2, "rejoin");
+        }
+        network.start(2, "--genesis=" + given);
         network.awaitReady(2);
         assertEquals(Files.readString(given), Files.readString(genesis(network, 2)));
-        network.api(2).awaitTransaction(network.api(2).submit(1, "with " + option));
+        network.api(2).awaitTransaction(network.api(2).submit(1, "rejoined: " + rejoins));
         network.sequencer(2).kill();
       }
       network.start(2);

@@ -69,6 +69,7 @@ final class Operator {
 
   /** Starts a new network, and requires that its members become ready without a warning. */
   static void bootstrap(List<Machine> members, Recipe recipe) {
+    onEach(members, Recipe.of("network/deploy.md", "mark-new-key")).forEach(Program::awaitSuccess);
     List<Program> nodes = onEach(members, recipe);
     nodes.forEach(node -> node.awaitLog("node is running"));
     // A member of an idle network may not be ready before the first block.

@@ -84,7 +84,7 @@ class ProductionRecipesTest {
     members.addAll(prepareMembers(site));
     Program cdn = prepare(site, "cdn").start(Recipe.of("network/deploy.md", "-n 4 --genesis"));
     cdn.awaitLog("listening");
-    bootstrap(members, Recipe.of("network/deploy.md", "--first-start"));
+    bootstrap(members, Recipe.of("network/deploy.md", "--peer-port 20020"));
     assertNoWarning(cdn);
     String answers = first.run(Recipe.of("network/deploy.md", "example:20001/readyz")).output();
     oldest = answers.replaceFirst("(?s).*\"(0x\\w{64})\"\\s*$", "$1");
@@ -102,8 +102,7 @@ class ProductionRecipesTest {
   private void addAnObserver() {
     Machine observer = prepare(site, "api");
     first.run(Recipe.of("network/deploy.md", "sequencer export"));
-    startHealthy(
-        observer, Recipe.of("network/deploy.md", "--storage /var/lib/sequencer --existing"));
+    startHealthy(observer, Recipe.of("network/deploy.md", "keygen /var/lib/sequencer/key.pem"));
     assertDecides(List.of(observer, first));
     String key = observer.read("/var/lib/sequencer/key.pem");
     observer.run(backup);
@@ -153,7 +152,7 @@ class ProductionRecipesTest {
     assertRejoins(wiped, start);
     Machine rolledBack = members.get(2);
     rolledBack.kill();
-    assertRejoins(rolledBack, Recipe.of("network/recovery.md", " --rejoin"));
+    assertRejoins(rolledBack, Recipe.of("network/recovery.md", "sequencer rejoin /var"));
   }
 
   /** One of the two has a backup, which is out of date. */
@@ -165,7 +164,7 @@ class ProductionRecipesTest {
     lost.forEach(member -> member.run(clear));
     lost.get(0).run(restore);
     List<Program> waiting = lost.stream().map(member -> member.start(start)).toList();
-    waiting.forEach(node -> node.awaitLog("--recover-from"));
+    waiting.forEach(node -> node.awaitLog("recover-from"));
     // A node that is slow to connect first names the last block of its own storage.
     lost.get(1).api(API).awaitTransaction(latest);
     String advice =
@@ -176,8 +175,8 @@ class ProductionRecipesTest {
                     .api(API)
                     .get("/readyz")
                     .map(answer -> answer.body().toString())
-                    .filter(body -> body.contains("--recover-from")));
-    String block = advice.replaceFirst("(?s).*--recover-from (\\d+:0x\\w{64}).*", "$1");
+                    .filter(body -> body.contains("recover-from")));
+    String block = advice.replaceFirst("(?s).*recover-from DIR (\\d+:0x\\w{64}).*", "$1");
     String urls =
         members.stream()
             .map(it -> "http://127.0.0.1:" + it.port(API))
@@ -185,11 +184,11 @@ class ProductionRecipesTest {
     String next =
         lost.get(1)
             .set("NODES", urls)
-            .run(Recipe.of("network/recovery.md", "sequencer recover"))
+            .run(Recipe.of("network/recovery.md", "sequencer recover /var"))
             .output();
-    assertTrue(next.contains("$OPTIONS --recover-from " + block), next);
+    assertTrue(next.matches("(?s).* recover-from \\S+ " + block + ".*"), next);
     members.forEach(Operator::stop);
-    Recipe recover = Recipe.of("network/recovery.md", "--recover-from");
+    Recipe recover = Recipe.of("network/recovery.md", "sequencer recover-from");
     List<Program> nodes =
         members.stream().map(member -> member.set("BLOCK", block).start(recover)).toList();
     for (int i = 0; i < nodes.size(); i++) {
@@ -239,7 +238,7 @@ class ProductionRecipesTest {
   private void join(String name, Recipe proposal) {
     Machine newcomer = prepare(site, name);
     newcomer.run(Recipe.of("network/members.md", "keygen --member"));
-    Program node = startHealthy(newcomer, Recipe.of("network/members.md", "--existing-network"));
+    Program node = startHealthy(newcomer, Recipe.of("network/members.md", "sequencer --cdn-url"));
     assertFalse(node.log().contains("in views above"), node::log);
     first.write("entry.json", newcomer.read("entry.json"));
     change(proposal);
@@ -269,7 +268,7 @@ class ProductionRecipesTest {
     member.kill();
     member.run(clear);
     member.run(restore);
-    awaitMember(member.start(Recipe.of("network/recovery.md", "--force-rejoin")), member);
+    awaitMember(member.start(Recipe.of("network/recovery.md", "rejoin --force")), member);
     member.api(API).awaitTransaction(later);
     assertDecides(members);
   }

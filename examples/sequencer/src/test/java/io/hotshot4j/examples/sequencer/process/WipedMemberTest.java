@@ -57,13 +57,14 @@ class WipedMemberTest {
       network.sequencer(1).kill();
       ProcessNetwork.wipe(network.state(1));
       tools(network.state(1)).restore(backup);
-      network.start(1, "--force-rejoin");
+      network.prepare(1, "rejoin", "--force");
+      network.start(1);
       network
           .sequencer(1)
           .await("the hold", () -> network.sequencer(1).log().contains("signed-states"));
       network.sequencer(1).kill();
       Files.delete(network.state(1).resolve("signed-states"));
-      network.start(1, "--force-rejoin");
+      network.start(1);
       awaitMember(network, 1);
       submit(network, 1, 1);
       awaitAll(network, 1);
@@ -82,7 +83,8 @@ class WipedMemberTest {
       network.sequencer(1).kill();
       ProcessNetwork.wipe(network.state(1));
       assertTrue(tools(network.state(1)).restore(backup).needsForce());
-      network.start(1, "--force-rejoin");
+      network.prepare(1, "rejoin", "--force");
+      network.start(1);
       awaitMember(network, 1);
       submit(network, 1, 5);
       awaitAll(network, 1);

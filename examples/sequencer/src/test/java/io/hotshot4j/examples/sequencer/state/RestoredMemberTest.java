@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.crypto.CryptoSuite;
@@ -28,6 +27,7 @@ import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.query.internal.db.QueryDatabase;
 import io.hotshot4j.query.store.SequencerApplication;
 import io.hotshot4j.runtime.HotShot;
+import io.hotshot4j.runtime.NextStart;
 import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.io.IOException;
@@ -105,11 +105,20 @@ class RestoredMemberTest {
     }
   }
 
+  private HotShotNode found(CryptoSuite suite, Path consensus) throws IOException {
+    NextStart.of(() -> FileStorage.open(consensus)).markNewKey(suite.signer().publicKey());
+    return start(suite, consensus);
+  }
+
   private HotShotNode start(CryptoSuite suite, Path consensus) throws IOException {
     return start(suite, consensus, false);
   }
 
   private HotShotNode start(CryptoSuite suite, Path consensus, boolean force) throws IOException {
+    if (force) {
+      NextStart.of(() -> FileStorage.open(consensus))
+          .forceRejoin(GENESIS, suite.signer().publicKey());
+    }
     QueryDatabase database = QueryDatabase.inMemory();
     open.add(database);
     databases.add(database);
@@ -126,12 +135,7 @@ class RestoredMemberTest {
                     return named;
                   }
                 })
-            .forceRejoin(force)
-            .options(
-                NodeOptions.defaults()
-                    .withTiming(QUICK)
-                    .withStartMode(
-                        force ? StartMode.REJOINING : NodeOptions.defaults().startMode()))
+            .options(NodeOptions.defaults().withTiming(QUICK))
             .start();
     open.add(node);
     return node;
@@ -158,7 +162,7 @@ class RestoredMemberTest {
     Witness witness = new Witness(Ed25519.signer(KEYS.get(key)));
     CryptoSuite suite = new CryptoSuite(witness, Ed25519.verifier(), Ed25519.quorumScheme());
     for (int i = key == 0 ? 1 : 0; i < 4; i++) {
-      start(Ed25519.suite(KEYS.get(i)), temporary.resolve("node" + i));
+      found(Ed25519.suite(KEYS.get(i)), temporary.resolve("node" + i));
     }
     Path backup = temporary.resolve("backup");
     Path original = temporary.resolve("original");
@@ -167,7 +171,7 @@ class RestoredMemberTest {
     try (NodeHome directory = NodeHome.of(original).lock()) {
       directory.store(GENESIS);
       KeyFiles.write(directory.keyFile(), KEYS.get(key), Optional.empty());
-      HotShotNode node = start(suite, directory.consensus());
+      HotShotNode node = found(suite, directory.consensus());
       node.submit(SampleChain.transaction(1, "a")).toCompletableFuture().join();
       Eventually.until("blocks", () -> node.status().decidedHeight().value() > 20);
       Eventually.until("votes", () -> witness.signed.size() > 5);
@@ -200,7 +204,7 @@ class RestoredMemberTest {
     name(KEYS.subList(4, 5));
     List<HotShotNode> nodes = new ArrayList<>();
     for (int i = 0; i < 5; i++) {
-      nodes.add(start(Ed25519.suite(KEYS.get(i)), temporary.resolve(i + "/consensus")));
+      nodes.add(found(Ed25519.suite(KEYS.get(i)), temporary.resolve(i + "/consensus")));
     }
     HotShotNode heir = nodes.get(4);
     Eventually.until("the change", () -> heir.epochs().end(Epoch.FIRST).isPresent());

@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.ethereum.internal.shared.HomeFileNames;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.support.internal.file.DurableFiles;
@@ -27,7 +28,7 @@ record BackupRestore(
     ChainReport chain, Membership present, Optional<PublicKey> member, boolean hasKey)
     implements Restored {
   private static final Set<String> HARMLESS =
-      Set.of("key.pem", "genesis.json", "lost+found", "lock", "lock.jvm");
+      Set.of("key.pem", HomeFileNames.NEW_KEY, "genesis.json", "lost+found", "lock", "lock.jvm");
 
   /**
    * Verifies all checksums of a backup, then restores it into a data directory in which no node has

@@ -11,7 +11,6 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.storage.StorageView;
-import io.hotshot4j.support.internal.text.SettingName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -37,8 +36,7 @@ final class EpochEndReader {
         throw new NodeException(
             file(home)
                 + " has two ends of the first epoch: this node was stopped on a second chain. Move"
-                + " its data directory away, keep its key, and start it with "
-                + SettingName.EXISTING_NETWORK);
+                + " its data directory away, keep its key, and start it again");
       }
       if (objection.isPresent()) {
         throw new NodeException(file(home) + ": " + objection.get() + REMEDY);

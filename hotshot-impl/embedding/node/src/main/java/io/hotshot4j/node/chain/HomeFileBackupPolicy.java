@@ -60,7 +60,7 @@ final class HomeFileBackupPolicy {
      * Files that are never backed up. An old copy would let the node sign twice, or submit decided
      * transactions again.
      */
-    NEVER("consensus/safety", "accepted.log", "accepted.size"),
+    NEVER("consensus/safety", HomeFileNames.NEW_KEY, "accepted.log", "accepted.size"),
 
     /** Files that are not backed up because the node rebuilds them or does not need them. */
     REBUILT(

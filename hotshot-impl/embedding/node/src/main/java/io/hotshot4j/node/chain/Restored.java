@@ -22,7 +22,7 @@ public interface Restored {
    * Returns whether this node is in every quorum of the epoch that follows the last block. It then
    * cannot rejoin normally, because the other members alone are not a quorum. Prefer a joint
    * recovery (from the remaining members' records of what they have signed) or a recovery from
-   * backups to {@link io.hotshot4j.runtime.NodeBuilder#forceRejoin}; see doc/embedding/recovery.md.
+   * backups to {@link io.hotshot4j.runtime.NextStart#forceRejoin}; see doc/embedding/recovery.md.
    */
   boolean needsForce();
 }

@@ -23,11 +23,12 @@ public record StorageOwnershipCheck(Path consensus, Path keyFile, Path genesisFi
 
   /** Throws if the record is of another network. */
   public void requireGenesis(StoredRecords.Signed signed, Genesis genesis) throws IOException {
-    if (!signed.genesis().equals(genesis.hash())) {
+    if (signed.genesis().filter(it -> !it.equals(genesis.hash())).isPresent()) {
       throw new IOException(
           ("%s belongs to the network with genesis %s, but this node has genesis %s. If %s is"
                   + " damaged or wrong, %s")
-              .formatted(consensus, signed.genesis(), genesis.hash(), genesisFile, GENESIS_REMEDY));
+              .formatted(
+                  consensus, signed.genesis().get(), genesis.hash(), genesisFile, GENESIS_REMEDY));
     }
   }
 

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.SnapshotApplication;
@@ -129,6 +128,7 @@ class ChainToolsTest {
     file = temporary.resolve("backup");
     home.store(
         Genesis.of(Committee.ofEqualStake(List.of(home.publicKey()))).withMaxBlockBytes(1 << 16));
+    home.nextStart().markNewKey(home.publicKey());
   }
 
   private static ChainTools tools(NodeHome of) {
@@ -143,8 +143,13 @@ class ChainToolsTest {
         .storage(FileStorage.open(at.consensus()))
         .application(counter)
         .options(options)
-        .forceRejoin(options.startMode() == StartMode.REJOINING)
         .start();
+  }
+
+  private static HotShotNode force(NodeHome at, Counter counter, NodeOptions options)
+      throws IOException {
+    at.nextStart().forceRejoin(at.genesis().orElseThrow(), at.publicKey());
+    return start(at, counter, options);
   }
 
   private void add(HotShotNode node) {
@@ -183,8 +188,8 @@ class ChainToolsTest {
     tools(home).backupWithKey(file);
     assertEquals(1, tools(empty).restore(file).chain().first());
     Counter counter = new Counter();
-    NodeOptions rejoining = NodeOptions.defaults().withStartMode(StartMode.REJOINING);
-    try (HotShotNode node = start(empty, counter, rejoining)) {
+
+    try (HotShotNode node = force(empty, counter, NodeOptions.defaults())) {
       add(node);
       assertEquals(submitted, counter.count);
     }
@@ -215,7 +220,7 @@ class ChainToolsTest {
       assertTrue(signed(view).lost() && signed(view).votes().isEmpty());
     }
     Counter counter = new Counter();
-    try (HotShotNode node = start(empty, counter, options.withStartMode(StartMode.REJOINING))) {
+    try (HotShotNode node = force(empty, counter, options)) {
       add(node);
       assertEquals(submitted, counter.count);
     }
@@ -252,8 +257,7 @@ class ChainToolsTest {
   }
 
   private void decideABlock() throws IOException {
-    try (HotShotNode node =
-        start(home, new Counter(), NodeOptions.defaults().withStartMode(StartMode.FOUNDING))) {
+    try (HotShotNode node = start(home, new Counter(), NodeOptions.defaults())) {
       add(node);
     }
   }
@@ -321,8 +325,7 @@ class ChainToolsTest {
 
   @Test
   void aBackupOfARunningNodeReachesItsDecidedHeight() throws IOException {
-    try (HotShotNode node =
-        start(home, new Counter(), NodeOptions.defaults().withStartMode(StartMode.FOUNDING))) {
+    try (HotShotNode node = start(home, new Counter(), NodeOptions.defaults())) {
       for (int round = 0; round < 3; round++) {
         add(node);
         long decided = node.status().decidedHeight().value();

@@ -2,7 +2,6 @@ package io.hotshot4j.spring.internal;
 
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.LocalNode;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.ethereum.internal.http.ProviderUrls;
 import io.hotshot4j.state.Home;
 import io.hotshot4j.state.StateBuilder;
@@ -20,13 +19,15 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * The {@code hotshot.*} configuration properties; see {@code doc/embedding/spring.md}. Paths are
  * strings, because Spring would look for a relative {@code Path} among the application's resources.
+ *
+ * @param startMode no setting; it is bound only to refuse it, even as an environment variable
  */
 @ConfigurationProperties(prefix = "hotshot", ignoreUnknownFields = false)
 record HotShotProperties(
     @Nullable String home,
     char @Nullable [] password,
     @Nullable String genesis,
-    @Nullable StartMode startMode,
+    @Nullable String startMode,
     @Nullable Long snapshotEvery,
     @Nullable Long retainedBlocks,
     @Nullable Duration requestLifetime,
@@ -82,6 +83,12 @@ record HotShotProperties(
   }
 
   void applyTo(StateBuilder<?> builder) {
+    if (startMode != null) {
+      throw new HotShotException(
+          "hotshot.start-mode is no longer supported: remove it. A key that the node has generated"
+              + " can bootstrap a network until it has run. For another new key, a rejoin or a"
+              + " recovery, call NodeHome.nextStart() once while the node is stopped");
+    }
     if (home == null || home.isBlank()) {
       throw new HotShotException("Set hotshot.home to the directory for this node's key and data");
     }
@@ -94,7 +101,6 @@ record HotShotProperties(
       builder.requestLifetime(requestLifetime);
     }
     l1.applyTo(builder);
-    builder.options(it -> startMode == null ? it : it.withStartMode(startMode));
     builder.options(it -> snapshotEvery == null ? it : it.withSnapshotEvery(snapshotEvery));
     builder.options(it -> retainedBlocks == null ? it : it.withRetainedBlocks(retainedBlocks));
   }

@@ -10,6 +10,9 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.crypto.KeyFileException;
+import io.hotshot4j.crypto.KeyFiles;
+import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.spring.NodeCustomizer;
 import io.hotshot4j.state.Backend;
 import io.hotshot4j.state.Home;
@@ -26,6 +29,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -149,10 +153,11 @@ class HotShotAutoConfigurationTest {
 
   @Test
   @Tag("slow")
-  void theOnlyMemberOfAnExistingNetworkDoesNotBootstrapIt() {
-    PublicKey key = Home.of(directory).publicKey();
-    Map<String, Object> properties =
-        Map.of("hotshot.home", directory.toString(), "hotshot.start-mode", "existing");
+  void theOnlyMemberDoesNotBootstrapWithAKeyFromElsewhere() throws KeyFileException {
+    KeyPair pair = Ed25519.generate();
+    KeyFiles.write(directory.resolve("key.pem"), pair, Optional.empty());
+    PublicKey key = pair.publicKey();
+    Map<String, Object> properties = Map.of("hotshot.home", directory.toString());
     try (var context = start(properties, COUNTER, Backend.memory(), onlyMember(key))) {
       String detail = context.getBean(NodeHealth.class).node().readiness().detail();
       assertTrue(detail.contains("no peer has shown a chain"), detail);
@@ -161,7 +166,11 @@ class HotShotAutoConfigurationTest {
 
   @ParameterizedTest
   @Tag("slow")
-  @CsvSource({"hotshot.home, Set hotshot.home", "hotshot.mesh.prot, hotshot.mesh.prot"})
+  @CsvSource({
+    "hotshot.home, Set hotshot.home",
+    "hotshot.mesh.prot, hotshot.mesh.prot",
+    "hotshot.start-mode, NodeHome.nextStart()"
+  })
   void namesAMissingOrUnknownProperty(String property, String expected) {
     var failure =
         assertThrows(

@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.runtime.NextStart;
 import io.hotshot4j.state.Backend;
 import io.hotshot4j.state.Consistency;
 import io.hotshot4j.state.ReplicatedState;
@@ -22,6 +23,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -59,12 +61,16 @@ final class TransferNode {
         ports.stream().limit(MEMBERS).map(port -> new PeerAddress("127.0.0.1", port)).toList();
     StateMachine<Long> machine =
         (state, transaction, block) -> Outcome.done(grow(state, transaction.bytes().toLong()));
+    Path storage = directory.resolve("storage");
+    if (index < MEMBERS && Files.notExists(storage)) {
+      NextStart.of(() -> FileStorage.open(storage)).markNewKey(keys.get(index).publicKey());
+    }
     return ReplicatedState.builder(
             machine, Backend.jdbc("jdbc:sqlite:" + directory.resolve("state.db")))
         .genesis(
             Driver.withNewestRules(Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(keys)))))
         .crypto(Ed25519.suite(Ed25519.insecureKeyPair(index)))
-        .storage(FileStorage.open(directory.resolve("storage")))
+        .storage(FileStorage.open(storage))
         .transport(local ->
             MeshTransport.open(
                 MeshOptions.of(local)

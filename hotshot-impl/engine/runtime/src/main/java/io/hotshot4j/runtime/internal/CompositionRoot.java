@@ -128,13 +128,6 @@ final class CompositionRoot {
       repairRequests = new BlockRepairRequestForwarder(loop, node.reporter());
 
       EpochContext epoch = node.epochs().current();
-      if (log.lastDecided().equals(BlockHeight.GENESIS)
-          && !node.epochs().history().latest().supportsSettlement()) {
-        node.reporter()
-            .warn(
-                "the genesis has a DA committee and a protocol version below 3, so the network cannot"
-                    + " prune, settle or follow L1. If it is new, give its genesis version 3");
-      }
       memory =
           new PayloadAndShareCache(
               application, epoch.assignment(), node.net().codec().limits().payloadBytes());
@@ -385,7 +378,7 @@ final class CompositionRoot {
               base.attestations,
               snapshotSync);
       recovery =
-          node.components()
+          node.start()
               .recovery()
               .map(plan ->
                   new JointRecovery(

@@ -10,6 +10,7 @@ import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.NotAdmittedException;
 import io.hotshot4j.api.PayloadShare;
 import io.hotshot4j.api.Receipt;
+import io.hotshot4j.api.RecoveryPlan;
 import io.hotshot4j.api.Rejoining;
 import io.hotshot4j.api.Role;
 import io.hotshot4j.api.SigningHold;
@@ -280,6 +281,11 @@ public final class DefaultHotShotNode implements HotShotNode {
         replica.certifiedHeight(),
         base.pool.waiting(),
         replica.gaveUp());
+  }
+
+  @Override
+  public Optional<RecoveryPlan> recovery() {
+    return node.start().recoveryAt(base.log.last().height());
   }
 
   @Override

@@ -188,8 +188,7 @@ final class EngineCoordinator implements ReplicaLoop.Handler {
           .isPresent();
     }
     Optional<ViewsAbandonedByRecovery> lost =
-        ViewsAbandonedByRecovery.of(
-            status.record(), status.decided(), node.components().recovery());
+        ViewsAbandonedByRecovery.of(status.record(), status.decided(), node.start().recovery());
     return lost.isPresent()
         && (lost.get().appearIn(message)
             || consensus.recovery.filter(it -> it.takes(message)).isPresent());

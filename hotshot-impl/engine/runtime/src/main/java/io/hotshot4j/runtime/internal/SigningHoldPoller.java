@@ -30,7 +30,7 @@ final class SigningHoldPoller {
     isFromBackups =
         ViewsAbandonedByRecovery.of(base.guard.record(), base.log.last(), Optional.empty())
                 .isPresent()
-            || node.components()
+            || node.start()
                 .recovery()
                 .filter(plan -> plan.isFromBackups() && !decided.isAfter(plan.height()))
                 .isPresent();
@@ -60,7 +60,7 @@ final class SigningHoldPoller {
         && committee.indexOf(node.components().self()).stream().anyMatch(committee::isInEveryQuorum)
         && record.lastVote().isEmpty()
         && record.floor().isAfter(record.highQc().view().next())
-        && (ForcedRejoin.mayHaveSet(record.floor()) || node.components().forcesRejoin());
+        && (ForcedRejoin.mayHaveSet(record.floor()) || node.start().forcesRejoin());
   }
 
   private void poll(SigningHold hold) {

@@ -68,8 +68,7 @@ public final class LocalDisk implements Disk {
       LOG.get()
           .warn(
               "storage on Windows is untested: after a power loss, make this member rejoin"
-                  + " its network, because {} may have lost its latest files. To rejoin, start it"
-                  + " once with {}",
+                  + " its network, because {} may have lost its latest files. To rejoin, use {} before its next start",
               directory,
               SettingName.REJOIN);
     }

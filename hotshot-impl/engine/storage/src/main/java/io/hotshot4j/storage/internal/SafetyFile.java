@@ -393,9 +393,9 @@ final class SafetyFile implements Closeable {
   }
 
   private static String remedy() {
-    return ("; the node may have voted and cannot vote safely without its record: start it once in"
-            + " rejoin mode (%s, or %s if the others are not a quorum), which discards the record"
-            + " and keeps the blocks, one member at a time")
+    return ("; the node may have voted and cannot vote safely without its record: use %s (or %s"
+            + " if the others are not a quorum), which discards the record and keeps the blocks,"
+            + " on one member at a time")
         .formatted(SettingName.REJOIN, SettingName.FORCE_REJOIN);
   }
 }

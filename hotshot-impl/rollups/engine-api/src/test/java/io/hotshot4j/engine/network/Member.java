@@ -1,7 +1,6 @@
 package io.hotshot4j.engine.network;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
@@ -17,6 +16,7 @@ import io.hotshot4j.engine.scripted.Hook;
 import io.hotshot4j.engine.scripted.Quirk;
 import io.hotshot4j.engine.scripted.ScriptedClient;
 import io.hotshot4j.engine.scripted.Setup;
+import io.hotshot4j.runtime.NextStart;
 import io.hotshot4j.storage.MemoryStorage;
 import java.util.Map;
 import java.util.Optional;
@@ -88,18 +88,20 @@ final class Member {
     }
   }
 
-  void start(StartMode mode) {
-    stop();
-    run = Optional.of(new Run(network, this, disk, mode));
+  void found() {
+    NextStart.of(() -> disk).markNewKey(key.publicKey());
+    restart();
   }
 
   void restart() {
-    start(StartMode.JOINING);
+    stop();
+    run = Optional.of(new Run(network, this, disk));
   }
 
   void restartWithoutStorage() {
     disk = MemoryStorage.create();
-    start(StartMode.REJOINING);
+    NextStart.of(() -> disk).rejoin();
+    restart();
   }
 
   void stop() {

@@ -3,7 +3,6 @@ package io.hotshot4j.engine.network;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
@@ -59,7 +58,7 @@ final class Network implements AutoCloseable {
             .withMaxBlockBytes(maxBlockBytes);
     invariants = new Invariants(first);
     l1 = source.apply(genesis);
-    members.forEach(member -> member.start(StartMode.FOUNDING));
+    members.forEach(Member::found);
   }
 
   Member member(int index) {

@@ -2,7 +2,6 @@ package io.hotshot4j.engine.network;
 
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.BlockDraft;
@@ -44,7 +43,7 @@ final class Run {
   private final Invariants invariants;
   private volatile boolean killed;
 
-  Run(Network network, Member member, ConsensusStorage disk, StartMode mode) {
+  Run(Network network, Member member, ConsensusStorage disk) {
     invariants = network.invariants;
     connection = network.settings.connect(member.client);
     var builder =
@@ -64,10 +63,7 @@ final class Run {
               .transport(network.links.endpoint(member.key.publicKey().toPeerId()))
               .storage(new KillableStorage(disk))
               .application(new WatchedApplication(member.replays))
-              .options(
-                  NodeOptions.defaults()
-                      .withTiming(application.timing(Timing.defaults()))
-                      .withStartMode(mode))
+              .options(NodeOptions.defaults().withTiming(application.timing(Timing.defaults())))
               .start();
     } catch (RuntimeException e) {
       application.close();

@@ -1,6 +1,5 @@
 package io.hotshot4j.bench.bank;
 
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
@@ -13,7 +12,6 @@ import io.hotshot4j.transport.tcp.MeshTransport;
 import io.hotshot4j.transport.tcp.PeerAddress;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -88,15 +86,12 @@ record MemberProcess(
         Backend.jdbc(new CountingDatabase(own, counts).source(), "member" + member + "_");
     List<PeerAddress> peers =
         ports.stream().map(port -> PeerAddress.parse(HOST + ":" + port)).toList();
-    StartMode mode =
-        Files.exists(home.resolve("genesis.json")) ? StartMode.EXISTING : StartMode.FOUNDING;
     return ReplicatedState.builder(new Bank(accounts(), counts), backend)
         .home(home)
         .genesis(genesis)
         .transport(node ->
             MeshTransport.open(
                 MeshOptions.of(node).withHost(HOST).withPort(ports.get(member)).withPeers(peers)))
-        .options(defaults -> defaults.withStartMode(mode))
         .history(HISTORY_HEIGHTS, historyBytes)
         .start();
   }

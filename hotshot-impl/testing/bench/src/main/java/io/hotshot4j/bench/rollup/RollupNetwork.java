@@ -86,7 +86,7 @@ public final class RollupNetwork implements AutoCloseable {
               GenesisFile.read(directory.resolve("genesis.json")).hash(),
               settings);
       for (int i = 0; i < MEMBERS; i++) {
-        members.add(start(i, isNew));
+        members.add(start(i));
       }
       for (int i = 0; i < MEMBERS; i++) {
         awaitReady(i);
@@ -116,7 +116,7 @@ public final class RollupNetwork implements AutoCloseable {
     return directory.resolve("node" + member);
   }
 
-  private Child start(int member, boolean isFirst) throws IOException {
+  private Child start(int member) throws IOException {
     List<String> arguments =
         new ArrayList<>(
             List.of(
@@ -130,9 +130,6 @@ public final class RollupNetwork implements AutoCloseable {
                 "--peer-port=" + ports.get(MEMBERS + member),
                 "--peers=127.0.0.1:" + ports.get(MEMBERS),
                 "--log-level=error"));
-    if (isFirst) {
-      arguments.add("--first-start");
-    }
     List<String> command =
         new ArrayList<>(member == 0 ? List.of("env", "ROLLUP_PAYER=" + PAYER) : List.of());
     command.addAll(Child.java(Token.class.getName(), arguments, settings.flags, jars));

@@ -3,7 +3,6 @@ package io.hotshot4j.bench.traffic;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.PoolLimits;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.crypto.CryptoSuite;
@@ -89,16 +88,14 @@ public final class VirtualNetwork {
               nodes.genesis,
               probe.crypto(i, nodes.crypto(i)),
               nodes.wire.endpoint(i),
-              probe.storage(i, nodes.universe),
+              nodes.founder(i, probe.storage(i, nodes.universe)),
               probe.application(i, blocks),
               options(),
               // The budgets and the tables are for one round of votes. WanRun measures the second.
               new VoteBroadcastPolicy(VoteBroadcastPolicy.DEFAULT.broadcastLimit(), false),
-              /* forcesRejoin= */ false,
               EpochSettings.defaults(),
-              /* recovery= */ Optional.empty(),
               /* history= */ Optional.empty(),
-              /* intactStorage= */ Optional.empty());
+              /* bootstrapObjection= */ Optional::empty);
       nodes.start(parts, scheduling -> probe.scheduling(node, scheduling));
     }
     settle();
@@ -119,13 +116,9 @@ public final class VirtualNetwork {
     nodes.runFor((heights.length / 3 + 3) * 2 * LATENCY.toNanos());
   }
 
-  /**
-   * Nobody is in a hurry, so that the first block waits until everybody is there, and nobody has to
-   * find out that the network is new.
-   */
+  /** Nobody is in a hurry, so that the first block waits until everybody is there. */
   private static NodeOptions options() {
     return NodeOptions.defaults()
-        .withStartMode(StartMode.FOUNDING)
         .withTiming(
             Timing.defaults().withViewTimeout(FOREVER).withProposeTimes(Duration.ZERO, FOREVER))
         .withPool(new PoolLimits(1_000, 1 << 20, PoolLimits.MAX_TRANSACTION_BYTES))

@@ -2,6 +2,7 @@ package io.hotshot4j.bench.traffic;
 
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.crypto.CryptoSuite;
+import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
@@ -14,6 +15,7 @@ import io.hotshot4j.runtime.internal.wire.WireLimits;
 import io.hotshot4j.runtimesim.kit.NodeClock;
 import io.hotshot4j.runtimesim.kit.SimScheduling;
 import io.hotshot4j.runtimesim.kit.Universe;
+import io.hotshot4j.runtimesim.node.PreparedStorage;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
@@ -52,6 +54,11 @@ final class VirtualNodes {
 
   CryptoSuite crypto(int member) {
     return new CryptoSuite(Ed25519.signer(keys.get(member)), verifier, verifier);
+  }
+
+  /** Marks a member's key as new, so that it need not find out that the network is. */
+  ConsensusStorage founder(int member, ConsensusStorage storage) {
+    return PreparedStorage.marked(storage, genesis, keys.get(member).publicKey());
   }
 
   /** Starts one more node, whose scheduling the caller may wrap. */

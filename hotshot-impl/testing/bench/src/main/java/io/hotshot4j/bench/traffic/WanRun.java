@@ -2,7 +2,6 @@ package io.hotshot4j.bench.traffic;
 
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
@@ -106,15 +105,13 @@ final class WanRun {
               nodes.genesis,
               nodes.crypto(i),
               nodes.wire.endpoint(i),
-              MemoryStorage.create(STORAGE_BYTES),
+              nodes.founder(i, MemoryStorage.create(STORAGE_BYTES)),
               new Recorder(i),
-              NodeOptions.defaults().withStartMode(StartMode.FOUNDING),
+              NodeOptions.defaults(),
               new VoteBroadcastPolicy(settings.voteBroadcastLimit, !settings.noCommitVotes),
-              /* forcesRejoin= */ false,
               EpochSettings.defaults(),
-              /* recovery= */ Optional.empty(),
               /* history= */ Optional.empty(),
-              /* intactStorage= */ Optional.empty());
+              /* bootstrapObjection= */ Optional::empty);
       nodes.start(parts, UnaryOperator.identity());
     }
   }

@@ -47,6 +47,7 @@ final class Stages extends Trial {
       options.addAll(setup.isQuick() ? ProcessNetwork.QUICK_TIMING : List.of());
       options.addAll(List.of("--genesis=" + genesis, "--key=" + keys.get(node - 1)));
       processes.configure(node, options);
+      processes.prepare(node, "mark-new-key", "--key=" + keys.get(node - 1));
     }
   }
 

@@ -167,7 +167,7 @@ class RestartMatrixTest {
         Eventually.until("the copy signs", () -> copy.log().contains("signs again in views above"));
         trial.awaitProgress("with the copy in its place");
       }
-      network.configure(3, List.of("--rejoin"));
+      network.prepare(3, "rejoin");
       trial.launch(List.of(3));
       network.awaitReady(3);
       trial.awaitProgress("with the owner of the key back");

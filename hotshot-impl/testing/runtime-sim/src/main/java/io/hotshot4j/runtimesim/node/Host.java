@@ -2,7 +2,6 @@ package io.hotshot4j.runtimesim.node;
 
 import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.NodeReadiness;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Termination;
 import io.hotshot4j.api.app.DurableState;
 import io.hotshot4j.api.types.Committee;
@@ -52,6 +51,8 @@ public final class Host {
   /** The options that replace the usual ones until a start succeeds. */
   private @Nullable NodeOptions once;
 
+  private Preparation preparation = Preparation.NEW_KEY;
+  private boolean rejoins;
   private Optional<DurableState> statement = Optional.empty();
   private @Nullable BiConsumer<Refusal, String> operator;
   private List<Host> peers = List.of();
@@ -359,17 +360,20 @@ public final class Host {
 
   /** Its operator says that the key has never signed. */
   public void vouch() {
-    options = options.withStartMode(StartMode.FOUNDING);
+    preparation = Preparation.MARK;
     world.watch().onVouched(index);
   }
 
-  /** The machine is replaced by an empty one with the same key, and either safe start mode. */
+  /**
+   * The machine is replaced by an empty one with the same key. That key may wrongly count as new,
+   * as it does on a storage in memory.
+   */
   public void wipe() {
     crash(false);
     universe.log(() -> index + " is wiped");
     empty();
-    boolean declared = world.watch().height() > 0 && starts % 2 == 0;
-    options = options.withStartMode(declared ? StartMode.EXISTING : StartMode.JOINING);
+    boolean isKnown = world.watch().height() > 0 && starts % 2 == 0;
+    preparation = isKnown ? Preparation.NONE : Preparation.NEW_KEY;
     world.watch().onWiped(index);
   }
 
@@ -457,10 +461,10 @@ public final class Host {
     world.watch().onWiped(index);
   }
 
-  /** Sets {@code REJOINING} until a start succeeds. */
+  /** Discards the safety record before each start, until one succeeds. */
   public void rejoinOnce() {
     universe.log(() -> index + " is set to rejoin");
-    once = nextOptions().withStartMode(StartMode.REJOINING);
+    rejoins = true;
   }
 
   /** Sets a retention until a start succeeds. */
@@ -475,12 +479,14 @@ public final class Host {
     statement = Optional.of(copy);
   }
 
-  Optional<DurableState> statement() {
-    return statement;
+  PreparedStorage.Calls calls() {
+    return new PreparedStorage.Calls(
+        rejoins ? Preparation.REJOIN : preparation, Optional.empty(), statement);
   }
 
   void onStarted() {
     once = null;
+    rejoins = false;
     statement = Optional.empty();
   }
 
@@ -507,7 +513,8 @@ public final class Host {
   /** Its operator replaces the disk as the recovery guide describes, and sets the retrieval. */
   public void replaceDisk(boolean retrieval) {
     wipe();
-    options = options.withStartMode(StartMode.EXISTING).withRetrieval(retrieval);
+    preparation = Preparation.NONE;
+    options = options.withRetrieval(retrieval);
   }
 
   /** Restarts the node with another retention. */

@@ -117,15 +117,14 @@ public final class Incarnation
                 world.genesis(),
                 crypto,
                 transport,
-                storage,
+                new PreparedStorage(
+                    storage, host.calls(), world.genesis(), signer.publicKey(), scheduling::await),
                 world.mutant().application(application),
                 host.options(),
                 new VoteBroadcastPolicy(VoteBroadcastPolicy.DEFAULT.broadcastLimit(), commitVotes),
-                /* forcesRejoin= */ false,
                 host.settings(),
-                /* recovery= */ Optional.empty(),
                 /* history= */ Optional.empty(),
-                /* intactStorage= */ host.statement())
+                /* bootstrapObjection= */ Optional::empty)
             .withPacing(host.pacing().spacing(host.index), host.pacing().trails(host.index));
     scheduling.onHostThread("start-" + host.index, () -> start(parts));
   }

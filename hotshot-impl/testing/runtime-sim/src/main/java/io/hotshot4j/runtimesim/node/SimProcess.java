@@ -2,6 +2,7 @@ package io.hotshot4j.runtimesim.node;
 
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
+import io.hotshot4j.api.RecoveryPlan;
 import io.hotshot4j.api.SigningHold;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.app.Application;
@@ -12,7 +13,6 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.runtime.internal.DefaultHotShotNode;
-import io.hotshot4j.runtime.internal.context.JointRecoveryConsent;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.VoteBroadcastPolicy;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
@@ -59,9 +59,9 @@ public final class SimProcess {
   private final SimDisk disk;
   private final SimWriting writing;
   private final SimTransport transport;
-  private boolean forcesRejoin;
+  private Preparation preparation = Preparation.NEW_KEY;
   private Optional<SigningHold> hold = Optional.empty();
-  private Optional<JointRecoveryConsent> recovery = Optional.empty();
+  private Optional<RecoveryPlan> recovery = Optional.empty();
   private Optional<DurableState> intactStorage = Optional.empty();
   private Optional<BiPredicate<Block, Block>> history = Optional.empty();
   private UnaryOperator<ConsensusStorage> storageWrapper = UnaryOperator.identity();
@@ -87,13 +87,13 @@ public final class SimProcess {
     scheduling = new SimScheduling(universe, dice.split(), clock, MAX_THREAD_DELAY);
   }
 
-  /** Sets whether the node is forced to rejoin when it starts. */
-  public void setForcedRejoin(boolean forced) {
-    forcesRejoin = forced;
+  /** Sets what is done before the start. By default, the key is new. */
+  public void setPreparation(Preparation done) {
+    preparation = done;
   }
 
   /** Sets the joint recovery in which the node takes part. */
-  public void setRecovery(Optional<JointRecoveryConsent> plan) {
+  public void setRecovery(Optional<RecoveryPlan> plan) {
     recovery = plan;
   }
 
@@ -153,15 +153,19 @@ public final class SimProcess {
                 genesis,
                 crypto,
                 transport,
-                storageWrapper.apply(storage),
+                storageWrapper.apply(
+                    new PreparedStorage(
+                        storage,
+                        new PreparedStorage.Calls(preparation, recovery, intactStorage),
+                        genesis,
+                        crypto.signer().publicKey(),
+                        scheduling::await)),
                 application.apply(storage),
                 options,
                 new VoteBroadcastPolicy(VoteBroadcastPolicy.DEFAULT.broadcastLimit(), true),
-                forcesRejoin,
                 epochs,
-                recovery,
                 history.map(BlockRetentionPolicy::of),
-                intactStorage)
+                /* bootstrapObjection= */ Optional::empty)
             .withPacing(blockSpacing, !blockSpacing.isZero()),
         scheduling,
         hold);

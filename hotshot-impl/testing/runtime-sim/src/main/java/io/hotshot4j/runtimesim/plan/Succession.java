@@ -36,8 +36,8 @@ import java.util.stream.IntStream;
  *       dispersed, it fails only after it was told that it may leave, because it may have the only
  *       copies. Its disk is never rolled back or altered: that would make a former committee
  *       Byzantine, from which only a checkpoint protects new nodes.
- *   <li>Faults end after 20 s, so a wiped founder in {@code JOINING} mode reaches a peer before it
- *       would bootstrap again. Only {@code EXISTING} is safe for longer, as {@code LoneFounderTest}
+ *   <li>Faults end after 20 s, so a wiped founder whose key wrongly counts as new reaches a peer
+ *       before it would bootstrap again. Any other is safe for longer, as {@code LoneFounderTest}
  *       shows.
  *   <li>With a faulty node the patience is at most 3 s, because a dead member makes each change
  *       take that long. {@code MovingStakesTest} uses the default.

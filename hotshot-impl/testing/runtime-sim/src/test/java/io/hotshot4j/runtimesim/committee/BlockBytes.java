@@ -2,7 +2,6 @@ package io.hotshot4j.runtimesim.committee;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.app.BlockDraft;
 import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.types.Availability;
@@ -35,6 +34,7 @@ import io.hotshot4j.runtimesim.internal.host.SimHost;
 import io.hotshot4j.runtimesim.internal.host.SimHosts;
 import io.hotshot4j.runtimesim.kit.SimScheduler;
 import io.hotshot4j.runtimesim.kit.Universe;
+import io.hotshot4j.runtimesim.node.PreparedStorage;
 import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.storage.MemoryStorage;
@@ -150,9 +150,9 @@ public final class BlockBytes {
     return boot.node()
         .key(keys.get(index))
         .genesis(genesis)
-        .storage(MemoryStorage::create)
+        .storage(() ->
+            PreparedStorage.marked(MemoryStorage.create(), genesis, keys.get(index).publicKey()))
         .application(run -> new FullBlocks(index))
-        .options(it -> it.withStartMode(StartMode.FOUNDING))
         .with(
             new NodeExtension() {
               @Override

@@ -1,7 +1,6 @@
 package io.hotshot4j.runtimesim.committee;
 
 import io.hotshot4j.api.HotShotNode;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.storage.ConsensusStorage;
@@ -73,10 +72,10 @@ final class Site implements NodeExtension {
                 world.universe.guard(() -> world.audit.onPayload(this, height, payload)));
   }
 
-  void start(StartMode mode) {
+  void start() {
     world.log(this + " starts");
     node = Optional.empty();
-    node = host.start(boot -> assemble(boot, mode));
+    node = host.start(this::assemble);
     node.orElseThrow()
         .ended()
         .whenComplete((nothing, failure) -> {
@@ -86,7 +85,7 @@ final class Site implements NodeExtension {
         });
   }
 
-  private Node assemble(SimHost.Boot boot, StartMode mode) {
+  private Node assemble(SimHost.Boot boot) {
     members = Members.create(ChainFormat.BLOCK_TREE, height -> Optional.empty());
     if (!isFaulty) {
       members.followL1(world.inbox);
@@ -98,8 +97,7 @@ final class Site implements NodeExtension {
             .genesis(world.genesis)
             .application(run -> new ForgettingSequencer(archive).ignoreHeaderData())
             .options(it ->
-                it.withStartMode(mode)
-                    .withTiming(world.timing)
+                it.withTiming(world.timing)
                     .withSnapshotEvery(world.snapshotEvery)
                     .withRetainedBlocks(world.retained))
             .engine(it -> it.protocolVersion(world.version).commitVotes(world.hasCommitVotes))

@@ -1,6 +1,5 @@
 package io.hotshot4j.runtimesim.committee;
 
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.SigningDomain;
@@ -49,7 +48,8 @@ final class Story {
     if (oracle.latest().hasSettlementTree()) {
       world.deploy();
     }
-    world.founders().forEach(it -> it.start(StartMode.FOUNDING));
+    world.founders().forEach(it -> it.host.foundAsEarlierRelease(world.genesis));
+    world.founders().forEach(Site::start);
     decide(3);
     if (!oracle.latest().hasSettlementTree()) {
       switchVersion();
@@ -82,7 +82,7 @@ final class Story {
 
   private static void restart(Site site) {
     site.host.kill();
-    site.start(StartMode.EXISTING);
+    site.start();
   }
 
   private void crash() throws Exception {
@@ -93,7 +93,7 @@ final class Story {
     world.log("crash of " + victims);
     victims.forEach(dice.chance(0.5) ? it -> it.host.kill() : it -> it.host.cutPower());
     busy(dice.below(8));
-    victims.forEach(it -> it.start(StartMode.EXISTING));
+    victims.forEach(Site::start);
     world.count(Event.CRASH);
   }
 
@@ -113,7 +113,7 @@ final class Story {
     if (!site.isRunning()) {
       load("pruning", () -> world.honest().stream().allMatch(it -> it.hasPruned(1)));
       long height = oracle.height();
-      site.start(StartMode.EXISTING);
+      site.start();
       await("the newcomer", () -> site.archive.height() >= height);
       if (site.archive.restoredAt > 0) {
         world.count(Event.JOINED_FROM_SNAPSHOT);
@@ -129,7 +129,7 @@ final class Story {
       load("a void block", () -> oracle.lastVoid() > 0);
     }
     if (!world.newcomer().isRunning()) {
-      world.newcomer().start(StartMode.EXISTING);
+      world.newcomer().start();
     }
     world.log(leaver + " is to leave");
     List<Integer> stakes = world.shape.stakes();

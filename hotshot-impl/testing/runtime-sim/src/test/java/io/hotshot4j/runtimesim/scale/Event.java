@@ -2,7 +2,6 @@ package io.hotshot4j.runtimesim.scale;
 
 import static io.hotshot4j.sim.kit.VirtualTime.MILLI;
 
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.PublicKey;
@@ -61,7 +60,7 @@ enum Event {
         nodes.replaceAll(RelayedNode::successor);
       }
       case MEMBER_REPLACED -> {
-        network.add(LargeNetwork.key(nodes.size()), StartMode.JOINING);
+        network.add(LargeNetwork.key(nodes.size()));
         List<PublicKey> keys =
             nodes.stream().filter(node -> !node.isKilled).map(node -> node.key).toList();
         network.named = Optional.of(Committee.ofEqualStake(keys));

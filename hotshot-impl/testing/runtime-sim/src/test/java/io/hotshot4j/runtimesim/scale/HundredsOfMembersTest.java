@@ -4,7 +4,6 @@ import static io.hotshot4j.runtimesim.scale.LargeNetwork.GIGABIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.View;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -25,7 +24,7 @@ class HundredsOfMembersTest {
   private static final int RANGE_REQUEST = 8;
 
   private static LargeNetwork started(int members, int delayMillis, long bitsPerSecond) {
-    var network = new LargeNetwork(SEED, members, delayMillis, bitsPerSecond, StartMode.FOUNDING);
+    var network = new LargeNetwork(SEED, members, delayMillis, bitsPerSecond);
     network.decide(10);
     assertAtMost("start, ms", 15_000, network.takeLongestGapMillis());
     network.awaitReadiness(0);

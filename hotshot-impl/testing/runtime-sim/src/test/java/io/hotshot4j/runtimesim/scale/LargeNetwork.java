@@ -4,7 +4,6 @@ import static io.hotshot4j.sim.kit.VirtualTime.MILLI;
 
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeReadiness;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
@@ -14,6 +13,7 @@ import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.runtime.NextStart;
 import io.hotshot4j.runtimesim.kit.Universe;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.Violation;
@@ -35,6 +35,8 @@ final class LargeNetwork implements AutoCloseable {
   /** The number of members that have clients. */
   static final int ENTRIES = 4;
 
+  private static final long STORAGE_BYTES = 1L << 32;
+
   final Dice dice;
   final Universe universe;
   final Genesis genesis;
@@ -51,7 +53,7 @@ final class LargeNetwork implements AutoCloseable {
   private long longestGapMillis;
   private long submitted;
 
-  LargeNetwork(long seed, int members, long delayMillis, long bitsPerSecond, StartMode mode) {
+  LargeNetwork(long seed, int members, long delayMillis, long bitsPerSecond) {
     System.out.printf("seed %d, %d members, %d ms%n", seed, members, delayMillis);
     dice = Dice.of(seed);
     universe = new Universe(dice.split(), null);
@@ -60,7 +62,11 @@ final class LargeNetwork implements AutoCloseable {
     List<PublicKey> keys = IntStream.range(0, members).mapToObj(LargeNetwork::key).toList();
     genesis = Genesis.of(Committee.ofEqualStake(keys));
     decided = Membership.of(genesis).root().leaf();
-    keys.forEach(key -> add(key, mode));
+    for (PublicKey key : keys) {
+      MemoryStorage storage = MemoryStorage.create(STORAGE_BYTES);
+      NextStart.of(() -> storage).markNewKey(key);
+      nodes.add(new RelayedNode(this, key, storage));
+    }
     submit();
   }
 
@@ -68,8 +74,8 @@ final class LargeNetwork implements AutoCloseable {
     return new PublicKey(Bytes.wrap(new CanonicalWriter(4).i32(index).sha256().toByteArray()));
   }
 
-  void add(PublicKey key, StartMode mode) {
-    nodes.add(new RelayedNode(this, key, MemoryStorage.create(1L << 32), mode));
+  void add(PublicKey key) {
+    nodes.add(new RelayedNode(this, key, MemoryStorage.create(STORAGE_BYTES)));
   }
 
   private void submit() {

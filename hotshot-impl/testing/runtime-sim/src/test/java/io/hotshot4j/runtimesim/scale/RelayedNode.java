@@ -1,8 +1,6 @@
 package io.hotshot4j.runtimesim.scale;
 
 import io.hotshot4j.api.HotShotNode;
-import io.hotshot4j.api.NodeOptions;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.BlockDraft;
 import io.hotshot4j.api.app.BuildContext;
@@ -46,7 +44,7 @@ final class RelayedNode implements Application {
 
   boolean isKilled;
 
-  RelayedNode(LargeNetwork network, PublicKey key, MemoryStorage storage, StartMode mode) {
+  RelayedNode(LargeNetwork network, PublicKey key, MemoryStorage storage) {
     this.network = network;
     this.key = key;
     this.storage = storage;
@@ -65,7 +63,6 @@ final class RelayedNode implements Application {
                   .application(this)
                   .storage(storage)
                   .blockSpacing(LargeNetwork.SEQUENCER_SPACING)
-                  .options(NodeOptions.defaults().withStartMode(mode))
                   .start();
           engine.termination().thenAccept(end -> network.universe.found("fatal", "" + end, null));
         });
@@ -106,7 +103,7 @@ final class RelayedNode implements Application {
 
   /** Starts another process on the storage of this one, which has been killed. */
   RelayedNode successor() {
-    return new RelayedNode(network, key, storage, StartMode.EXISTING);
+    return new RelayedNode(network, key, storage);
   }
 
   @Override

@@ -216,10 +216,9 @@ public final class DecidedBlockApplier {
           new IllegalStateException(
               "The application has applied blocks up to height "
                   + applied
-                  + ", but the storage lacks the next block. Start the node with a storage that has"
-                  + " it, and start once with "
+                  + ", but the storage lacks the next block. Restore a storage that has it, use "
                   + SettingName.REJOIN
-                  + ". Or start it with a newer application state"));
+                  + " and start the node. Or start it with a newer application state"));
     }
   }
 

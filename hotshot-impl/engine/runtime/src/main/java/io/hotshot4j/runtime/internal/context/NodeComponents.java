@@ -2,11 +2,9 @@ package io.hotshot4j.runtime.internal.context;
 
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.NodeOptions;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DispersedApplication;
 import io.hotshot4j.api.app.DurableApplication;
-import io.hotshot4j.api.app.DurableState;
 import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.app.StreamingSnapshotApplication;
 import io.hotshot4j.api.crypto.CryptoSuite;
@@ -30,6 +28,7 @@ import io.hotshot4j.transport.Transport;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * The components and settings of a node.
@@ -42,13 +41,10 @@ import java.util.function.LongSupplier;
  * @param options the node's own settings
  * @param assignment whether it stores payloads or shares in the first epoch
  * @param voting which votes it sends to everyone
- * @param forcesRejoin whether it resumes signing after losing its safety record without waiting for
- *     other members' reports
  * @param epochSettings how it takes part in changes of members and protocol version
  * @param pacing how it paces the blocks that it proposes
- * @param recovery the coordinated restart of a halted chain in which it takes part
  * @param history the blocks that the application keeps
- * @param intactStorage the database for which the operator states that the storage is intact
+ * @param bootstrapObjection why no network may be bootstrapped on this genesis, if so
  */
 public record NodeComponents(
     Genesis genesis,
@@ -59,12 +55,10 @@ public record NodeComponents(
     NodeOptions options,
     PayloadAssignment assignment,
     VoteBroadcastPolicy voting,
-    boolean forcesRejoin,
     EpochSettings epochSettings,
     BlockPacing pacing,
-    Optional<JointRecoveryConsent> recovery,
     Optional<BlockRetentionPolicy> history,
-    Optional<DurableState> intactStorage) {
+    Supplier<Optional<String>> bootstrapObjection) {
   /**
    * Creates components that store payloads or shares as the genesis specifies, with no limit on the
    * rate of proposed blocks.
@@ -77,11 +71,9 @@ public record NodeComponents(
       Application application,
       NodeOptions options,
       VoteBroadcastPolicy voting,
-      boolean forcesRejoin,
       EpochSettings epochSettings,
-      Optional<JointRecoveryConsent> recovery,
       Optional<BlockRetentionPolicy> history,
-      Optional<DurableState> intactStorage) {
+      Supplier<Optional<String>> bootstrapObjection) {
     this(
         genesis,
         crypto,
@@ -91,12 +83,10 @@ public record NodeComponents(
         options,
         PayloadAssignment.of(genesis, crypto.signer().publicKey()),
         voting,
-        forcesRejoin,
         epochSettings,
         BlockPacing.NONE,
-        recovery,
         history,
-        intactStorage);
+        bootstrapObjection);
   }
 
   /** Uses the default settings for votes and epochs, and none of the optional ones. */
@@ -115,11 +105,9 @@ public record NodeComponents(
         application,
         options,
         VoteBroadcastPolicy.DEFAULT,
-        /* forcesRejoin= */ false,
         EpochSettings.defaults(),
-        /* recovery= */ Optional.empty(),
         /* history= */ Optional.empty(),
-        /* intactStorage= */ Optional.empty());
+        /* bootstrapObjection= */ Optional::empty);
   }
 
   /** Returns a copy with this application. */
@@ -153,12 +141,10 @@ public record NodeComponents(
         settings,
         assignment,
         voting,
-        forcesRejoin,
         epochSettings,
         pace,
-        recovery,
         history,
-        intactStorage);
+        bootstrapObjection);
   }
 
   public PublicKey self() {
@@ -265,18 +251,6 @@ public record NodeComponents(
 
   /** Fails if the components and settings are incompatible. */
   public void check() {
-    StartMode mode = options.startMode();
-    if (recovery.isPresent() && (mode == StartMode.REJOINING || mode == StartMode.FOUNDING)) {
-      throw new HotShotException(
-          ("A joint recovery (%s) needs the safety records as they are, so it cannot be combined"
-                  + " with %s, %s or %s. Use %s, or remove %1$s if the recovery is over")
-              .formatted(
-                  recovery.get().setting(),
-                  SettingName.REJOIN,
-                  SettingName.FORCE_REJOIN,
-                  SettingName.FIRST_START,
-                  SettingName.EXISTING_NETWORK));
-    }
     for (Member member : genesis.committee().members()) {
       if (!crypto.verifier().isValidKey(member.key())) {
         throw new HotShotException(

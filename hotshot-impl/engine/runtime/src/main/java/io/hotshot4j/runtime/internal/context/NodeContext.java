@@ -43,7 +43,8 @@ public record NodeContext(
     EpochTable epochs,
     NetworkComponents net,
     StepTimer steps,
-    ParentLeafLookup parents) {
+    ParentLeafLookup parents,
+    StartFacts start) {
 
   /**
    * Creates the context and takes ownership of the storage and the transport. The lifecycle closes
@@ -81,7 +82,8 @@ public record NodeContext(
             epochs,
             net,
             steps,
-            new ParentLeafLookup(components.storage(), components.genesis()));
+            new ParentLeafLookup(components.storage(), components.genesis()),
+            new StartFacts());
     epochs.onEnd(node::onEnd);
     return node;
   }

@@ -296,16 +296,17 @@ public final class NodeEventReporter {
   }
 
   /**
-   * Returns the advice to declare a first start if the network is new. A member without a safety
-   * record shows it in its log and its readiness.
+   * Returns the advice to mark the key if the network is new. A member without a safety record
+   * shows it in its log and its readiness.
    */
   public static String ifNew() {
-    return "if the network is new, restart once with a declared first start (%s)"
-        .formatted(SettingName.FIRST_START);
+    return "only if the network is new and this key has never signed, stop the node and use "
+        + SettingName.MARK_NEW_KEY;
   }
 
   public static String ifNoQuorum() {
     return "if the members have not changed since this node's epoch, the other members are not a"
-        + " quorum, so restart once with a forced rejoin (%s)".formatted(SettingName.FORCE_REJOIN);
+        + " quorum, so stop the node and force the rejoin with "
+        + SettingName.FORCE_REJOIN;
   }
 }

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal.context;
 
+import io.hotshot4j.api.RecoveryPlan;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.QuorumCertificate;
@@ -59,7 +60,7 @@ public record ViewsAbandonedByRecovery(View block, View floor) {
    * record until it decides a new block.
    */
   public static Optional<ViewsAbandonedByRecovery> of(
-      SafetyRecord record, Block decided, Optional<JointRecoveryConsent> plan) {
+      SafetyRecord record, Block decided, Optional<RecoveryPlan> plan) {
     // A recovery from backups is recognized by the special vote that it puts in the safety record.
     // Once a new vote has replaced that one, only the recovery plan shows that the chain was reset
     // to this block.
@@ -74,7 +75,7 @@ public record ViewsAbandonedByRecovery(View block, View floor) {
 
   /**
    * Returns whether a recovery from backups has abandoned a final block of this view that the
-   * node's chain lacks (B6). A member that resumed signing through {@code forceRejoin} takes such a
+   * node's chain lacks (B6). A member that resumed signing through a forced rejoin takes such a
    * block as evidence of a second chain instead, because no quorum has agreed to the loss.
    */
   public static boolean isGivenUp(View view, NodeContext node, ReplicaStatus status) {
@@ -86,7 +87,7 @@ public record ViewsAbandonedByRecovery(View block, View floor) {
                 .anyMatch(committee::isInEveryQuorum);
     boolean hasJumped = decided.isAfter(floorAt(YEAR_2001_MILLIS));
     return hasJumped && !mayBeForced && decided.hasRecoverySince(view)
-        || of(status.record(), status.decided(), node.components().recovery())
+        || of(status.record(), status.decided(), node.start().recovery())
             .filter(lost -> lost.contain(view))
             .isPresent();
   }

@@ -142,7 +142,6 @@ public final class EpochSwitch implements EpochChangeMessageSink {
       reportVoting(current.membership());
       passOnEnd();
     }
-    bootstrapDetector.onEpoch(current.membership());
     // Send the previous epoch's end before starting the replica, so that no peer gets a message
     // of an epoch that it cannot know yet.
     repeatEnd(current.membership(), new Backoff(FIRST_REPEAT_NANOS, MAX_REPEAT_NANOS), 0);

@@ -60,7 +60,7 @@ public final class OfflineSubmissionGate {
         node.components().self(),
         node.epochs().history().latest().committee(),
         loop.status().decided(),
-        node.components().options().startMode(),
+        node.start().hasNewKey(),
         node.scheduling().wallMillis());
   }
 

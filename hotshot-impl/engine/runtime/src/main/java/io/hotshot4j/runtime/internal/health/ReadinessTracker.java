@@ -8,8 +8,8 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.ReplicaStatus;
-import io.hotshot4j.runtime.internal.context.JointRecoveryConsent;
 import io.hotshot4j.runtime.internal.context.NodeEventReporter;
+import io.hotshot4j.runtime.internal.context.RecoveryAdvice;
 import io.hotshot4j.support.internal.text.SettingName;
 import io.hotshot4j.transport.PeerId;
 import java.util.Optional;
@@ -160,7 +160,7 @@ public final class ReadinessTracker {
             && !replica.record().knowsNoStart()
             && recovery.isEmpty()
             && nanoClock.getAsLong() - decidedNanos >= HALTED_NANOS
-        ? Optional.of(JointRecoveryConsent.advice(JointRecoveryConsent.name(replica.decided())))
+        ? Optional.of(RecoveryAdvice.advice(RecoveryAdvice.name(replica.decided())))
         : Optional.empty();
   }
 

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal.jointrecovery;
 
+import io.hotshot4j.api.RecoveryPlan;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Committee;
@@ -16,9 +17,9 @@ import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.core.safety.SafetyRecord;
-import io.hotshot4j.runtime.internal.context.JointRecoveryConsent;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.context.NodeEventReporter;
+import io.hotshot4j.runtime.internal.context.RecoveryAdvice;
 import io.hotshot4j.runtime.internal.context.ViewsAbandonedByRecovery;
 import io.hotshot4j.runtime.internal.epochswitch.PendingEpochChangeTracker;
 import io.hotshot4j.runtime.internal.health.ReadinessTracker;
@@ -54,7 +55,7 @@ public final class JointRecovery implements EpochChangeMessageSink {
   private static final int USUAL_TICKS = 8;
 
   private final NodeContext node;
-  private final JointRecoveryConsent plan;
+  private final RecoveryPlan plan;
   private final ReplicaLoop loop;
   private final SafetyGuard guard;
   private final AttestationSender attestationSender;
@@ -80,7 +81,7 @@ public final class JointRecovery implements EpochChangeMessageSink {
   /** Creates the recovery, which begins when the loop starts. */
   public JointRecovery(
       NodeContext node,
-      JointRecoveryConsent plan,
+      RecoveryPlan plan,
       ReplicaLoop loop,
       SafetyGuard guard,
       AttestationSender attestationSender,
@@ -106,7 +107,7 @@ public final class JointRecovery implements EpochChangeMessageSink {
           .warn(
               ("%s gives up all blocks above height %s, and their changes of members. Anyone who has a signed"
                       + " state of such a block can post it until L1 passes that block's height")
-                  .formatted(plan.setting(), plan.height()));
+                  .formatted(RecoveryAdvice.setting(plan), plan.height()));
     }
     loop.execute(this::tick);
   }
@@ -121,7 +122,8 @@ public final class JointRecovery implements EpochChangeMessageSink {
       node.reporter()
           .info(
               "%s has no more effect, because the later block %s is decided"
-                  .formatted(plan.setting(), JointRecoveryConsent.name(loop.status().decided())));
+                  .formatted(
+                      RecoveryAdvice.setting(plan), RecoveryAdvice.name(loop.status().decided())));
       return;
     }
     answered.clear();
@@ -149,9 +151,9 @@ public final class JointRecovery implements EpochChangeMessageSink {
     if (ViewsAbandonedByRecovery.of(loop.status().record(), decided, Optional.empty()).isPresent()
         && !(plan.isFromBackups() && decided.commitment().equals(plan.leaf()))) {
       return Optional.of(
-          "refused: this member has begun to recover with %s. To give that up, start it once with %s"
+          "refused: this member has begun to recover with %s. To give that up, stop it and use %s"
               .formatted(
-                  SettingName.RECOVER_FROM_BACKUPS.with(JointRecoveryConsent.name(decided)),
+                  SettingName.RECOVER_FROM_BACKUPS.with(RecoveryAdvice.name(decided)),
                   SettingName.REJOIN));
     }
     if (!decided.height().equals(plan.height()) || !decided.commitment().equals(plan.leaf())) {
@@ -159,7 +161,10 @@ public final class JointRecovery implements EpochChangeMessageSink {
           ("waiting for block %s:%s, but the last decided block is %s. If this lasts, check"
                   + " %s and the connections")
               .formatted(
-                  plan.height(), plan.leaf(), JointRecoveryConsent.name(decided), plan.setting()));
+                  plan.height(),
+                  plan.leaf(),
+                  RecoveryAdvice.name(decided),
+                  RecoveryAdvice.setting(plan)));
     }
     Epoch epoch = membership().epoch();
     if (membership().isEndedBy(decided)
@@ -174,7 +179,7 @@ public final class JointRecovery implements EpochChangeMessageSink {
         .map(key ->
             "the absent key %s is not that of another member of epoch %s".formatted(key, epoch))
         .or(() -> RecoveryRule.objection(committee, participants()))
-        .map(why -> "refused: " + why + " (" + SettingName.RECOVER_WITHOUT + ")")
+        .map(why -> "refused: " + why + " (check the absent members)")
         .or(() ->
             plan.isFromBackups() ? restored.obstacle(decided, participants()) : Optional.empty());
   }
@@ -198,8 +203,8 @@ public final class JointRecovery implements EpochChangeMessageSink {
       roundTicks = 0;
     } else if (++roundTicks > USUAL_TICKS) {
       roundResult =
-          "waiting for %s to run with the same %s and %s"
-                  .formatted(names(missing()), plan.setting(), SettingName.RECOVER_WITHOUT)
+          "waiting for %s to be started after the same %s, with the same absent members"
+                  .formatted(names(missing()), RecoveryAdvice.setting(plan))
               + (plan.isFromBackups()
                   ? ". If they do, read their readiness, and compare the clocks"
                   : "");

@@ -128,7 +128,7 @@ final class RecoveryRule {
     if (!needsReset.test(own)) {
       if (record.lastVote().isEmpty()) {
         return new Refuse(
-            "this member has begun a forced rejoin; first start it once with %s alone"
+            "this member has begun a forced rejoin; first stop it and use %s"
                 .formatted(SettingName.REJOIN));
       }
       Step step = stopAndSkip(record, own, previous, round, needsReset);

@@ -1,6 +1,5 @@
 package io.hotshot4j.runtime.internal.retrieval;
 
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.View;
@@ -137,7 +136,7 @@ public final class PayloadBackfill implements StoredDataCompleteness, PayloadRet
             "refill", node.components().storage().snapshotStore(), node.reporter()::trouble);
     boolean hasLostStorage =
         !guard.hasRecord()
-            || node.components().options().startMode() == StartMode.REJOINING
+            || node.start().hasLostRecord()
             || !marker.isDurable() && guard.record().floor().isAfter(FIRST_FLOOR);
     Optional<Heights> heights = hasLostStorage ? Optional.of(Heights.ALL) : marker.read();
     if (hasLostStorage) {

@@ -22,6 +22,7 @@ import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.lane.CompletionStages;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
+import io.hotshot4j.runtime.internal.record.StartInstructions;
 import io.hotshot4j.support.internal.text.FailureText;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
@@ -63,7 +64,16 @@ public final class AttestationSender implements PersistThenSignQueue.Outcome {
             return node.steps().beginDelay(Step.SYNC).until(super.append(batch, durability));
           }
         };
-    return new PersistThenSignQueue(epoch, guard, storage, new ObservedSigner(), loop, this);
+    return new PersistThenSignQueue(
+        epoch, guard, storage, this::remaining, new ObservedSigner(), loop, this);
+  }
+
+  /** Returns an unfinished joint recovery, which must last through a restart. */
+  private StartInstructions remaining() {
+    return node.start().recovery().isEmpty()
+        ? StartInstructions.NONE
+        : StartInstructions.NONE.withRecovery(
+            node.start().recoveryAt(loop.status().decided().height()));
   }
 
   /** Times each signature, and logs before the run's first one in a view, whoever sends it. */

@@ -24,6 +24,7 @@ import io.hotshot4j.core.safety.Unsigned.UnsignedReport;
 import io.hotshot4j.core.safety.Unsigned.UnsignedTimeout;
 import io.hotshot4j.runtime.internal.context.ViewsAbandonedByRecovery;
 import io.hotshot4j.runtime.internal.lane.CompletionStages;
+import io.hotshot4j.runtime.internal.record.StartInstructions;
 import io.hotshot4j.runtime.internal.record.StoredSafety;
 import java.util.ArrayDeque;
 import java.util.Optional;
@@ -83,6 +84,7 @@ public final class PersistThenSignQueue {
   private final SigningDomain domain;
   private final SafetyGuard guard;
   private final ConsensusStorage storage;
+  private final Supplier<StartInstructions> remaining;
   private final Signer signer;
   private final Executor replicaThread;
   private final Outcome outcome;
@@ -100,12 +102,14 @@ public final class PersistThenSignQueue {
    * Creates the lane for one epoch.
    *
    * @param guard begins with the durable record, or knows that it is lost
+   * @param remaining the operator's instructions that stay stored beside a new record
    * @param replicaThread runs the completions of the storage and the signer
    */
   public PersistThenSignQueue(
       Membership membership,
       SafetyGuard guard,
       ConsensusStorage storage,
+      Supplier<StartInstructions> remaining,
       Signer signer,
       Executor replicaThread,
       Outcome outcome) {
@@ -113,6 +117,7 @@ public final class PersistThenSignQueue {
     this.domain = membership.domain();
     this.guard = guard;
     this.storage = storage;
+    this.remaining = remaining;
     this.signer = signer;
     this.replicaThread = replicaThread;
     this.outcome = outcome;
@@ -260,7 +265,8 @@ public final class PersistThenSignQueue {
 
   private CompletionStage<Void> append(SafetyRecord record) {
     StoredSafety stored =
-        new StoredSafety(domain.genesis(), signer.publicKey(), Optional.of(record));
+        new StoredSafety(domain.genesis(), signer.publicKey(), Optional.of(record))
+            .with(remaining.get());
     return storage.append(WriteBatch.ofSafetyRecord(stored.encoded()), Durability.SYNCED);
   }
 

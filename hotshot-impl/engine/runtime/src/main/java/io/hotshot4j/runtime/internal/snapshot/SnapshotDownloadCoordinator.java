@@ -59,6 +59,7 @@ public final class SnapshotDownloadCoordinator {
   private final BiConsumer<PeerId, SnapshotRequest> outbound;
   private final Predicate<CommitProof> proofs;
   private volatile BooleanSupplier abandoned = () -> false;
+  private volatile Predicate<PeerId> unawaited = _ -> false;
   private volatile Function<Block, Optional<String>> objections = any -> Optional.empty();
   private final SnapshotDownloads kind;
   private final Scheduling scheduling;
@@ -157,6 +158,11 @@ public final class SnapshotDownloadCoordinator {
     abandoned = condition;
   }
 
+  /** Sets the members whose offers are not awaited. Call this before {@link #start}. */
+  public void skipIf(Predicate<PeerId> condition) {
+    unawaited = condition;
+  }
+
   /** Sets a further check of the offered blocks. Call this before {@link #start}. */
   public void ignoreIf(Function<Block, Optional<String>> objection) {
     objections = objection;
@@ -213,7 +219,8 @@ public final class SnapshotDownloadCoordinator {
     now += lastTurnNanos < 0 ? 0 : nanos - lastTurnNanos;
     lastTurnNanos = nanos;
     replies.drain(this::take);
-    boolean allAnswered = answered.size() == sources.members().size();
+    boolean allAnswered =
+        sources.members().stream().allMatch(it -> answered.contains(it) || unawaited.test(it));
     if (!allAnswered && now < LATE_OFFERS_NANOS && !kind.areResumable()) {
       askForOffers();
     }

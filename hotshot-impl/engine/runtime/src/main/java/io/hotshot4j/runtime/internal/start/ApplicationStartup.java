@@ -334,6 +334,11 @@ public final class ApplicationStartup {
     // Abandons the search when a later epoch becomes known: the members being asked may be about to
     // stop, and each would cost a minute's timeout.
     fetch.abandonIf(() -> !node.epochs().latest().equals(known));
+    if (optional && node.start().hasNewKey()) {
+      // In a new network, the members that the transport knows not to run are yet to be started.
+      fetch.skipIf(member ->
+          components.transport().discoveryTime().isZero() && !node.net().peers().isPresent(member));
+    }
     StartupLoop.Task replies =
         (from, frame) -> {
           fetch.onFrame(from, frame);

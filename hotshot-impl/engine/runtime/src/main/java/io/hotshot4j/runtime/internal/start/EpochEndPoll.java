@@ -4,7 +4,6 @@ import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.runtime.internal.context.NodeContext;
-import io.hotshot4j.support.internal.text.SettingName;
 import io.hotshot4j.transport.PeerId;
 import java.time.Duration;
 import java.util.HashSet;
@@ -34,7 +33,7 @@ final class EpochEndPoll extends StartupEpochEndExchange {
   EpochEndPoll(NodeContext node) {
     super(node);
     this.epoch = node.epochs().current().epoch();
-    this.isForced = node.components().forcesRejoin();
+    this.isForced = node.start().forcesRejoin();
     this.beganNanos = node.nanoTime();
   }
 
@@ -93,25 +92,21 @@ final class EpochEndPoll extends StartupEpochEndExchange {
           .warn(
               "no longer waiting for the peers that are silent or unreachable; "
                   + progress
-                  + (". If the network is not new and this node runs without %s, stop it: it may"
-                          + " be starting a second chain")
-                      .formatted(SettingName.EXISTING_NETWORK));
+                  + (isForced
+                      ? ""
+                      : ". If the network is not new, stop this node: it may be starting a second chain"));
       return false;
     }
     if (waited.compareTo(nextLog) >= 0) {
       nextLog = waited.plus(LOG_EVERY);
       node.announce(
-          "%s, so it asks its peers whether the network has continued without it, for at most %d s more; %s%s"
+          "%s, so it asks its peers whether the network has run without it, for at most %d s more; %s"
               .formatted(
                   isForced
                       ? "this member is being forced to rejoin"
-                      : "this member has no safety record and is a quorum by itself",
+                      : "this member has no safety record",
                   TIMEOUT.minus(waited).toSeconds(),
-                  progress,
-                  isForced
-                      ? ""
-                      : ". To skip this in a new network, declare a first start (%s)"
-                          .formatted(SettingName.FIRST_START)));
+                  progress));
     }
     return true;
   }

@@ -1,23 +1,24 @@
 package io.hotshot4j.runtime.internal.start;
 
 import io.hotshot4j.api.HotShotException;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Recovered;
 import io.hotshot4j.core.safety.SafetyRecord;
-import io.hotshot4j.runtime.internal.context.JointRecoveryConsent;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
+import io.hotshot4j.runtime.internal.context.RecoveryAdvice;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.support.internal.text.SettingName;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * Makes a new safety record for a member that cannot rejoin by asking the other members for their
@@ -33,28 +34,26 @@ public record ForcedRejoin(NodeComponents components, Membership membership) {
   private static final long JUMP_WITHOUT_CLOCK = 1_000_000_000L;
 
   /**
-   * Checks that this node may force a rejoin, before its safety record is discarded.
+   * Checks that this node may force a rejoin.
    *
    * @throws HotShotException if it may not
    */
   public ForcedRejoin {
-    Committee committee = membership.committee();
-    if (committee.indexOf(components.self()).isEmpty()) {
+    requireAllowed(membership.committee(), components.self());
+  }
+
+  /** Throws unless the key is that of a member without which the others are no quorum. */
+  public static void requireAllowed(Committee committee, PublicKey key) {
+    OptionalInt self = committee.indexOf(key);
+    if (self.isEmpty()) {
       throw new HotShotException(
-          "Cannot force a rejoin: the key "
-              + components.self()
-              + " is not a member's. Start the node with the member's key");
+          "Cannot force a rejoin: the key " + key + " is not a member's. Use the member's key");
     }
-    if (components.options().startMode() != StartMode.REJOINING) {
-      throw new HotShotException("A forced rejoin needs " + SettingName.REJOIN);
-    }
-    int self = committee.indexOf(components.self()).getAsInt();
-    if (!committee.isInEveryQuorum(self)) {
+    if (!committee.isInEveryQuorum(self.getAsInt())) {
       throw new HotShotException(
           "Cannot force a rejoin: the other members are a quorum, so they would not follow this"
-              + " one. Rejoin without force (%s instead of %s); "
-                  .formatted(SettingName.REJOIN, SettingName.FORCE_REJOIN)
-              + JointRecoveryConsent.advice("HEIGHT:LEAF")
+              + " one. Rejoin without force (%s); ".formatted(SettingName.REJOIN)
+              + RecoveryAdvice.advice("HEIGHT:LEAF")
               + ", which a rejoining member's readiness shows");
     }
   }

@@ -23,6 +23,7 @@ import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.record.ProofRecord;
 import io.hotshot4j.runtime.internal.start.StartupRangeFetcher.Supplied;
 import io.hotshot4j.support.internal.chain.NoSkipAheadStorage;
+import io.hotshot4j.support.internal.text.SettingName;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -77,10 +78,11 @@ final class JoinAtDatabaseHeight extends StartupEpochEndExchange {
           guarded.extension() + " keeps state of its own, which would lack the blocks in between",
           "Restore the storage, or move the database aside and use an empty database");
     }
-    if (own.forcesRejoin() || own.recovery().isPresent()) {
+    if (node.start().forcesRejoin() || node.start().recovery().isPresent()) {
       throw refusal(
           "a forced rejoin or a joint recovery would give up the blocks in between",
-          "Restore the storage and the database from the same backup, or start without that option");
+          "Restore the storage and the database from the same backup, or withdraw that step with "
+              + (node.start().forcesRejoin() ? SettingName.REJOIN : "NextStart.cancelRecovery"));
     }
   }
 

@@ -2,7 +2,6 @@ package io.hotshot4j.runtime.internal.start;
 
 import io.hotshot4j.api.DivergenceException;
 import io.hotshot4j.api.HotShotException;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.app.DurableState;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
@@ -16,22 +15,20 @@ import java.util.Optional;
  * have been rolled back (M1 to M5 in doc/spec/recovery.md). The caller stores the results.
  */
 record SafetyRecordDoubt(NodeComponents components) {
-  private static final String STATEMENT = "NodeBuilder.confirmIntactStorage";
+  private static final String STATEMENT = "NextStart.confirmIntactStorage";
 
   /**
    * Returns what to store when a database is ahead of the log. A mark never moves to a lower
    * database, or going back to an old copy would revive an old statement. Without a record, the
-   * mark only keeps a late first start possible. That needs a new storage, and a {@code FOUNDING}
-   * that is set already may be a forgotten setting.
+   * mark only keeps a late first start possible. That needs a new storage, and a new declaration,
+   * because the database refutes an earlier one.
    */
   StoredSafety marked(StoredSafety found, boolean hasBlocks, DurableState database) {
     if (found.lost() && found.doubt().isEmpty()) {
       return found; // An imported chain names no key, and can be extended only while that is so.
     }
-    StartMode mode = components.options().startMode();
     boolean isNew = found.doubt().isPresent() || !hasBlocks;
-    if (found.recordEvenInDoubt().isEmpty()
-        && (!isNew || mode == StartMode.FOUNDING || mode == StartMode.REJOINING)) {
+    if (found.recordEvenInDoubt().isEmpty() && !isNew) {
       return new StoredSafety(found.genesis(), components.self(), Optional.empty(), true);
     }
     DurableState highest =
@@ -44,37 +41,11 @@ record SafetyRecordDoubt(NodeComponents components) {
         found.genesis(), components.self(), new Doubt(highest, found.recordEvenInDoubt()));
   }
 
-  /** Throws if the operator has stated that the storage is intact, but no record can be kept. */
-  void requireRecordForStatement(Optional<SafetyRecord> record) {
-    boolean discards = components.options().startMode() == StartMode.REJOINING;
-    if (components.intactStorage().isPresent() && (discards || record.isEmpty())) {
-      throw new HotShotException(
-          "%s keeps the safety record, but %s. Remove %1$s"
-              .formatted(
-                  STATEMENT,
-                  discards ? SettingName.REJOIN + " discards it" : "the storage has none"));
-    }
-  }
-
-  /**
-   * Throws if the statement would clear the mark although another database is ahead of the log. A
-   * mark hides a lower database, which may be the only sign of a rollback after the statement.
-   */
-  void requireStatementToName(DurableState database, StoredSafety marked) {
-    if (confirmed(marked).isPresent()
-        && !components.intactStorage().equals(Optional.of(database))) {
-      throw new HotShotException(
-          ("The application's database is at height %s, ahead of the storage, but %s names another"
-                  + " database. Remove that setting until the node has started on this one")
-              .formatted(database.height(), STATEMENT));
-    }
-  }
-
   /** Returns the record in doubt, if the operator's statement names the database of its mark. */
   Optional<SafetyRecord> confirmed(StoredSafety stored) {
     return stored
         .doubt()
-        .filter(it -> components.intactStorage().equals(Optional.of(it.database())))
+        .filter(it -> stored.instructions().intactStorage().equals(Optional.of(it.database())))
         .flatMap(Doubt::record);
   }
 
@@ -83,13 +54,13 @@ record SafetyRecordDoubt(NodeComponents components) {
     String text =
         "A log behind its database may have been rolled back, so the storage is now marked: with"
             + " any database, this node signs nothing until it has rejoined. A copy of the storage"
-            + " lacks that mark, so start once with %s on any copy".formatted(SettingName.REJOIN);
+            + " lacks that mark, so call %s on any copy".formatted(SettingName.REJOIN);
     return stored
         .doubt()
         .filter(it -> it.record().isPresent())
         .map(it ->
             ("%s. Only if the member last ran on this very storage, which was not restored or"
-                    + " rolled back, keep the safety record by calling %s for one start, with"
+                    + " rolled back, keep the safety record by calling %s before the next start, with"
                     + " height %s and commitment %s")
                 .formatted(text, STATEMENT, it.database().height(), it.database().commitment()))
         .orElse(text);

@@ -49,7 +49,7 @@ public final class SafetyRollbackDetector {
   /** Returns the error that stops a node whose safety record was rolled back. */
   public static HotShotException found(String what, View view, View known) {
     return new HotShotException(
-        "This member signed a %s in view %d, but its safety record ends at view %d: the storage has been rolled back, or another node signs with the same key. Stop that node if there is one, and start this one with %s: it keeps the blocks, discards the record and resumes signing once a quorum of the other members has reported their latest views. Rejoin only one member at a time"
+        "This member signed a %s in view %d, but its safety record ends at view %d: the storage has been rolled back, or another node signs with the same key. Stop that node if there is one, and use %s before this one starts again: it keeps the blocks, discards the record and resumes signing once a quorum of the other members has reported their latest views. Rejoin only one member at a time"
             .formatted(what, view.value(), known.value(), SettingName.REJOIN));
   }
 }

@@ -1,7 +1,6 @@
 package io.hotshot4j.runtime.internal.start;
 
 import io.hotshot4j.api.HotShotException;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochEnd;
@@ -14,7 +13,6 @@ import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.loop.Timers;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.Piece;
-import io.hotshot4j.support.internal.text.SettingName;
 import io.hotshot4j.transport.PeerId;
 import java.io.IOException;
 import java.util.HashSet;
@@ -45,8 +43,6 @@ public final class SecondBootstrapDetector {
    */
   private final Set<PeerId> asked = new HashSet<>();
 
-  private boolean warned;
-
   public SecondBootstrapDetector(NodeContext node, SafetyGuard guard, Timers timers) {
     this.node = node;
     this.timers = timers;
@@ -60,24 +56,6 @@ public final class SecondBootstrapDetector {
     Committee committee = membership.committee();
     return committee.indexOf(components.self()).stream()
         .anyMatch(self -> committee.member(self).stake() >= committee.quorum());
-  }
-
-  /** Warns once if the network has other members, and this node could bootstrap it again. */
-  public void onEpoch(Membership membership) {
-    StartMode mode = node.components().options().startMode();
-    boolean mayBootstrap = mode == StartMode.JOINING || mode == StartMode.FOUNDING;
-    boolean hasOthers =
-        membership.committee().members().stream()
-            .anyMatch(member -> !member.key().equals(node.components().self()));
-    if (isAlone && mayBootstrap && hasOthers && !warned) {
-      warned = true;
-      node.reporter()
-          .warn(
-              "this node is a quorum of the genesis by itself, and the network has other members."
-                  + " If it loses its storage, it could start a second chain. In its configuration, "
-                  + "declare an existing network (%s)".formatted(SettingName.EXISTING_NETWORK)
-                  + " instead of a first start");
-    }
   }
 
   /**
@@ -195,8 +173,7 @@ public final class SecondBootstrapDetector {
             + end.block()
             + ", which is not in this storage. The node was probably started on empty or restored"
             + " storage while its peers were unreachable. No other member is at fault. Move its"
-            + " storage and application state away, keep its key, "
-            + "declare an existing network (%s)".formatted(SettingName.EXISTING_NETWORK)
+            + " storage and application state away, keep its key"
             + ", and start it again. Transactions that it has confirmed since that start are not in"
             + " the network's chain, so submit them again");
   }

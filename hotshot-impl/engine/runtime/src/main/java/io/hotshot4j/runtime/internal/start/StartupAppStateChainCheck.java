@@ -2,7 +2,6 @@ package io.hotshot4j.runtime.internal.start;
 
 import io.hotshot4j.api.DivergenceException;
 import io.hotshot4j.api.HotShotException;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
@@ -123,8 +122,7 @@ public record StartupAppStateChainCheck(NodeContext node, BlockLogReader log) {
 
   private PossiblyAppliedBlocks unverified() {
     BlockHeight stored = log.lastDecided();
-    return stored.equals(BlockHeight.GENESIS)
-            || node.components().options().startMode() == StartMode.REJOINING
+    return stored.equals(BlockHeight.GENESIS) || node.start().hasLostRecord()
         ? PossiblyAppliedBlocks.onReplacedStorage(stored, node.scheduling().wallMillis())
         : PossiblyAppliedBlocks.onIntactStorage(stored);
   }

@@ -2,7 +2,6 @@ package io.hotshot4j.runtime.internal.start;
 
 import io.hotshot4j.api.ForkException;
 import io.hotshot4j.api.HotShotException;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.app.DurableState;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.Durability;
@@ -16,6 +15,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.core.Recovered;
@@ -27,6 +27,7 @@ import io.hotshot4j.runtime.internal.context.ViewsAbandonedByRecovery;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
+import io.hotshot4j.runtime.internal.record.StartInstructions;
 import io.hotshot4j.runtime.internal.record.StoredSafety;
 import io.hotshot4j.support.internal.chain.NoSkipAheadStorage;
 import io.hotshot4j.support.internal.text.FailureText;
@@ -74,9 +75,6 @@ public final class StartupRecovery {
    */
   public Resume resume() {
     try {
-      if (discardsRecord()) {
-        storage.discardSafetyRecord();
-      }
       RecoveredState state = storage.recover();
       state.notes().forEach(node.reporter()::warn);
       Optional<EpochEnd> conflicting = node.epochs().load();
@@ -84,7 +82,9 @@ public final class StartupRecovery {
         throw SecondBootstrapDetector.secondChain(conflicting.get());
       }
       BlockHeight last = state.lastDecided().orElse(BlockHeight.GENESIS);
-      if (components.forcesRejoin()) {
+      current = found(state);
+      node.start().set(current.orElse(StoredSafety.EMPTY), hasNewKey());
+      if (node.start().forcesRejoin()) {
         BlockLogReader log = new BlockLogReader(storage, genesis.block());
         log.readable(last)
             .ifPresent(stored ->
@@ -92,7 +92,6 @@ public final class StartupRecovery {
       }
       enter(node.epochs().history().at(last.next()).epoch());
       Optional<DurableState> database = startup.databaseAbove(last);
-      current = found(state);
       // The genesis hash stands in for the commitment of an application that reports none.
       startup.setMarker(height ->
           doubt.explanation(
@@ -104,14 +103,17 @@ public final class StartupRecovery {
           return resumeAtDatabase(state, last, database.get(), marked);
         }
       }
-      doubt.requireRecordForStatement(current.flatMap(StoredSafety::recordEvenInDoubt));
+      requireBootstrapAllowed(state);
       Optional<ForcedRejoin> forced =
-          components.forcesRejoin()
+          node.start().forcesRejoin()
               ? Optional.of(new ForcedRejoin(components, node.epochs().current().membership()))
               : Optional.empty();
       StoredSafety safety = safety(state);
       if (forced.isPresent()) {
         forced = forced.filter(any -> isStillInStoredEpoch());
+        if (forced.isEmpty()) {
+          safety = store(safety, StartInstructions.NONE);
+        }
       } else if (couldBootstrapAlone(safety) && startup.inquire()) {
         safety = store(Optional.empty(), true);
       }
@@ -138,14 +140,50 @@ public final class StartupRecovery {
     boolean hasBlocks = state.lastDecided().isPresent() || !state.undecided().isEmpty();
     StoredSafety found =
         current.orElse(new StoredSafety(genesis.hash(), components.self(), Optional.empty()));
-    StoredSafety marked = store(doubt.marked(found, hasBlocks, database));
-    try {
-      doubt.requireRecordForStatement(marked.recordEvenInDoubt());
-      doubt.requireStatementToName(database, marked);
-    } catch (HotShotException e) {
-      throw doubt.explained(e, marked);
+    StoredSafety marked = doubt.marked(found, hasBlocks, database);
+    // Drops a statement about another database. A mark hides a lower database, which may be the
+    // only sign of a rollback after the statement.
+    StartInstructions given = found.instructions();
+    return store(marked, given.withIntactStorage(given.intactStorage().filter(database::equals)));
+  }
+
+  /** Returns whether the key can have signed nothing that is lost. */
+  private boolean hasNewKey() {
+    return (isDeclaredNew() || storage.hasNewKey()) && current.filter(StoredSafety::lost).isEmpty();
+  }
+
+  private boolean isDeclaredNew() {
+    return current.filter(it -> it.instructions().declaresNewKey()).isPresent();
+  }
+
+  /**
+   * Throws if this member could bootstrap a network on a genesis that is only fit for an existing
+   * one, and no peer proves that the network exists. Nothing is stored yet, so the next start can
+   * have a corrected genesis.
+   */
+  private void requireBootstrapAllowed(RecoveredState state) {
+    boolean couldBootstrap =
+        hasNewKey()
+            && isFounder()
+            && current.flatMap(StoredSafety::record).isEmpty()
+            && state.lastDecided().isEmpty()
+            && node.epochs().latest().equals(Epoch.FIRST);
+    Optional<String> objection =
+        couldBootstrap ? components.bootstrapObjection().get() : Optional.empty();
+    if (objection.isEmpty()) {
+      return;
     }
-    return marked;
+    // Says it at once, because the inquiry may wait for peers that are not started yet.
+    node.reporter()
+        .warn("bootstraps no network, and joins only one that exists, because " + objection.get());
+    if (!startup.inquire() && node.epochs().latest().equals(Epoch.FIRST)) {
+      throw new HotShotException(
+          "Cannot bootstrap a network, because "
+              + objection.get()
+              + ". Remove \"hash\" from an edited file, give the new genesis to all nodes and any CDN server, and restart them."
+              + " If the network exists already, leave the genesis as it is, and start this node"
+              + " when it can reach another member");
+    }
   }
 
   /** Continues the stored chain up to the application's database, which is ahead of it. */
@@ -160,8 +198,7 @@ public final class StartupRecovery {
     } catch (HotShotException e) {
       throw doubt.explained(e, marked);
     }
-    return resume(
-        state, reached, discardsRecord() ? begin(Optional.empty()) : marked, Optional.empty());
+    return resume(state, reached, marked, Optional.empty());
   }
 
   /** Clears the mark of a storage where the rules allow that, and otherwise warns of it. */
@@ -171,8 +208,8 @@ public final class StartupRecovery {
       node.reporter().info("keeps its safety record, because the storage is stated to be intact");
     } else if (stored.recordEvenInDoubt().isPresent()) {
       node.reporter().warn("does not trust its safety record. " + doubt.explanation(stored));
-    } else if (hasChain && components.options().startMode() != StartMode.FOUNDING) {
-      // A node with a chain bootstraps no network, and a later FOUNDING is a new declaration.
+    } else if (hasChain) {
+      // A node with a chain bootstraps no network, and its key can now be declared new.
       store(Optional.empty(), false);
     }
   }
@@ -190,9 +227,8 @@ public final class StartupRecovery {
           .warn(
               ("does not force a rejoin: its stored chain is in epoch %s, but the network"
                       + " has reached epoch %s. It catches up and rejoins through the reports of the"
-                      + " members. Remove %s, and use it again only if the node's readiness asks for"
-                      + " it")
-                  .formatted(stored, node.epochs().latest(), SettingName.FORCE_REJOIN));
+                      + " members")
+                  .formatted(stored, node.epochs().latest()));
     }
     return node.epochs().latest().equals(stored);
   }
@@ -200,8 +236,8 @@ public final class StartupRecovery {
   /**
    * Returns whether this node has never had a safety record, knows only the first epoch, and is a
    * quorum by itself, so that it should first ask its peers whether the network exists. This
-   * includes start mode {@code EXISTING}, in which the node would not bootstrap but needs the
-   * members' keys to ask for a snapshot.
+   * includes a node whose key may have run, which would not bootstrap but needs the members' keys
+   * to ask for a snapshot.
    */
   private boolean couldBootstrapAlone(StoredSafety safety) {
     return safety.record().isEmpty()
@@ -258,6 +294,10 @@ public final class StartupRecovery {
         certificates.add(stored.justify().get());
       }
     }
+    if (doubt.confirmed(found).isPresent()) {
+      // Uses the statement up, so that only the mark remains if the log refutes it below.
+      store(found, found.instructions().withIntactStorage(Optional.empty()));
+    }
     StoredSafety safety =
         doubt.confirmed(found).isPresent()
             ? new StoredSafety(genesis.hash(), components.self(), doubt.confirmed(found))
@@ -266,13 +306,11 @@ public final class StartupRecovery {
       long now = node.scheduling().wallMillis();
       List<QuorumCertificate> ofEpoch =
           certificates.stream().filter(qc -> qc.epoch().equals(membership.epoch())).toList();
-      safety = begin(Optional.of(forced.get().record(log, proof, undecided, ofEpoch, now)));
+      safety = store(Optional.of(forced.get().record(log, proof, undecided, ofEpoch, now)), false);
       node.reporter()
           .warn(
               "was forced to rejoin and moves the network past view "
-                  + safety.record().orElseThrow().floor()
-                  + ". Do not force the next start (remove %s)"
-                      .formatted(SettingName.FORCE_REJOIN));
+                  + safety.record().orElseThrow().floor());
     }
     SafetyGuard guard = guard(safety);
     checkRollback(guard, certificates);
@@ -287,7 +325,7 @@ public final class StartupRecovery {
     }
     SafetyRecord record = guard.record();
     Optional<ViewsAbandonedByRecovery> lost =
-        ViewsAbandonedByRecovery.of(record, decided, components.recovery());
+        ViewsAbandonedByRecovery.of(record, decided, node.start().recovery());
     return new Resume(
         guard,
         new Recovered(
@@ -321,15 +359,14 @@ public final class StartupRecovery {
   /**
    * Creates the safety guard for the stored state. A node that is not a genesis member stores no
    * record until it needs one, so that it can still start from a snapshot. If its host declares
-   * that it has never signed ({@code FOUNDING}), it gets the initial record.
+   * that it has never signed, it gets the initial record.
    */
   private SafetyGuard guard(StoredSafety safety) {
     QuorumCertificate first = genesis.quorumCertificate();
-    boolean exists = components.options().startMode() == StartMode.EXISTING;
-    if (safety.lost() || exists && safety.record().isEmpty()) {
+    if (safety.lost() || !hasNewKey() && safety.record().isEmpty()) {
       return SafetyGuard.withoutRecord(SafetyRecord.lost(first));
     }
-    boolean neverSigned = !isFounder() && components.options().startMode() == StartMode.FOUNDING;
+    boolean neverSigned = !isFounder() && isDeclaredNew();
     SafetyRecord record = safety.record().orElse(SafetyRecord.initial(first));
     return safety.record().isPresent() || neverSigned
         ? new SafetyGuard(record)
@@ -363,7 +400,7 @@ public final class StartupRecovery {
             new HotShotException(
                 "The storage records height "
                     + last
-                    + " as decided but lacks that block. Restore the storage, and start once with "
+                    + " as decided but lacks that block. Restore the storage, and before the next start use "
                     + SettingName.REJOIN));
   }
 
@@ -388,67 +425,66 @@ public final class StartupRecovery {
     return records;
   }
 
-  private boolean discardsRecord() {
-    return components.options().startMode() == StartMode.REJOINING;
-  }
-
   private StoredSafety safety(RecoveredState state) {
-    boolean discards = discardsRecord();
-    boolean founds = isFounder() && components.options().startMode() == StartMode.FOUNDING;
-    Optional<SafetyRecord> initial = Optional.of(SafetyRecord.initial(genesis.quorumCertificate()));
-    if (current.isPresent()) {
-      StoredSafety stored = current.get();
-      if (discards && (!stored.lost() || stored.doubt().isPresent())) {
-        return begin(Optional.empty());
+    if (current.isEmpty()) {
+      if (state.lastDecided().isPresent() || !state.undecided().isEmpty()) {
+        throw new HotShotException(
+            "The storage has blocks but no safety record, so it is unknown what this node"
+                + " has signed. Before the next start, use "
+                + SettingName.REJOIN
+                + ": the node keeps the blocks and resumes signing once a quorum of the other members"
+                + " has reported their latest views. Rejoin only one member at a time");
       }
-      if (founds && stored.record().isEmpty() && !stored.lost()) {
-        return begin(initial);
-      }
-      if (stored.recordEvenInDoubt().isEmpty() && node.isMember()) {
-        logRejoin("has no safety record");
-      }
-      // Replaces the public key in the storage if it is not this node's. At this point it can
-      // differ only if the storage has no safety record.
-      boolean isNewKey =
-          !stored.key().equals(components.self()) && !stored.key().equals(StoredSafety.NOBODY);
-      return isNewKey ? store(stored.record(), stored.lost()) : stored;
+      logRejoin("has empty storage");
+      return store(Optional.empty(), false);
     }
-    boolean empty = state.lastDecided().isEmpty() && state.undecided().isEmpty();
-    if (!empty && !discards) {
-      throw new HotShotException(
-          "The storage has blocks but no safety record, so it is unknown what this node"
-              + " has signed. Start the node with "
-              + SettingName.REJOIN
-              + ": it keeps the blocks and resumes signing once a quorum of the other members has"
-              + " reported their latest views. Rejoin only one member at a time");
+    StoredSafety stored = current.get();
+    if (isDeclaredNew() && isFounder()) {
+      return store(StoredSafety.initial(genesis, components.self()), StartInstructions.NONE);
     }
-    return begin(founds ? initial : Optional.empty());
+    if (stored.recordEvenInDoubt().isEmpty() && !isDeclaredNew()) {
+      logRejoin("has no safety record");
+    }
+    // Names this network and key in the storage. At this point they can differ only if it has no
+    // safety record. An imported chain names no key, so that it can still be extended.
+    boolean isBound =
+        stored.genesis().equals(genesis.hash())
+            && (stored.key().equals(components.self()) || stored.key().equals(StoredSafety.NOBODY));
+    return isBound ? stored : store(stored.record(), stored.lost());
   }
 
   /**
-   * Returns what the storage holds about this node's signatures, unless that is unreadable and to
-   * be discarded.
+   * Returns what the storage holds about this node's signatures, with the instructions that still
+   * apply. Those about a key apply only to that key.
    *
    * @throws HotShotException if it belongs to another network or member
    */
-  private Optional<StoredSafety> found(RecoveredState state) throws DecodeException {
+  private Optional<StoredSafety> found(RecoveredState state) {
     if (state.safetyRecord().isEmpty()) {
       return Optional.empty();
     }
+    StoredSafety stored;
     try {
-      StoredSafety stored = StoredSafety.decode(state.safetyRecord().get());
-      check(stored);
-      return Optional.of(stored);
+      stored = StoredSafety.decode(state.safetyRecord().get());
     } catch (DecodeException e) {
-      if (discardsRecord()) {
-        return Optional.empty();
-      }
-      throw e;
+      throw new HotShotException(
+          "The storage contains data that this version cannot read: %s. If the safety record is damaged, discard it with %s"
+              .formatted(e.getMessage(), SettingName.REJOIN),
+          e);
     }
+    check(stored);
+    StartInstructions given = stored.instructions();
+    boolean isForOtherKey =
+        (given.declaresNewKey() || given.forcesRejoin()) && !stored.key().equals(components.self());
+    return Optional.of(
+        stored.with(
+            isForOtherKey
+                ? StartInstructions.NONE
+                : given.at(state.lastDecided().orElse(BlockHeight.GENESIS))));
   }
 
   private void check(StoredSafety stored) {
-    if (!stored.genesis().equals(genesis.hash())) {
+    if (!stored.genesis().equals(genesis.hash()) && !stored.genesis().equals(Hash.ZERO)) {
       throw new HotShotException(
           "The storage belongs to the network with genesis hash "
               + stored.genesis()
@@ -466,22 +502,15 @@ public final class StartupRecovery {
     }
   }
 
-  /**
-   * Stores the initial safety record, or that there is none and whether one was discarded. Later
-   * starts read this to decide whether the node may sign or must rejoin.
-   */
-  private StoredSafety begin(Optional<SafetyRecord> record) {
-    if (record.isEmpty() && node.isMember() && !components.forcesRejoin()) {
-      logRejoin(discardsRecord() ? "is discarding its safety record" : "has empty storage");
-    }
-    return store(record, record.isEmpty() && discardsRecord());
-  }
-
   private StoredSafety store(Optional<SafetyRecord> record, boolean lost) {
-    return store(new StoredSafety(genesis.hash(), components.self(), record, lost));
+    return store(
+        new StoredSafety(genesis.hash(), components.self(), record, lost),
+        current.map(StoredSafety::instructions).orElse(StartInstructions.NONE));
   }
 
-  private StoredSafety store(StoredSafety next) {
+  /** Stores a state with those of the instructions that it does not carry out. */
+  private StoredSafety store(StoredSafety state, StartInstructions instructions) {
+    StoredSafety next = state.with(instructions.remainingBeside(state));
     WriteBatch batch = WriteBatch.ofSafetyRecord(next.encoded());
     node.await(storage.append(batch, Durability.SYNCED), "Cannot write to the storage");
     current = Optional.of(next);
@@ -489,10 +518,12 @@ public final class StartupRecovery {
   }
 
   private void logRejoin(String why) {
-    node.reporter()
-        .info(
-            "this member "
-                + why
-                + ": it will not sign until a quorum of members has reported their latest views");
+    if (node.isMember() && !node.start().forcesRejoin()) {
+      node.reporter()
+          .info(
+              "this member "
+                  + why
+                  + ": it will not sign until a quorum of members has reported their latest views");
+    }
   }
 }

@@ -3,6 +3,7 @@ package io.hotshot4j.runtime.internal.record;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.hotshot4j.api.RecoveryPlan;
 import io.hotshot4j.api.app.DurableState;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
@@ -11,6 +12,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
@@ -74,6 +76,35 @@ class GoldenRecordsTest {
     stored =
         new StoredSafety(Samples.hash(6), KEY, new StoredSafety.Doubt(database, Optional.empty()));
     assertEquals(stored, StoredSafety.decode(stored.encoded()));
+  }
+
+  @Test
+  void instructionsForTheNextStart() throws IOException, DecodeException {
+    StoredSafety marked =
+        new StoredSafety(Hash.ZERO, KEY, Optional.empty()).with(StartInstructions.NEW_KEY);
+    Golden.assertGolden("records/safety-new-key", marked.encoded());
+    assertEquals(marked, StoredSafety.decode(Golden.bytes("records/safety-new-key")));
+    StoredSafety forced =
+        new StoredSafety(Samples.hash(6), KEY, Optional.empty(), true)
+            .with(StartInstructions.FORCE);
+    Golden.assertGolden("records/safety-forced", forced.encoded());
+    assertEquals(forced, StoredSafety.decode(Golden.bytes("records/safety-forced")));
+    var plan = new RecoveryPlan(new BlockHeight(8), Samples.hash(4), List.of(KEY), true);
+    var database = new DurableState(new BlockHeight(9), Samples.hash(5));
+    StoredSafety recovering =
+        new StoredSafety(Samples.hash(6), KEY, Optional.of(SafetyRecord.initial(Samples.QC)))
+            .with(new StartInstructions(false, false, Optional.of(plan), Optional.of(database)));
+    Golden.assertGolden("records/safety-recovering", recovering.encoded());
+    assertEquals(recovering, StoredSafety.decode(Golden.bytes("records/safety-recovering")));
+  }
+
+  @Test
+  void emptyUnknownAndContradictoryInstructionsAreRefused() throws IOException {
+    for (int flags : new int[] {0, 3, 8, 9, 32}) {
+      byte[] bytes = Golden.bytes("records/safety-new-key").toByteArray();
+      bytes[1] = (byte) flags;
+      assertThrows(DecodeException.class, () -> StoredSafety.decode(Bytes.wrap(bytes)));
+    }
   }
 
   @Test

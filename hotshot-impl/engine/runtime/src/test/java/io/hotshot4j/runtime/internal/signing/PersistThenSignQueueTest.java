@@ -28,6 +28,7 @@ import io.hotshot4j.core.message.Report;
 import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.core.safety.Unsigned;
+import io.hotshot4j.runtime.internal.record.StartInstructions;
 import io.hotshot4j.runtime.internal.record.StoredSafety;
 import io.hotshot4j.runtime.internal.wire.Samples;
 import java.io.IOException;
@@ -229,7 +230,14 @@ class PersistThenSignQueueTest implements ConsensusStorage, Signer, PersistThenS
   }
 
   private PersistThenSignQueue lane(SafetyGuard guard) {
-    return new PersistThenSignQueue(Membership.of(GENESIS), guard, this, this, Runnable::run, this);
+    return new PersistThenSignQueue(
+        Membership.of(GENESIS),
+        guard,
+        this,
+        () -> StartInstructions.NONE,
+        this,
+        Runnable::run,
+        this);
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.hotshot4j.support.internal.chain;
 
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Committee;
@@ -33,12 +32,13 @@ public final class IsolatedMemberSubmissionCutoff {
    * its own removal.
    *
    * @param last the last decided block, or the genesis block
+   * @param hasNewKey whether the key has never signed, so that the network may be new
    */
   public static boolean isTooLong(
-      PublicKey key, Committee latest, Block last, StartMode mode, long nowMillis) {
+      PublicKey key, Committee latest, Block last, boolean hasNewKey, long nowMillis) {
     boolean isOld =
         last.height().equals(BlockHeight.GENESIS)
-            ? mode == StartMode.EXISTING || mode == StartMode.REJOINING
+            ? !hasNewKey
             : nowMillis - last.header().timestampMillis() > LONGEST_MILLIS;
     return isOld && latest.indexOf(key).stream().anyMatch(self -> !latest.isInEveryQuorum(self));
   }

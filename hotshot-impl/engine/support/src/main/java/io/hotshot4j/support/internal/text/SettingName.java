@@ -11,19 +11,15 @@ package io.hotshot4j.support.internal.text;
  * @param argumentFormat the format of an argument that follows {@code javaName}
  */
 public record SettingName(String id, String javaName, String argumentFormat) {
-  public static final SettingName FIRST_START =
-      new SettingName("FIRST_START", "StartMode.FOUNDING");
-  public static final SettingName EXISTING_NETWORK =
-      new SettingName("EXISTING_NETWORK", "StartMode.EXISTING");
-  public static final SettingName REJOIN = new SettingName("REJOIN", "StartMode.REJOINING");
+  public static final SettingName MARK_NEW_KEY =
+      new SettingName("MARK_NEW_KEY", "NextStart.markNewKey");
+  public static final SettingName REJOIN = new SettingName("REJOIN", "NextStart.rejoin");
   public static final SettingName FORCE_REJOIN =
-      new SettingName("FORCE_REJOIN", "NodeBuilder.forceRejoin");
+      new SettingName("FORCE_REJOIN", "NextStart.forceRejoin");
   public static final SettingName RECOVER_FROM =
-      new SettingName("RECOVER_FROM", "NodeBuilder.recoverJointly", " at the block %s");
+      new SettingName("RECOVER_FROM", "NextStart.recoverJointly", " at the block %s");
   public static final SettingName RECOVER_FROM_BACKUPS =
-      new SettingName("RECOVER_FROM_BACKUPS", "NodeBuilder.recoverFromBackups", " at the block %s");
-  public static final SettingName RECOVER_WITHOUT =
-      new SettingName("RECOVER_WITHOUT", "absent members in recoverJointly");
+      new SettingName("RECOVER_FROM_BACKUPS", "NextStart.recoverFromBackups", " at the block %s");
   public static final SettingName CHECKPOINT =
       new SettingName("CHECKPOINT", "NodeBuilder.checkpoint");
   public static final SettingName VIEW_TIMEOUT =

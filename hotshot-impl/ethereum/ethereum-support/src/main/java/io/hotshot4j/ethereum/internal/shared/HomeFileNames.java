@@ -30,5 +30,8 @@ public final class HomeFileNames {
   /** The content of the marker file {@code unfinished-import} while a backup is being restored. */
   public static final String RESTORE_MARK = "restore";
 
+  /** The file that names a generated key until its member has a safety record. */
+  public static final String NEW_KEY = "new-key";
+
   private HomeFileNames() {}
 }

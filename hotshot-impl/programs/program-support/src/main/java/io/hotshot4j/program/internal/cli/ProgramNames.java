@@ -56,13 +56,11 @@ public record ProgramNames(
    */
   public Map<String, String> allSettings() {
     Map<String, String> all = new HashMap<>();
-    all.put("FIRST_START", "--first-start");
-    all.put("EXISTING_NETWORK", "--existing-network");
-    all.put("REJOIN", "--rejoin");
-    all.put("FORCE_REJOIN", "--force-rejoin");
-    all.put("RECOVER_FROM", "--recover-from");
-    all.put("RECOVER_FROM_BACKUPS", "--recover-from-backups");
-    all.put("RECOVER_WITHOUT", "--recover-without");
+    all.put("MARK_NEW_KEY", command("mark-new-key DIR"));
+    all.put("REJOIN", command("rejoin DIR"));
+    all.put("FORCE_REJOIN", command("rejoin --force DIR"));
+    all.put("RECOVER_FROM", command("recover-from DIR"));
+    all.put("RECOVER_FROM_BACKUPS", command("recover-from --backups DIR"));
     all.put("CHECKPOINT", "--checkpoint");
     all.put("IMPORT_CHECKPOINT", "--checkpoint");
     all.put("PROTOCOL_VERSION", "--protocol-version");

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
     name = "${bundle:program} restore",
     description =
         "Verifies all checksums of a backup and creates a data directory from it. A member started"
-            + " on that directory rejoins, as with --rejoin: it signs nothing until a quorum of"
+            + " on that directory rejoins: it signs nothing until a quorum of"
             + " other members has reported its progress. Afterwards,"
             + " '${bundle:program} recover' says how to start it.")
 public final class RestoreProgram extends ChainProgram {

@@ -69,19 +69,13 @@ public final class EpochArguments extends Arguments {
               + " forged. [default: none]")
   private @Nullable Checkpoint checkpoint;
 
-  /**
-   * Returns the settings of these options, together with the recovery options in {@code start},
-   * such as {@code --recover-from}.
-   */
-  public EpochOptions get(StartArguments start) {
+  /** Returns the settings of these options. */
+  public EpochOptions get() {
     return new EpochOptions(
         protocolVersion,
         commitVotes,
         changePatience,
         Optional.ofNullable(checkpoint),
-        Optional.ofNullable(uncertifiedEnd),
-        start.recoverFrom(),
-        start.absent(),
-        start.isFromBackups());
+        Optional.ofNullable(uncertifiedEnd));
   }
 }

@@ -1,11 +1,9 @@
 package io.hotshot4j.program.internal.options;
 
 import io.hotshot4j.api.types.Epoch;
-import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.runtime.NodeBuilder;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -17,28 +15,16 @@ import java.util.Optional;
  *     quorum of them is enough
  * @param checkpoint a block that the chain must contain
  * @param uncertifiedEnd the epoch that may end even if too few members can sign for L1
- * @param recoverFrom the block from which the members jointly continue the chain after too many of
- *     them have lost their disks
- * @param absent the members that take no part in that recovery
- * @param isFromBackups whether that recovery gives up all later blocks
  */
 public record EpochOptions(
     int protocolVersion,
     boolean commitVotes,
     Duration changePatience,
     Optional<Checkpoint> checkpoint,
-    Optional<Epoch> uncertifiedEnd,
-    Optional<Checkpoint> recoverFrom,
-    List<PublicKey> absent,
-    boolean isFromBackups) {
+    Optional<Epoch> uncertifiedEnd) {
 
   public NodeBuilder applyTo(NodeBuilder node) {
     checkpoint.ifPresent(block -> node.checkpoint(block.height(), block.leaf()));
-    if (isFromBackups) {
-      recoverFrom.ifPresent(block -> node.recoverFromBackups(block.height(), block.leaf(), absent));
-    } else {
-      recoverFrom.ifPresent(block -> node.recoverJointly(block.height(), block.leaf(), absent));
-    }
     return node.protocolVersion(protocolVersion)
         .commitVotes(commitVotes)
         .changePatience(changePatience);

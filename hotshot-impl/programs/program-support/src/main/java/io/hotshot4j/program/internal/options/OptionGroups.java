@@ -33,9 +33,6 @@ public final class OptionGroups {
               "port|host|trusted-proxies|page-origins|tls-.*|submit-tokens|simulations|page|operator-.*"),
           new Group(
               "Key and storage", "home|key|key-password-file|storage|retain|retrieval|query-db"),
-          new Group(
-              "First start and recovery",
-              "existing-network|first-start|rejoin|force-rejoin|recover-from|recover-from-backups|recover-without"),
           new Group("Mesh", "peers|peer-.*"),
           new Group("NATS", "nats-.*"),
           new Group("Timing", String.join("|", TimingArguments.NAMES).replace("--", "")),

@@ -46,8 +46,8 @@ record AdviceText(Diagnosis facts, List<String> failures, Steps steps, ExternalS
     lines.add("Next: " + parts.next().stripTrailing());
     if (parts.next().contains("$OPTIONS")) {
       lines.add(
-          "\n$OPTIONS stands for the node's other usual options, such as --config FILE, without --existing-network and any for a first start, a rejoin or a recovery."
-              + " If the node is a service, give the service these options instead, because the node must run as its usual user.");
+          "\n$OPTIONS stands for the node's other usual options, such as --config FILE."
+              + " If the node is a service, start the service instead, with any options that follow $OPTIONS, because the node must run as its usual user.");
     }
     return String.join("\n", lines).strip();
   }
@@ -84,7 +84,7 @@ record AdviceText(Diagnosis facts, List<String> failures, Steps steps, ExternalS
             isMember ? ", safety record " + node.safety().name().toLowerCase(Locale.ROOT) : "",
             place.isEmpty() ? "" : ", uses " + place,
             // Drop the node's own recovery hints, which are guesses and may contradict the advice.
-            node.detail().replaceAll("; if [^;]*--(recover-from|force-rejoin)[^;]*", ""));
+            node.detail().replaceAll("; if [^;]*(recover-from|force)[^;]*", ""));
   }
 
   private Parts parts(Advice advice) {
@@ -161,11 +161,6 @@ record AdviceText(Diagnosis facts, List<String> failures, Steps steps, ExternalS
                   + AGAIN,
               NO_BLOCK);
       case READY -> new Parts("this node is ready.", "nothing.", NOTHING);
-      case RECOVERED ->
-          new Parts(
-              "this node is ready, and the recovery is over.",
-              "once all members are ready, remove the recovery's options from its configuration, and start the observers.",
-              NOTHING);
       case NOT_READY ->
           new Parts(
               "this node is not ready, but needs no recovery.",
@@ -183,7 +178,9 @@ record AdviceText(Diagnosis facts, List<String> failures, Steps steps, ExternalS
       case NO_BLOCKS ->
           new Parts(
               "no node has a block.",
-              "if this network has never run, start each member once with --first-start. Otherwise "
+              "only if this network has never run, stop each member, run '"
+                  + steps.program()
+                  + " mark-new-key DIR' and start it. Otherwise "
                   + restore(),
               NOTHING);
       case LATER_BLOCKS ->
@@ -246,7 +243,7 @@ record AdviceText(Diagnosis facts, List<String> failures, Steps steps, ExternalS
           + " restart the node with --l1-provider and --light-client, or a bridge may pay twice."
           + " Only if none has, stop the node, move its file signed-states aside, and start it:"
           + steps.hide(HomeFileNames.SIGNED_STATES).stripTrailing()
-          + steps.start(Optional.ofNullable(own.get().plan()).map(Steps::options).orElse(""))
+          + steps.start("")
           + AGAIN;
     }
     return marked.size() == held.size()
@@ -283,23 +280,27 @@ record AdviceText(Diagnosis facts, List<String> failures, Steps steps, ExternalS
   }
 
   private String startToRejoin() {
-    return "make sure that no other process uses its key, and "
-        + start(("--rejoin " + checkpoint()).strip())
-        + "Use --rejoin for this start only. Then run this command again, without --copied.";
+    return "make sure that no other process uses its key. Then "
+        + stop()
+        + "discard its safety record and start it:"
+        + steps.rejoin(checkpoint())
+        + "Then run this command again, without --copied.";
   }
 
   private String join(Advice advice) {
-    return "Every member needs the same options. Stop this node and start it with them:"
-        + steps.start(advice.plan().orElseThrow())
-        + "Keep them until the members are ready. Run this command again to see the progress.";
+    return "Every member needs the same arguments. Stop this node, prepare the recovery and start it:"
+        + steps.recover(advice.plan().orElseThrow())
+        + "Run this command again to see the progress.";
   }
 
-  private static String waitFor(Advice advice) {
+  private String waitFor(Advice advice) {
     return advice.nodes().isEmpty()
         ? "wait. If this lasts, do what the members' lines above say."
-        : "have %s restarted with %s, in addition to --existing-network and the usual options."
+        : "have %s stopped, prepared with '%s recover-from DIR %s' and started as usual."
             .formatted(
-                String.join(", ", advice.nodes()), Steps.options(advice.plan().orElseThrow()));
+                String.join(", ", advice.nodes()),
+                steps.program(),
+                Steps.arguments(advice.plan().orElseThrow()));
   }
 
   private String loss(Advice advice) {

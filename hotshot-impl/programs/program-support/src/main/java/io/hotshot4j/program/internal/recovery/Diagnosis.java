@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Chooses a node's next recovery step, as a pure function of its data directory and the nodes'
- * reports. It never advises {@code --force-rejoin}, because a joint recovery of all members ({@code
- * --recover-from} or {@code --recover-from-backups}) covers the same cases and loses no more.
+ * reports. It never advises a forced rejoin, because a joint recovery of all members covers the
+ * same cases and loses no more.
  *
  * @param answers the reports of the nodes that have answered
  * @param absent the members that the operator has declared unable to take part
@@ -47,7 +47,8 @@ record Diagnosis(
     if (runs() != answers.stream().anyMatch(this::isOwn)) {
       return Optional.of(runs() ? Situation.NO_OWN_ANSWER : Situation.RUNS_ELSEWHERE);
     }
-    return ofChain().or(() -> Optional.of(Situation.COPIED).filter(any -> isCopy && hasRecord()));
+    // Even a copy without a usable record may hold a new key, or a recovery that is over.
+    return ofChain().or(() -> Optional.of(Situation.COPIED).filter(any -> isCopy));
   }
 
   /**
@@ -116,7 +117,7 @@ record Diagnosis(
     if (own.state() != State.READY) {
       return Situation.NOT_READY;
     }
-    return own.plan() == null ? Situation.READY : Situation.RECOVERED;
+    return Situation.READY;
   }
 
   /**

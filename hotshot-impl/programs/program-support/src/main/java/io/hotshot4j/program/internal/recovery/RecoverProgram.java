@@ -103,7 +103,7 @@ public final class RecoverProgram extends ChainProgram {
    * Creates the {@code recover} command for one kind of node program.
    *
    * @param run the arguments that start a node and precede its data directory, such as {@code
-   *     --existing-network --storage}
+   *     --storage}
    * @param possible the kind of state outside the data directory to assume for a node that reports
    *     none
    */
@@ -144,24 +144,8 @@ public final class RecoverProgram extends ChainProgram {
         throw new ProgramException("--absent: " + member + " is not a member");
       }
     }
-    Steps steps = new Steps(names().program(), run, path, keyFile, asOwner(path));
+    Steps steps = new Steps(names().program(), run, path, keyFile, DirectoryOwner.prefix(path));
     say(new AdviceText(facts, failures, steps, possible).text());
-  }
-
-  /**
-   * Returns a shell command prefix that runs as the owner of the data directory if this process is
-   * root, or else "". The node's service could not open files that root has created.
-   */
-  private static String asOwner(Path home) {
-    try {
-      Object user = Files.getAttribute(home, "unix:uid");
-      return Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0) && !user.equals(0)
-          ? "setpriv --reuid %s --regid %s --clear-groups"
-              .formatted(user, Files.getAttribute(home, "unix:gid"))
-          : "";
-    } catch (IOException | UnsupportedOperationException e) {
-      return ""; // Only Linux has that command.
-    }
   }
 
   /**

@@ -3,6 +3,7 @@ package io.hotshot4j.program.internal.recovery;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.NodeStatus;
+import io.hotshot4j.api.RecoveryPlan;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.View;
@@ -10,18 +11,16 @@ import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.program.internal.http.Json;
 import io.hotshot4j.program.internal.http.Parameters;
 import io.hotshot4j.program.internal.http.Throttle;
-import io.hotshot4j.program.internal.options.EpochOptions;
 import io.hotshot4j.program.internal.recovery.NodeReport.Plan;
 import io.hotshot4j.program.internal.recovery.NodeReport.Safety;
 import io.hotshot4j.program.internal.recovery.NodeReport.State;
 import io.javalin.config.RoutesConfig;
 import java.io.UncheckedIOException;
-import java.util.List;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the {@link NodeReport} that a running node serves to the {@code recover} command. */
-public record Reporter(PublicKey key, EpochOptions options, ExternalState externalState) {
+public record Reporter(PublicKey key, ExternalState externalState) {
   static final String PATH = "/v0/status/recovery";
 
   /**
@@ -42,7 +41,6 @@ public record Reporter(PublicKey key, EpochOptions options, ExternalState extern
   public NodeReport report(HotShotNode engine, boolean isReady, String detail, long askedHeight) {
     boolean isHeld = engine.readiness().reason() == NodeReadiness.Reason.HELD;
     NodeStatus status = engine.status();
-    List<String> absent = options.absent().stream().map(PublicKey::toString).toList();
     return NodeReport.of(
         key,
         engine.epochs().latest(),
@@ -52,11 +50,15 @@ public record Reporter(PublicKey key, EpochOptions options, ExternalState extern
         block(engine, askedHeight),
         safety(status),
         isHeld ? State.HELD : isReady ? State.READY : State.NOT_READY,
-        options
-            .recoverFrom()
-            .map(it -> new Plan(options.isFromBackups(), it.toString(), absent))
-            .orElse(null),
+        engine.recovery().map(Reporter::plan).orElse(null),
         detail);
+  }
+
+  private static Plan plan(RecoveryPlan plan) {
+    return new Plan(
+        plan.isFromBackups(),
+        new Checkpoint(plan.height(), plan.leaf()).toString(),
+        plan.absent().stream().map(PublicKey::toString).toList());
   }
 
   private static Safety safety(NodeStatus status) {

@@ -18,7 +18,6 @@ enum Situation {
   STOPPED,
   LOST_DISK,
   READY,
-  RECOVERED,
   NOT_READY,
   UNREACHABLE,
   TOO_FEW_KEYS,

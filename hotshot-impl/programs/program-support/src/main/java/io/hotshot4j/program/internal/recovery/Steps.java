@@ -18,14 +18,28 @@ record Steps(String program, String run, Path home, Path key, String asOwner) {
         "%s %s %s %s $OPTIONS %s".formatted(asOwner, program, run, quote(home), options).strip());
   }
 
-  String start(Plan plan) {
-    return start(options(plan));
+  /** Returns the commands that discard the safety record and start the node. */
+  String rejoin(String options) {
+    return prepare("rejoin", "") + start(options);
   }
 
-  static String options(Plan plan) {
-    return (plan.fromBackups() ? "--recover-from-backups " : "--recover-from ")
-        + plan.block()
-        + (plan.absent().isEmpty() ? "" : " --recover-without " + String.join(",", plan.absent()));
+  /** Returns the commands that have the node take part in a recovery, and start it. */
+  String recover(Plan plan) {
+    return prepare("recover-from", arguments(plan)) + start("");
+  }
+
+  private String prepare(String command, String arguments) {
+    return line("%s %s %s %s %s"
+            .formatted(asOwner, program, command, quote(home), arguments)
+            .strip())
+        .stripTrailing();
+  }
+
+  /** Returns what follows the data directory in {@code recover-from}. */
+  static String arguments(Plan plan) {
+    return plan.block()
+        + (plan.fromBackups() ? " --backups" : "")
+        + (plan.absent().isEmpty() ? "" : " --without " + String.join(",", plan.absent()));
   }
 
   /**

@@ -46,7 +46,7 @@ class DiagnosisTest {
       textBlock =
           """
           UNFINISHED     | L0 I9 I9 I9           | UNFINISHED_RESTORE | bank restore "$BACKUP"
-          DAMAGED_RECORD | L5 I9 I9 I9           | DAMAGED_RECORD     | $OPTIONS --rejoin
+          DAMAGED_RECORD | L5 I9 I9 I9           | DAMAGED_RECORD     | bank rejoin '/my node'
           DAMAGED        | I5 I9 I9 I9           | DAMAGED_FILES      | Only if it refuses
           STOPPED        | I5 I9 I9 I9           | STOPPED            | --copied
           STOPPED        | I5 ? ? ?              | STOPPED            | its state is unknown
@@ -75,25 +75,25 @@ class DiagnosisTest {
           STOPPED        | I5 I9rf I9r I9r       | STOPPED            | bank run
           RUNNING        | L9f L9 L9 L9          | CHAINS_DIFFER      | mktemp
           RUNNING        | I9r ? ? ?             | READY              | Next: nothing
-          RUNNING        | I12rb I12 I12 I12     | RECOVERED          | remove
+          RUNNING        | I12rb I12 I12 I12     | READY              | Next: nothing
           RUNNING        | L5 I9 I9 I9           | NOT_READY          | wait
           RUNNING        | L9 I9 I9 ?            | UNREACHABLE        | --absent
           RUNNING        | L9 L9 L9 ?            | UNREACHABLE        | --absent
-          RUNNING        | L9 I9 I9 -            | JOINT_RECOVERY     | --recover-without
-          RUNNING        | L5 L0 I8 I9           | JOINT_RECOVERY     | --recover-from 9:
-          RUNNING        | L9 W9j W9j W9j        | JOINT_RECOVERY     | --recover-from 9:
-          RUNNING        | L9b L9b I9b I9b       | JOINT_RECOVERY     | --recover-from 9:
-          RUNNING        | L0 I9                 | JOINT_RECOVERY     | --recover-from 9:
-          RUNNING        | L0 L0 I9              | JOINT_RECOVERY     | --recover-from 9:
-          RUNNING        | L0 L0 L0 L0 I9 I9 I9  | JOINT_RECOVERY     | --recover-from 9:
-          RUNNING        | L9j L9 I9j I9j        | RECOVERING         | restarted with --recover-from 9:
-          RUNNING        | L0 L0 L0 L0 L0 I9 I9  | FROM_BACKUPS       | --recover-from-backups 9:
+          RUNNING        | L9 I9 I9 -            | JOINT_RECOVERY     | --without
+          RUNNING        | L5 L0 I8 I9           | JOINT_RECOVERY     | recover-from '/my node' 9:
+          RUNNING        | L9 W9j W9j W9j        | JOINT_RECOVERY     | recover-from '/my node' 9:
+          RUNNING        | L9b L9b I9b I9b       | JOINT_RECOVERY     | recover-from '/my node' 9:
+          RUNNING        | L0 I9                 | JOINT_RECOVERY     | recover-from '/my node' 9:
+          RUNNING        | L0 L0 I9              | JOINT_RECOVERY     | recover-from '/my node' 9:
+          RUNNING        | L0 L0 L0 L0 I9 I9 I9  | JOINT_RECOVERY     | recover-from '/my node' 9:
+          RUNNING        | L9j L9 I9j I9j        | RECOVERING         | recover-from DIR 9:
+          RUNNING        | L0 L0 L0 L0 L0 I9 I9  | FROM_BACKUPS       | recover-from '/my node' 9:
           RUNNING        | L5 L0 L9 L7           | FROM_BACKUPS       | until L1 passes its height
           RUNNING        | L5 L0 L0 I9 I9o       | FROM_BACKUPS       | ABOVE HEIGHT 9
-          RUNNING        | L9                    | FROM_BACKUPS       | --recover-from-backups 9:
+          RUNNING        | L9                    | FROM_BACKUPS       | recover-from '/my node' 9:
           RUNNING        | L9 L9 L9 -            | FROM_BACKUPS       | have not answered for lost
-          RUNNING        | L9 L9bh L9bh L9bh     | FROM_BACKUPS       | --recover-from-backups 9:
-          RUNNING        | L9bh L12 L9bh L9bh    | FROM_BACKUPS       | --recover-from-backups 12:
+          RUNNING        | L9 L9bh L9bh L9bh     | FROM_BACKUPS       | recover-from '/my node' 9:
+          RUNNING        | L9bh L12 L9bh L9bh    | FROM_BACKUPS       | recover-from '/my node' 12:
           RUNNING        | L9bh L9bh L9bh L9bh   | HELD               | bank restore
           RUNNING        | L9 L9 I9bh I9bh       | HELD               | wait
           RUNNING        | L5bh L9b L9b L9b      | RECOVERING         | wait
@@ -105,6 +105,9 @@ class DiagnosisTest {
     Diagnosis facts = facts(condition, nodes);
     assertEquals(expected, facts.advice().situation());
     assertTrue(text(facts).contains(words), text(facts));
+    if (text(facts).contains("recover-from '")) {
+      assertEquals(expected == Situation.FROM_BACKUPS, text(facts).contains(" --backups"));
+    }
   }
 
   private static String text(Diagnosis facts) {
@@ -122,7 +125,13 @@ class DiagnosisTest {
   void aCopyIsNeverStartedWithItsSafetyRecord(Condition condition) {
     Diagnosis facts = facts(condition, "I5 I9 I9 I9");
     String text = text(new Diagnosis(facts.directory(), facts.answers(), Set.of(), true));
-    assertTrue(text.contains("$OPTIONS --rejoin"), text);
+    assertTrue(text.contains("bank rejoin '/my node'"), text);
+  }
+
+  @Test
+  void aCopyWithoutARecordIsRejoinedToo() {
+    Diagnosis facts = facts(Condition.STOPPED, "L0 ? ? ?");
+    assertEquals(Situation.COPIED, situation(facts.directory(), facts.answers(), true));
   }
 
   @Test

@@ -166,7 +166,7 @@ class MessagesTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"--rejoin", "retain less (--retain)", "see 'members status'", "set ROLLUP_PAYER"})
+      strings = {"--retain", "retain less (--retain)", "see 'members status'", "set ROLLUP_PAYER"})
   void aNewOptionOrCommandIsFound(String text) {
     assertEquals(List.of(text), withOptions("if (--left < 0) fail(\"" + text + "\"); // --help"));
   }

@@ -9,8 +9,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.util.ContextInitializer;
 import io.hotshot4j.api.HotShotNode;
-import io.hotshot4j.api.NodeOptions;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
@@ -202,7 +200,6 @@ class LogQueueTest {
                     .crypto(counting(Ed25519.suite(key)))
                     .transport(network.endpoint(key.publicKey().toPeerId()))
                     .storage(MemoryStorage.create())
-                    .options(NodeOptions.defaults().withStartMode(StartMode.FOUNDING))
                     .application(new Accepting())
                     .start())
             .toList();

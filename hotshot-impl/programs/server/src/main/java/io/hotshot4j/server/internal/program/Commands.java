@@ -13,6 +13,7 @@ import io.hotshot4j.program.internal.commands.MembersProgram;
 import io.hotshot4j.program.internal.commands.RestoreProgram;
 import io.hotshot4j.program.internal.commands.StakesProgram;
 import io.hotshot4j.program.internal.recovery.ExternalState;
+import io.hotshot4j.program.internal.recovery.PrepareProgram;
 import io.hotshot4j.program.internal.recovery.RecoverProgram;
 import io.hotshot4j.state.ReplicatedState;
 import java.io.FileDescriptor;
@@ -34,25 +35,28 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "Commands, each with its own --help:",
-      "  dev        run L1, the contracts and four members on this machine",
-      "  keys       create a member's key, or print its entry",
-      "  genesis    write the genesis of a new network",
-      "  deploy     create the bridge and its light client on L1",
-      "  run        run a node",
-      "  members    show or change the members",
-      "  stakes     manage the stake table on L1",
-      "  approve    consent to an upgrade, or to the refund of a stuck deposit",
-      "  snapshot   make a running node take a snapshot now",
-      "  backup     back up a node's home, even while the node runs",
-      "  restore    create a home from a backup",
-      "  check      verify the chain in a home",
-      "  replay     execute a stored chain, and find the first block that differs",
-      "  compare    find the first call and key that differ in two reports",
-      "  recover    print the next step of a node's recovery, and what it loses",
-      "  export     write the chain in a home to a file that anyone can verify",
-      "  import     create a home from an exported chain",
-      "  bundle     write the JavaScript client for a web page",
-      "  types      write TypeScript types for the machine's calls, queries and tables"
+      "  dev           run L1, the contracts and four members on this machine",
+      "  keys          create a member's key, or print its entry",
+      "  genesis       write the genesis of a new network",
+      "  deploy        create the bridge and its light client on L1",
+      "  run           run a node",
+      "  mark-new-key  declare a founder's key as new, before its first run",
+      "  members       show or change the members",
+      "  stakes        manage the stake table on L1",
+      "  approve       consent to an upgrade, or to the refund of a stuck deposit",
+      "  snapshot      make a running node take a snapshot now",
+      "  backup        back up a node's home, even while the node runs",
+      "  restore       create a home from a backup",
+      "  check         verify the chain in a home",
+      "  replay        execute a stored chain, and find the first block that differs",
+      "  compare       find the first call and key that differ in two reports",
+      "  recover       print the next step of a node's recovery, and what it loses",
+      "  rejoin        discard the safety record of a copied home",
+      "  recover-from  have a member take part in a joint recovery",
+      "  export        write the chain in a home to a file that anyone can verify",
+      "  import        create a home from an exported chain",
+      "  bundle        write the JavaScript client for a web page",
+      "  types         write TypeScript types for calls, queries and tables"
     })
 public final class Commands extends Program {
   @Parameters(hidden = true)
@@ -101,10 +105,7 @@ public final class Commands extends Program {
           case "compare" -> plain.apply(new ReplayProgram.Compare());
           case "recover" ->
               Programs.commandLine(
-                  new RecoverProgram(
-                      ReplicatedState::chainTools,
-                      "run --existing-network --home",
-                      ExternalState.NONE),
+                  new RecoverProgram(ReplicatedState::chainTools, "run --home", ExternalState.NONE),
                   names,
                   MemberKey.variables(names),
                   environment);
@@ -115,7 +116,10 @@ public final class Commands extends Program {
           case "import" -> plain.apply(new ImportProgram(ReplicatedState::chainTools, System.in));
           case "bundle" -> plain.apply(new BundleProgram(rollup.page()));
           case "types" -> plain.apply(new TypesProgram(rollup.types()));
-          default -> plain.apply(new Commands()).setUnmatchedOptionsArePositionalParams(true);
+          default ->
+              PrepareProgram.commandLine(name, names, environment)
+                  .orElseGet(() ->
+                      plain.apply(new Commands()).setUnmatchedOptionsArePositionalParams(true));
         };
     List<String> own = command.getCommand() instanceof Commands ? arguments : rest;
     return streams.apply(command).execute(own.toArray(String[]::new));
@@ -125,6 +129,6 @@ public final class Commands extends Program {
   public Integer call() {
     throw noSuchCommand(
         words,
-        "dev, keys, genesis, deploy, run, members, stakes, approve, snapshot, backup, restore, check, replay, compare, recover, export, import, bundle or types");
+        "dev, keys, genesis, deploy, run, mark-new-key, members, stakes, approve, snapshot, backup, restore, check, replay, compare, recover, rejoin, recover-from, export, import, bundle or types");
   }
 }

@@ -19,7 +19,6 @@ public record Definition(
 
   private static final Map<String, String> SETTINGS =
       Map.of(
-          "EXISTING_NETWORK", "the default start mode, without --first-start",
           "STORAGE", "--home",
           "L1_INBOX", "--bridge",
           "NODE_URLS", "--node");

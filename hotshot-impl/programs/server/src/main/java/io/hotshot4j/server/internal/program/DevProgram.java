@@ -194,10 +194,15 @@ final class DevProgram extends Subcommand {
             .toList();
     Genesis genesis = Rollup.genesis(seats, rollup.machine());
     Files.writeString(state.genesis(), GenesisFile.format(genesis));
+    for (int n = 1; n <= MEMBERS; n++) {
+      // Marked keys sign at once, so no member waits for those that start after it.
+      NodeHome home = NodeHome.of(state.home(n));
+      home.nextStart().markNewKey(home.publicKey());
+    }
     tell("deploying the contracts");
     String payer = DevL1.secret(PAYER).toHex();
     String bridge = Rollup.deploy(l1.url(), payer, genesis, 1, Duration.ofDays(30));
-    startMembers(l1, state, bridge, true);
+    startMembers(l1, state, bridge);
     try (L1Wallet wallet = L1Wallet.connect(l1.url(), bridge, payer)) {
       await(l1, "waiting for the bridge to open", wallet::isOpen);
     }
@@ -217,7 +222,7 @@ final class DevProgram extends Subcommand {
   private String resume(DevL1 l1, DevState state) throws IOException, InterruptedException {
     String bridge = Files.readString(state.bridge());
     Files.writeString(state.bridge(), bridge);
-    startMembers(l1, state, bridge, false);
+    startMembers(l1, state, bridge);
     int version = rollup.machine().machineVersion();
     awaitMembers(
         l1,
@@ -234,7 +239,7 @@ final class DevProgram extends Subcommand {
     return bridge;
   }
 
-  private void startMembers(DevL1 l1, DevState state, String bridge, boolean isFirst) {
+  private void startMembers(DevL1 l1, DevState state, String bridge) {
     tell("starting four members");
     for (int n = 1; n <= MEMBERS; n++) {
       CommandLine run =
@@ -244,7 +249,6 @@ final class DevProgram extends Subcommand {
                   ? Map.of(ProviderArguments.PAYER_VARIABLE, DevL1.secret(PAYER).toHex())
                   : Map.of());
       run.parseArgs(
-          isFirst ? "--first-start" : "--existing-network",
           "--home=" + state.home(n),
           "--genesis=" + state.genesis(),
           "--retain=all",

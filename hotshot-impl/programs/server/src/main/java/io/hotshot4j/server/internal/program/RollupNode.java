@@ -1,6 +1,5 @@
 package io.hotshot4j.server.internal.program;
 
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.Ed25519;
@@ -62,7 +61,7 @@ final class RollupNode implements AutoCloseable {
   /** Starts the node, or closes what it has opened and throws. */
   RollupNode(Definition definition, RunArguments given, Program command, boolean warmsUp) {
     ApiSettings api = given.api.at(Optional.of(given.host), given.port);
-    // Check files and ports now: the servers start last, when a failure would waste a first start.
+    // Check files and ports now: the servers start last, when the member may already have signed.
     Guards.open(api.access()).close();
     List<Integer> ports =
         Stream.of(given.port, given.operatorPort, given.mesh.get().port())
@@ -95,7 +94,7 @@ final class RollupNode implements AutoCloseable {
         node.engine(it -> it.onStartStep(probes::onStep));
         rollup = parts.open(onL1(node, given, command).key(key)::start);
       }
-      given.epochs.get(given.start).uncertifiedEnd().ifPresent(rollup::allowUncertifiedEnd);
+      given.epochs.get().uncertifiedEnd().ifPresent(rollup::allowUncertifiedEnd);
       if (given.operatorPort != 0) {
         parts.open(() ->
             new OperatorRoutes(rollup, key, UUID.randomUUID().toString())
@@ -146,7 +145,6 @@ final class RollupNode implements AutoCloseable {
       StateMachine<?> machine, NodeHome home, KeyPair key, RunArguments given) {
     MeshSettings mesh = given.mesh.get();
     List<PublicKey> denied = given.mesh.denied();
-    StartMode mode = given.start.mode(StartMode.EXISTING);
     Timing timing = given.timing.get();
     // As a URI, because the driver would take a question mark in the path for its options.
     String database = "jdbc:sqlite:" + home.path().resolve(DATABASE).toUri() + SQLITE_OPTIONS;
@@ -165,9 +163,9 @@ final class RollupNode implements AutoCloseable {
         .engine(it -> it.workerThreads(given.workerThreads))
         .crypto(Ed25519.suite(key))
         .transport(local -> MeshTransport.open(mesh.options(local)))
-        .options(it -> it.withStartMode(mode).withTiming(timing))
-        .engine(given.epochs.get(given.start)::applyTo)
-        .engine(it -> it.forceRejoin(given.start.forcesRejoin()).deny(denied));
+        .options(it -> it.withTiming(timing))
+        .engine(given.epochs.get()::applyTo)
+        .engine(it -> it.deny(denied));
   }
 
   private static Rollup.Builder<?> onL1(StateBuilder<?> node, RunArguments given, Program command) {
@@ -193,7 +191,7 @@ final class RollupNode implements AutoCloseable {
     RollupApi.Builder api =
         RollupApi.of(node)
             .bridge(rollup, String.valueOf(given.bridge))
-            .recovery(new Reporter(key, given.epochs.get(given.start), ExternalState.NONE))
+            .recovery(new Reporter(key, ExternalState.NONE))
             .types(definition.types())
             .simulations(given.simulates)
             .metrics(meters.registry());

@@ -1,6 +1,5 @@
 package io.hotshot4j.server.internal.program;
 
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.program.internal.cli.Version;
@@ -39,7 +38,6 @@ final class RollupWorkload implements WarmUpWorkload, NodeExtension {
                   .home(home)
                   .genesis(genesis)
                   .transport(network::connect)
-                  .options(it -> it.withStartMode(StartMode.FOUNDING))
                   .start());
       var settings =
           new ApiSettings(

@@ -9,8 +9,8 @@ import io.hotshot4j.program.internal.options.ApiArguments;
 import io.hotshot4j.program.internal.options.EpochArguments;
 import io.hotshot4j.program.internal.options.MeshArguments;
 import io.hotshot4j.program.internal.options.NodeConverters;
+import io.hotshot4j.program.internal.options.RemovedStartOptions;
 import io.hotshot4j.program.internal.options.Retain;
-import io.hotshot4j.program.internal.options.StartArguments;
 import io.hotshot4j.program.internal.options.TimingArguments;
 import io.hotshot4j.program.internal.options.WarmUpArgument;
 import java.net.URI;
@@ -159,16 +159,10 @@ final class RunArguments {
               + " have changed before the chain first followed the bridge. [default: none]")
   @Nullable Epoch trustedEpoch;
 
-  /**
-   * A flag that is accepted for compatibility. It has no effect, because it selects the default.
-   */
-  @Option(names = "--existing-network", hidden = true)
-  boolean existingNetwork;
-
   @Mixin GasArguments gas = new GasArguments();
   @Mixin ApiArguments api = new ApiArguments();
   @Mixin MeshArguments mesh = new MeshArguments();
-  @Mixin StartArguments start = new StartArguments();
+  @Mixin RemovedStartOptions removed = new RemovedStartOptions();
   @Mixin EpochArguments epochs = new EpochArguments();
   @Mixin TimingArguments timing = new TimingArguments();
   @Mixin WarmUpArgument warmUp = new WarmUpArgument();

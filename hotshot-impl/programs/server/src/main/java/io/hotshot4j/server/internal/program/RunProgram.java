@@ -20,8 +20,8 @@ import picocli.CommandLine.Model.CommandSpec;
     sortOptions = false,
     usageHelpAutoWidth = true,
     description =
-        "Runs a node, with its state in SQLite. It joins an existing network, and bootstraps one"
-            + " only with --first-start. At least one node needs a payer, or the bridge never opens."
+        "Runs a node, with its state in SQLite. The founders of a new network first need"
+            + " '${bundle:program} mark-new-key'. At least one node needs a payer, or the bridge never opens."
             + " An option overrides its environment variable.")
 final class RunProgram extends Program {
   /**
@@ -37,11 +37,7 @@ final class RunProgram extends Program {
               "Address that the mesh listens on; 0.0.0.0 for all interfaces. [default: the interface that reaches --peers]",
           "--page-origins",
               "Other origins whose web pages may read the API, such as https://app.example, or '*' for"
-                  + " all. [default: only the node's own origin]",
-          "--first-start",
-              "Declare that this key has never signed in this network, so that it signs at once. Use it"
-                  + " to bootstrap a network, for one start only: after a loss of the disk it would"
-                  + " make the member Byzantine.");
+                  + " all. [default: only the node's own origin]");
 
   private final Definition rollup;
 

@@ -1,6 +1,5 @@
 package io.hotshot4j.server.internal.api;
 
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
@@ -78,7 +77,6 @@ final class Notes implements StateMachine<Long> {
         .crypto(Ed25519.suite(key))
         .storage(MemoryStorage.create())
         .transport(self -> MemoryNetwork.create().endpoint(self.id()))
-        .options(options -> options.withStartMode(StartMode.FOUNDING))
         .retainedReceiptBytes(receiptBytes)
         .start();
   }

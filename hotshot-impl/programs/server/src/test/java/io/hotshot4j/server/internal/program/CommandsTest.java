@@ -89,7 +89,7 @@ class CommandsTest {
 
   @Test
   void everyCommandHasHelpInTheProgramsOwnWords() {
-    assertEquals(1 + 19 + 5 + 7, checkHelp(""));
+    assertEquals(1 + 22 + 5 + 7, checkHelp(""));
   }
 
   /** Returns the number of commands that it has checked. */
@@ -117,7 +117,7 @@ class CommandsTest {
                 + Files.readString(Path.of("../../../doc/embedding/bugs.md")))
             .replace("\\\n", "");
     List<MatchResult> calls =
-        Pattern.compile("exchange ((?:members |stakes )?[a-z]+)([^`\n]*)")
+        Pattern.compile("exchange ((?:members |stakes )?[a-z][a-z-]*)([^`\n]*)")
             .matcher(page)
             .results()
             .toList();
@@ -200,11 +200,11 @@ class CommandsTest {
   @Test
   @Tag("slow")
   void aFailedStartAdvisesOptionsOfThisProgram() throws IOException {
-    String hash = setUp("a");
-    refused(
-        1,
-        "Use the default start mode, without --first-start, or remove --recover-from",
-        "run --home ~/a --genesis ~/genesis.json --rejoin --recover-from 1:" + hash);
+    setUp("a");
+    succeed("mark-new-key ~/a");
+    start("--home ~/a --genesis ~/genesis.json").close();
+    Files.delete(directory.resolve("a/consensus/safety"));
+    refused(1, "'bank rejoin DIR'", "run --home ~/a");
   }
 
   @Test
@@ -243,10 +243,15 @@ class CommandsTest {
         "2 | missing --home (or ROLLUP_HOME) | run",
         "1 | create one with 'bank keys --member' | run --home ~/b",
         "1 | needs --genesis | run --home ~/a",
-        "1 | needs --genesis | run --home ~/a --existing-network",
+        "2 | only a new key can bootstrap | run --home ~/a --existing-network",
         "1 | need different ports | run --home ~/a --genesis ~/genesis.json --operator-port PORT",
         "1 | need different ports | run --home ~/a --genesis ~/genesis.json --peer-port PORT",
-        "2 | use only one | run --home ~/a --genesis ~/genesis.json --first-start --rejoin",
+        "2 | run 'bank mark-new-key' once | run --home ~/a --first-start",
+        "2 | run 'bank rejoin' once | run --home ~/a --rejoin",
+        "1 | no safety record to discard | rejoin ~/a",
+        "1 | genesis.json is missing | rejoin --force ~/a",
+        "2 | or --cancel alone | recover-from ~/a",
+        "1 | no node has run | recover-from ~/a --cancel",
         "2 | needs --tls-certificate | run --home ~/a --tls-key ~/a.json",
         "2 | from 1 to 64 | run --home ~/a --worker-threads 0",
         "1 | is not a directory | run --home ~/a --page ~/none",
@@ -292,7 +297,7 @@ class CommandsTest {
       Supplier<String> detail = () -> node.rollup().state().readiness().detail();
       Eventually.until(
           "it waits for a chain", () -> detail.get().contains("no peer has shown a chain"), detail);
-      assertTrue(detail.get().contains("first start (--first-start)"), detail);
+      assertTrue(detail.get().contains("'bank mark-new-key DIR'"), detail);
       refused(1, "start the node with --operator-port", "members status --url " + url(port));
     }
   }
@@ -304,9 +309,7 @@ class CommandsTest {
     setUp("a?b");
     succeed("keys ~/other.pem");
     int operator = FreePorts.next();
-    try (RollupNode node =
-            start(
-                "--home ~/a?b --genesis ~/genesis.json --first-start --operator-port " + operator);
+    try (RollupNode node = found("a?b", "--genesis ~/genesis.json --operator-port " + operator);
         Http http = new Http("staker", 1 << 16)) {
       Eventually.until("readiness", () -> node.rollup().state().readiness().isReady());
       for (String host : List.of("evil.example", "127.0.0.1.evil.example", "localhost:9")) {
@@ -353,7 +356,7 @@ class CommandsTest {
     advises("no report from " + url(port), "a");
     Files.createDirectory(directory.resolve("b"));
     advises("the key is missing", "b");
-    try (RollupNode node = start("--home ~/a --genesis ~/genesis.json --first-start --retain 2d")) {
+    try (RollupNode node = found("a", "--genesis ~/genesis.json --retain 2d")) {
       Eventually.until("readiness", () -> node.rollup().state().readiness().isReady());
       call(node, 1);
       advises("this node is ready", "a");
@@ -363,13 +366,13 @@ class CommandsTest {
     }
     Map<Path, Bytes> before = contents();
     advises("stopped, and has its state", "a");
-    advises("$OPTIONS --rejoin", "a --copied");
+    advises("bank rejoin ", "a --copied");
     assertEquals(before, contents());
     Path record = directory.resolve("a/consensus/safety");
     Files.write(record, new byte[(int) Files.size(record)]);
-    advises("$OPTIONS --rejoin", "a");
+    advises("bank rejoin ", "a");
     Files.delete(record);
-    advises("$OPTIONS --rejoin", "a");
+    advises("bank rejoin ", "a");
     Files.writeString(directory.resolve("a/genesis.json"), "{");
     advises("a file is damaged", "a");
   }
@@ -392,7 +395,7 @@ class CommandsTest {
   void aReplayReportsABlockAndChangesNothing() throws IOException {
     setUp("a");
     BlockHeight height;
-    try (RollupNode node = start("--home ~/a --genesis ~/genesis.json --first-start")) {
+    try (RollupNode node = found("a", "--genesis ~/genesis.json")) {
       height = node.rollup().state().execute(Transaction.ofUtf8("pay")).join().height();
       succeed("replay ~/a --to " + height + " --report ~/good");
     }
@@ -417,10 +420,7 @@ class CommandsTest {
     String network = " --genesis ~/genesis.json --peers 127.0.0.1:" + mesh;
     StateSummary expected;
     try (RollupNode member =
-            start(
-                "--home ~/a --first-start --retain 1000 --peer-observers 1 --peer-port "
-                    + mesh
-                    + network);
+            found("a", "--retain 1000 --peer-observers 1 --peer-port " + mesh + network);
         RollupNode archive =
             start("--home ~/archive --retain all --port " + FreePorts.next() + network)) {
       Eventually.until("readiness", () -> archive.rollup().state().readiness().isReady());
@@ -482,15 +482,13 @@ class CommandsTest {
   @Test
   void aBusyPortDoesNotUseUpAFirstStart() throws IOException {
     setUp("a");
+    succeed("mark-new-key ~/a");
     try (ServerSocket busy = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
       for (String option : List.of("--port", "--operator-port")) {
         refused(
             1,
             option,
-            "run --home ~/a --genesis ~/genesis.json --first-start "
-                + option
-                + " "
-                + busy.getLocalPort());
+            "run --home ~/a --genesis ~/genesis.json " + option + " " + busy.getLocalPort());
         assertFalse(NodeHome.of(directory.resolve("a")).hasRun());
       }
     }
@@ -511,6 +509,11 @@ class CommandsTest {
       command.append(" ~/").append(name).append(".json");
     }
     return succeed(command.toString()).strip();
+  }
+
+  private RollupNode found(String home, String options) {
+    succeed("mark-new-key ~/" + home);
+    return start("--home ~/" + home + " " + options);
   }
 
   private RollupNode start(String options) {

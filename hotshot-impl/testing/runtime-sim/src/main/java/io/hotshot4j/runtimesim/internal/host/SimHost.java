@@ -3,18 +3,21 @@ package io.hotshot4j.runtimesim.internal.host;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.storage.StateBackend;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.ethereum.L1Connection;
 import io.hotshot4j.ethereum.internal.http.Rpc;
 import io.hotshot4j.node.Node;
 import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.runtime.internal.record.StoredSafety;
 import io.hotshot4j.runtimesim.kit.NodeClock;
 import io.hotshot4j.runtimesim.kit.SimScheduler;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.state.Backend;
 import io.hotshot4j.state.StateBuilder;
 import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.file.FileTrees;
 import java.io.IOException;
@@ -94,6 +97,24 @@ public final class SimHost {
 
   public KeyPair key() {
     return key;
+  }
+
+  /** Marks the key in the home as new, as for a founder. */
+  public SimHost markNewKey() {
+    home().nextStart().markNewKey(key.publicKey());
+    return this;
+  }
+
+  /**
+   * Prepares a founder. No node bootstraps a network with older versions, so this stores the record
+   * that an earlier release would have.
+   */
+  public void foundAsEarlierRelease(Genesis genesis) {
+    SimHosts.unchecked(() -> {
+      try (FileStorage storage = FileStorage.open(home().consensus())) {
+        StoredSafety.initial(genesis, key.publicKey()).writeTo(storage);
+      }
+    });
   }
 
   /** Returns whether a process exists, which may still be starting. */

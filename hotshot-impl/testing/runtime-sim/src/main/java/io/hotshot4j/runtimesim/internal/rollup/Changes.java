@@ -1,6 +1,5 @@
 package io.hotshot4j.runtimesim.internal.rollup;
 
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.crypto.Ed25519;
@@ -128,7 +127,7 @@ final class Changes {
     world.log("the operator wants the members " + next);
     bounds.next = Optional.of(committee(next));
     leavers.forEach(it -> it.isLeaving = true);
-    joiners.forEach(it -> operator.commission(it, StartMode.EXISTING));
+    joiners.forEach(it -> operator.commission(it));
     preparation.run();
     world.await(joiners + " to be ready", () -> joiners.stream().allMatch(Site::isReady));
     if (stakers.isPresent()) {
@@ -158,7 +157,7 @@ final class Changes {
                 .orElseThrow(() -> new Violation("progress", "too few seats count"));
         world.log("too few seats count, so " + more + " registers");
         next.put(more, 1L);
-        operator.commission(more, StartMode.EXISTING);
+        operator.commission(more);
         stakers.orElseThrow().change(List.of(more), List.of());
       }
     }

@@ -1,7 +1,7 @@
 package io.hotshot4j.runtimesim.internal.rollup;
 
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.node.chain.ChainReport;
+import io.hotshot4j.runtime.NextStart;
 import io.hotshot4j.settlement.EthereumStatus.Cause;
 import io.hotshot4j.sim.kit.Violation;
 import io.hotshot4j.support.internal.file.DurableFiles;
@@ -48,7 +48,7 @@ final class Disks {
     world.log(site + " loses its disk");
     site.checkpoint = operator.checkpoint();
     site.keepDown(world.seconds(1, 30));
-    site.host.loseDisk();
+    site.loseDisk();
   }
 
   void loseOne() throws InterruptedException {
@@ -77,7 +77,7 @@ final class Disks {
       if (event == Event.RESTORE) {
         site.tools().restore(backup);
       } else {
-        site.mode = StartMode.REJOINING;
+        site.prepare(NextStart::rejoin);
         site.host.restoreHome(backup);
       }
       recover(site, event);
@@ -199,7 +199,7 @@ final class Disks {
     for (Site site : all) {
       operator.rejoin(site);
     }
-    all.forEach(it -> it.restoredBlock = Optional.empty());
+    all.forEach(it -> it.recoversFromBackups = false);
     all.forEach(bounds.impaired::remove);
   }
 }

@@ -3,11 +3,11 @@ package io.hotshot4j.runtimesim.internal.rollup;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.NodeStatus;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.rollup.Rollup;
+import io.hotshot4j.runtime.NextStart;
 import io.hotshot4j.sim.kit.Violation;
 import io.hotshot4j.support.internal.text.SettingName;
 import java.io.IOException;
@@ -40,10 +40,15 @@ final class Operator {
     this.world = world;
   }
 
+  /** Prepares a founder, whose genesis may have older versions, and commissions it. */
+  void found(Site site) {
+    site.host.foundAsEarlierRelease(world.genesis);
+    commission(site);
+  }
+
   /** Starts a node, and looks after it until it is retired. */
-  void commission(Site site, StartMode mode) {
+  void commission(Site site) {
     site.commission();
-    site.mode = mode;
     site.checkpoint = checkpoint();
     world.spawn(() -> lookAfter(site));
   }
@@ -106,7 +111,7 @@ final class Operator {
     if (site.isForced && readiness.isReady()) {
       return Optional.of(() -> {
         site.isForced = false;
-        site.mode = StartMode.EXISTING;
+
         world.count("forced rejoins");
       });
     }
@@ -115,9 +120,7 @@ final class Operator {
 
   private void start(Site site) throws InterruptedException {
     try {
-      if (site.start() && !site.isForced) {
-        site.mode = StartMode.EXISTING;
-      }
+      site.start();
     } catch (HotShotException e) {
       if (site.liar.isEmpty()) {
         world.universe.found("failed node", site + " does not start: " + e.getMessage(), e);
@@ -131,18 +134,18 @@ final class Operator {
     site.stop();
   }
 
-  /** Has a member's next starts force its rejoin, until it is ready. */
+  /** Forces a member's rejoin before its next start. */
   void force(Site site) {
-    site.mode = StartMode.REJOINING;
+    site.prepare(next -> next.forceRejoin(world.genesis, site.key()));
     site.isForced = true;
-    site.restoredBlock = Optional.empty();
+    site.recoversFromBackups = false;
   }
 
-  /** Has a member's next starts take part in a recovery from backups. */
+  /** Has a member take part in a recovery from backups, from its next start. */
   void recoverFromBackups(Site site, Block last) {
-    site.mode = StartMode.EXISTING;
+    site.prepare(next -> next.recoverFromBackups(last.height(), last.commitment(), List.of()));
     site.isForced = false;
-    site.restoredBlock = Optional.of(last);
+    site.recoversFromBackups = true;
     world.count("recoveries from backups");
   }
 
@@ -161,7 +164,7 @@ final class Operator {
 
   private boolean needsForce(Site site) {
     return !site.isForced
-        && site.restoredBlock.isEmpty()
+        && !site.recoversFromBackups
         && site.shows(it ->
             site.isInEveryQuorum(membership(it).committee())
                 && it.state().engine().status().rejoining().isPresent())
@@ -233,15 +236,24 @@ final class Operator {
         agreed = point.decidedHeight().value();
         world.log("the operators agree to recover from height " + agreed);
         for (Site site : world.shuffled(world.members())) {
-          site.recovery =
-              it -> it.recoverJointly(point.decidedHeight(), point.decidedLeaf(), List.of());
+          site.prepare(next -> join(next, point));
           site.stop();
           world.sleep(0, 5);
         }
         world.count(Event.JOINT_RECOVERY);
       }
     }
-    world.sites.forEach(it -> it.recovery = engine -> {});
+  }
+
+  private static void join(NextStart next, NodeStatus point) {
+    try {
+      next.recoverJointly(point.decidedHeight(), point.decidedLeaf(), List.of());
+    } catch (HotShotException e) {
+      // The member has decided a later block meanwhile, so the operators need a new plan or none.
+      if (!String.valueOf(e.getMessage()).contains("has decided the blocks up to")) {
+        throw e;
+      }
+    }
   }
 
   /** Repeats a command on every running member, until a condition holds. */

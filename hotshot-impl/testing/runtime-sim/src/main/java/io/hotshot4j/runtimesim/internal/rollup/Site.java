@@ -2,9 +2,7 @@ package io.hotshot4j.runtimesim.internal.rollup;
 
 import io.hotshot4j.api.EpochStatus;
 import io.hotshot4j.api.NodeReadiness;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.crypto.CryptoSuite;
-import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
@@ -14,7 +12,7 @@ import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.chain.ChainTools;
 import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.rollup.Rollup;
-import io.hotshot4j.runtime.NodeBuilder;
+import io.hotshot4j.runtime.NextStart;
 import io.hotshot4j.runtimesim.internal.host.SimHost;
 import io.hotshot4j.runtimesim.internal.l1.ModelProvider;
 import io.hotshot4j.settlement.EthereumStatus.Cause;
@@ -22,6 +20,7 @@ import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.state.ReplicatedState;
 import io.hotshot4j.state.StateBuilder;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -33,13 +32,11 @@ final class Site {
 
   final SimHost host;
   KeyPair ethereumKey;
-  StartMode mode = StartMode.EXISTING;
   boolean isForced;
   boolean pays;
   int version = 1;
   Optional<Membership> checkpoint = Optional.empty();
-  Consumer<NodeBuilder> recovery = engine -> {};
-  Optional<Block> restoredBlock = Optional.empty();
+  boolean recoversFromBackups;
   Optional<NodeExtension> extension = Optional.empty();
   Optional<Liar> liar = Optional.empty();
 
@@ -50,6 +47,7 @@ final class Site {
   private final String name;
   private final ModelProvider provider;
   private final boolean prunes;
+  private final List<Consumer<NextStart>> calls = new ArrayList<>();
   private Optional<Rollup<?>> node = Optional.empty();
   private boolean isSpare = true;
   private boolean isRetired;
@@ -147,13 +145,26 @@ final class Site {
     host.stop();
   }
 
-  /** Returns false if the process was killed during its start. */
-  boolean start() throws InterruptedException {
-    world.log(
-        "%s starts: version %s, %s%s".formatted(name, version, mode, isForced ? ", forced" : ""));
+  /** Has the operator make a call once, before the next start. */
+  void prepare(Consumer<NextStart> call) {
+    calls.add(call);
+  }
+
+  /** Destroys the disk, and with it the purpose of the calls that are not made yet. */
+  void loseDisk() {
+    calls.clear();
+    host.loseDisk();
+  }
+
+  /** Makes the operator's calls, and starts a process. */
+  void start() throws InterruptedException {
+    world.log("%s starts: version %s%s".formatted(name, version, isForced ? ", forced" : ""));
+    host.kill(); // Waits until nothing is left of the last process.
+    while (!calls.isEmpty()) {
+      calls.removeFirst().accept(host.home().nextStart());
+    }
     node = Optional.empty();
     node = host.<Rollup<?>>start(this::assemble);
-    return node().isPresent();
   }
 
   private Rollup<?> assemble(SimHost.Boot boot) {
@@ -164,16 +175,12 @@ final class Site {
       boot.signer(probe::watching);
     }
     StateBuilder<?> state = boot.node(world.workload.machine(version)).genesis(world.genesis);
-    state.options(it -> it.withStartMode(mode));
     if (prunes) {
       state.options(it ->
           it.withSnapshotEvery(world.retainedBlocks).withRetainedBlocks(world.retainedBlocks));
     }
-    state.engine(it -> it.forceRejoin(isForced).changePatience(CHANGE_PATIENCE));
+    state.engine(it -> it.changePatience(CHANGE_PATIENCE));
     state.engine(it -> it.commitVotes(world.plan.hasCommitVotes()));
-    state.engine(recovery);
-    restoredBlock.ifPresent(last ->
-        state.engine(it -> it.recoverFromBackups(last.height(), last.commitment(), List.of())));
     checkpoint
         .map(Membership::root)
         .ifPresent(root -> state.engine(it -> it.checkpoint(root.height(), root.commitment())));

@@ -1,6 +1,5 @@
 package io.hotshot4j.runtimesim.internal.rollup;
 
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.sim.kit.Violation;
 import io.hotshot4j.state.Consistency;
@@ -65,14 +64,12 @@ final class Story {
       world.suspect.liar = Optional.of(new Liar(world));
       world.twin.liar = Optional.of(new Liar(world));
       if (world.plan.events().contains(Event.TWIN)) {
-        operator.commission(world.twin, StartMode.FOUNDING);
+        operator.found(world.twin);
       }
     }
-    world.sites.stream()
-        .filter(Site::isMember)
-        .forEach(it -> operator.commission(it, StartMode.FOUNDING));
+    world.sites.stream().filter(Site::isMember).forEach(operator::found);
     if (world.dice.chance(0.3)) {
-      operator.commission(world.spares().get(0), StartMode.EXISTING);
+      operator.commission(world.spares().get(0));
     }
     world.shuffled(world.inService()).stream()
         .limit(world.dice.between(1, 2))
@@ -190,7 +187,7 @@ final class Story {
   private void join() throws InterruptedException {
     if (!world.spares().isEmpty()) {
       Site site = world.spares().get(0);
-      operator.commission(site, StartMode.EXISTING);
+      operator.commission(site);
       world.await(site + " to join", site::isReady);
       world.count(Event.JOIN);
     }

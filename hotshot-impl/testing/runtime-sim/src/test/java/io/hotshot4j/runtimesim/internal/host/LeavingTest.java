@@ -166,7 +166,13 @@ class LeavingTest {
     SimScheduler.run(
         universe,
         dice,
-        time -> script.play(new Network(time, new SimHosts(universe, time, dice, KEYS))));
+        time -> {
+          var hosts = new SimHosts(universe, time, dice, KEYS);
+          IntStream.range(0, GENESIS.committee().size())
+              .mapToObj(hosts::get)
+              .forEach(SimHost::markNewKey);
+          script.play(new Network(time, hosts));
+        });
   }
 
   @Test

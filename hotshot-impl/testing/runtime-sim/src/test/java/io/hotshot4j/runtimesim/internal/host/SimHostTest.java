@@ -75,6 +75,7 @@ class SimHostTest {
               Membership.of(genesis),
               1,
               Duration.ofHours(12));
+      IntStream.range(0, KEYS.size()).mapToObj(hosts::get).forEach(SimHost::markNewKey);
       IntStream.range(0, KEYS.size()).forEach(this::start);
     }
 

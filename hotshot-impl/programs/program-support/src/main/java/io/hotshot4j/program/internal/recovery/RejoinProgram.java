@@ -1,0 +1,45 @@
+package io.hotshot4j.program.internal.recovery;
+
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.program.internal.ProgramException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Discards a member's safety record. */
+@Command(
+    name = "${bundle:program} rejoin",
+    description =
+        "Discards the member's safety record (what it has signed), and keeps its blocks. At its next"
+            + " start, it asks the others for their progress before it signs again. Run it if DIR comes"
+            + " from a copy, or if the record is missing or damaged. Rejoin one member at a time,"
+            + " because that needs the others' records. Starts no node.")
+final class RejoinProgram extends PrepareProgram {
+  @Option(
+      names = "--force",
+      description =
+          "Do not wait for the others, in a network of one to three members, where they are no quorum."
+              + " The chain continues from the highest block that the members still have. Needs the"
+              + " key, and genesis.json in DIR.")
+  private boolean force;
+
+  @Mixin private OwnKey key = new OwnKey();
+
+  @Override
+  String prepare(NodeHome home) {
+    home.requireReadable();
+    if (!force) {
+      home.nextStart().rejoin();
+      return "discarded the safety record";
+    }
+    Genesis genesis =
+        home.genesis()
+            .orElseThrow(() ->
+                new ProgramException(
+                    home.genesisFile()
+                        + " is missing: restore a backup, or copy the file from another node"));
+    home.nextStart().forceRejoin(genesis, key.read(home, this));
+    return "discarded the safety record, and the next start forces the rejoin";
+  }
+}
