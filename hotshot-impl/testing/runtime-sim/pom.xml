@@ -95,6 +95,15 @@
           <artifactId>hotshot-process</artifactId>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <!-- For the advice that "recover" prints. -->
+          <groupId>io.hotshot4j</groupId>
+          <artifactId>hotshot-program-support</artifactId>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion><groupId>ch.qos.logback</groupId><artifactId>*</artifactId></exclusion>
+          </exclusions>
+        </dependency>
       </dependencies>
     </profile>
     <!-- The slow tier runs long enough for the optimizing compiler to pay off; the fast tier does not. -->

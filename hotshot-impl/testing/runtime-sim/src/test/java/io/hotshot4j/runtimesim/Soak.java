@@ -1,18 +1,19 @@
 package io.hotshot4j.runtimesim;
 
 import io.hotshot4j.runtimesim.disks.DiskLossRun;
-import java.util.function.LongFunction;
-import java.util.List;
 import io.hotshot4j.runtimesim.load.LoadRun;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
 /**
  * Runs consecutive seeds, each once with changes of members, once with a slow or failing
- * application, and once each with an operator who prunes and one who loses disks. The script {@code soak} starts it.
+ * application, and once each with an operator who prunes and one who loses disks. The script {@code
+ * soak} starts it.
  */
 public final class Soak {
   private static final int PROGRESS_EVERY = 250;
@@ -48,14 +49,14 @@ public final class Soak {
               System.out.println(run.summary());
             }
             for (Kind kind : OTHER_RUNS) {
-Optional<String> violation = kind.violation().apply(first + i);
-tally.addRun(kind.name(), violation.isPresent());
-if (violation.isPresent()) {
-failed.set(true);
-System.out.println(violation.get());
-}
-}
-if ((i + 1) % PROGRESS_EVERY == 0 && i + 1 < seeds) {
+              Optional<String> violation = kind.violation().apply(first + i);
+              tally.addRun(kind.name(), violation.isPresent());
+              if (violation.isPresent()) {
+                failed.set(true);
+                System.out.println(violation.get());
+              }
+            }
+            if ((i + 1) % PROGRESS_EVERY == 0 && i + 1 < seeds) {
               System.out.println(tally.totals());
             }
           }
