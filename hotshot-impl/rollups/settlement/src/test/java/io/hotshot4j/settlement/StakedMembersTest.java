@@ -398,7 +398,8 @@ class StakedMembersTest {
   @Test
   @Tag("slow")
   void aNetworkWithADaCommitteeSignsNoBatchUntilItHasVersion3() {
-    genesis = founders(1).withAvailability(Availability.committee(1));
+    genesis = founders(1).withAvailability(Availability.committee(1)).withProtocolVersion(1);
+    Founders.ofOldNetwork(homes.getFirst().path(), genesis, homes.getFirst().publicKey());
     l1.deployBridge(FakeL1.INBOX, TABLE, genesis.hash().toString(), 1, FakeL1.SENDER);
     Running before = start(0, true);
     await(
