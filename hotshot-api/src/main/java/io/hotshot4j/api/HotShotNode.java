@@ -31,13 +31,13 @@ public interface HotShotNode extends AutoCloseable {
    * them), or with a {@link TransactionRefusedException} if the application reports that it can
    * never be valid.
    *
-   * <p>The pool drops a transaction that it already holds or remembers as decided. Its record of
-   * decided transactions is bounded, is only partly restored at a restart, and omits blocks skipped
-   * with a snapshot; a faulty leader can ignore it. The same bytes can therefore be decided more
-   * than once, and replay protection is the application's job.
+   * <p>Honest nodes decide a submission at most once, and the pool ignores bytes that it holds or
+   * remembers as decided. But a faulty leader can repeat a transaction, and so can a client that
+   * submits old bytes again, so replay protection is the application's job.
    *
-   * <p>A {@linkplain PoolLimits full pool} may evict an accepted transaction on which the
-   * application keeps failing.
+   * <p>The pool keeps an accepted transaction until it is decided, unless it comes to be
+   * {@linkplain #isInDoubt in doubt}, or the application keeps failing on it and a {@linkplain
+   * PoolLimits full pool} evicts it.
    */
   CompletionStage<SubmitResult> submit(Transaction transaction);
 
@@ -50,12 +50,32 @@ public interface HotShotNode extends AutoCloseable {
   }
 
   /**
-   * Like {@link #submit}, for a transaction that this node accepted before a restart and the host
-   * has stored. A node that has been removed from the committee still accepts it for 10 minutes
-   * after its last epoch has ended.
+   * Like {@link #submit}, for a transaction that the host accepted while this node was not running,
+   * and that no node has had yet. A node that has been removed from the committee still accepts it
+   * for 10 minutes after its last epoch has ended.
    */
   default CompletionStage<SubmitResult> resubmit(Transaction transaction) {
     return submit(transaction);
+  }
+
+  /**
+   * Like {@link #resubmit(Transaction)}, for a transaction that was submitted before, and must not
+   * be decided twice. The stage fails with a {@link TransactionInDoubtException} if this node does
+   * not remember all blocks above the checked height.
+   *
+   * @param checked a height up to which no block contains the transaction, such as a {@link
+   *     #checkedHeight} after which it was still {@linkplain #isPending pending}
+   */
+  default CompletionStage<SubmitResult> resubmit(Transaction transaction, BlockHeight checked) {
+    return resubmit(transaction);
+  }
+
+  /**
+   * Returns a height up to which no block contains a transaction that was submitted to this node
+   * and is still pending. A host that stores pending transactions stores this height with them.
+   */
+  default BlockHeight checkedHeight() {
+    return BlockHeight.GENESIS;
   }
 
   /**
@@ -66,10 +86,11 @@ public interface HotShotNode extends AutoCloseable {
    * <p>The stage fails in the same cases as {@link #submit}. It also fails if the application
    * rejects the pending transaction later, if a {@linkplain PoolLimits full pool} evicts it (both
    * with a {@link TransactionRefusedException}), or if the node stops first; other nodes may then
-   * still decide it. A rejection can also mean that it was decided in a block that this node
-   * skipped by restoring a snapshot, or whose payload it has yet to apply. If payloads are
-   * dispersed and {@linkplain NodeOptions#retrieval retrieval} is off, the stage fails with an
-   * {@link UnsupportedOperationException}.
+   * still decide it. A rejection can also mean that it was decided in a block whose payload this
+   * node has yet to apply. The stage fails with a {@link TransactionInDoubtException} if the
+   * transaction comes to be {@linkplain #isInDoubt in doubt}. If payloads are dispersed and
+   * {@linkplain NodeOptions#retrieval retrieval} is off, the stage fails with an {@link
+   * UnsupportedOperationException}.
    *
    * <p>At most 64 stages can wait for one transaction; further calls get {@link
    * SubmitResult#POOL_FULL}. Cancelling a stage frees its slot and leaves the transaction in the
@@ -89,6 +110,16 @@ public interface HotShotNode extends AutoCloseable {
 
   /** Returns whether a transaction is in this node's pool, which it leaves when it is decided. */
   default boolean isPending(Hash transaction) {
+    return false;
+  }
+
+  /**
+   * Returns whether this node has dropped a submitted transaction because it cannot tell whether it
+   * is decided. That happens if the transaction had left the node, and the node then skips blocks
+   * with a snapshot or gives up a dispersed payload. The node logs the hash, and remembers at least
+   * a full pool of such transactions until it stops.
+   */
+  default boolean isInDoubt(Hash transaction) {
     return false;
   }
 

@@ -30,10 +30,10 @@ import org.jspecify.annotations.NullUnmarked;
  * payloads, as far back as a running node remembers, and drops the transaction if it finds it. It
  * cannot search pruned or skipped blocks.
  *
- * <p>A pool remembers only the transactions in payloads that its node has received. An honest
- * leader that lacks a payload may repeat a transaction of it if a client has submitted that to this
- * leader too, if the leader has just restarted, or if faulty members keep withholding payloads from
- * it.
+ * <p>A pool remembers only the transactions in payloads that its node has received, so a leader
+ * that lacks a payload may repeat a transaction of it that a client has submitted again. A node
+ * that cannot get a payload drops the pending transactions that it may contain as {@linkplain
+ * io.hotshot4j.api.HotShotNode#isInDoubt in doubt}.
  *
  * <p>Before protocol version 3, no snapshot is taken and no block is pruned. After a restore,
  * {@link #onPayload} may deliver the payload of the snapshot's block, and of earlier ones that were

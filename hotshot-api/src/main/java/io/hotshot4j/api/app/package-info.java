@@ -27,9 +27,9 @@
  * and taking a snapshot do not. If an empty first block changes nothing, {@code validate} must
  * return the genesis's initial state for it.
  *
- * <p>A4 is about blocks. The same transaction {@linkplain io.hotshot4j.api.HotShotNode#submit can
- * be decided more than once}, so an application that must not execute it twice needs replay
- * protection in its state, such as a sequence number for each sender.
+ * <p>A4 is about blocks. A client or a faulty leader {@linkplain
+ * io.hotshot4j.api.HotShotNode#submit can repeat a transaction}, so an application that must not
+ * execute it twice needs replay protection in its state, such as a sequence number for each sender.
  *
  * <p>{@code durableState}, {@code durableHeight}, {@code onStart}, {@code build}, {@code validate},
  * {@code validateForVote}, {@code onDecide}, {@code committee}, {@code objectionToPending}, {@code

@@ -41,6 +41,7 @@ import io.hotshot4j.runtime.internal.net.RequestServer;
 import io.hotshot4j.runtime.internal.net.ResponseBuilder;
 import io.hotshot4j.runtime.internal.payload.PayloadAndShareCache;
 import io.hotshot4j.runtime.internal.payload.PayloadAssignment;
+import io.hotshot4j.runtime.internal.pool.ReceivedForward;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.record.BlockRecord.StoredShare;
@@ -229,7 +230,7 @@ class RetrievalTest {
     }
 
     @Override
-    public void onForward(PeerId from, Payload transactions) {
+    public void onForward(PeerId from, ReceivedForward forward) {
       throw new AssertionError();
     }
 

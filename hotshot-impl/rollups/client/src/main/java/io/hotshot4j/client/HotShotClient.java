@@ -229,8 +229,8 @@ public final class HotShotClient implements AutoCloseable {
 
   /**
    * Submits a transaction and returns its hash. The node proposes it until it is decided.
-   * Resubmitting it returns the same hash, and has no effect on a node that remembers it. The same
-   * bytes can still be decided more than once, so consumers need their own replay protection.
+   * Resubmitting it returns the same hash, and has no effect on a node that remembers it. A later
+   * resubmission or a faulty leader can repeat it, so consumers need their own replay protection.
    *
    * <p>Concurrent submissions share requests. A lone submission is sent at once.
    *

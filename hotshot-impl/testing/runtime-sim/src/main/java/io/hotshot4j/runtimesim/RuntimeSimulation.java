@@ -12,6 +12,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
@@ -197,6 +198,7 @@ public final class RuntimeSimulation {
             config.mutant()::disk,
             keys.split());
     SimNet net = new SimNet(universe, keys.split(), all.stream().map(PublicKey::toPeerId).toList());
+    net.onAltered = watch.repeats()::onAltered;
     return new World(
         universe,
         genesis,
@@ -303,9 +305,17 @@ public final class RuntimeSimulation {
 
   private void awaitDelivery() {
     run(
-        () -> world.watch().delivery().outstanding() == 0,
+        () -> {
+          world.watch().delivery().releaseInDoubt(this::isInDoubt);
+          return world.watch().delivery().outstanding() == 0;
+        },
         DELIVERY_SECONDS * SECOND,
         "a decision on all accepted transactions");
+  }
+
+  private boolean isInDoubt(int host, Hash transaction) {
+    Incarnation node = hosts.get(host).node();
+    return node != null && node.isInDoubt(transaction);
   }
 
   /** Ends of nodes at any moment. */

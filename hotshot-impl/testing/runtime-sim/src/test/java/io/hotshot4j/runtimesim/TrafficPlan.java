@@ -80,8 +80,4 @@ record TrafficPlan(
   int witness() {
     return running().get(0);
   }
-
-  boolean everyMemberStoresPayloads() {
-    return keepers == 0 || keepers == members;
-  }
 }

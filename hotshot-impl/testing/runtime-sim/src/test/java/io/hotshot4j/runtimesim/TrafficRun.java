@@ -147,9 +147,8 @@ final class TrafficRun {
         }
       }
     }
-    int allowed = plan.everyMemberStoresPayloads() ? 0 : accepted.size() / 100;
     require(
-        duplicates <= allowed || !plan.faulty().isEmpty(),
+        duplicates == 0 || !plan.faulty().isEmpty(),
         duplicates + " duplicates among " + accepted.size() + " transactions");
     return new Result(accepted.size(), duplicates, mostViews, mostMillis);
   }

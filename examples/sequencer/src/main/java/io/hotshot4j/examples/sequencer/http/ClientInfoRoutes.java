@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.http;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
@@ -44,16 +45,22 @@ record ClientInfoRoutes(ChainReader chain, NodeGateway node) {
    *
    * @param status unknown, pending or decided
    * @param height of its block, if it is decided
+   * @param inDoubt whether it is unknown because this node has dropped it, and lacks blocks that
+   *     may contain it
    */
-  record Status(String status, @Nullable Long height) {}
+  record Status(
+      String status,
+      @Nullable Long height,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean inDoubt) {}
 
   private void status(Context context) throws IOException {
     Hash hash = Parameters.hash(context);
     // Ask the pool before the chain. Otherwise a transaction that is decided between the two
     // look-ups would be reported as unknown.
     boolean pending = node.isPending(hash);
+    boolean inDoubt = node.isInDoubt(hash);
     Optional<Long> height =
-        (pending ? chain.transaction(hash) : new Lookups(chain, node).transaction(hash))
+        (pending || inDoubt ? chain.transaction(hash) : new Lookups(chain, node).transaction(hash))
             .map(TransactionPlace::height);
     Progress progress =
         height.isPresent() ? Progress.DECIDED : pending ? Progress.PENDING : Progress.UNKNOWN;
@@ -63,7 +70,9 @@ record ClientInfoRoutes(ChainReader chain, NodeGateway node) {
       Binary.write(context, writer.toBytes());
     } else {
       String status = progress.name().toLowerCase(Locale.ROOT);
-      Json.write(context, new Status(status, height.orElse(null)));
+      Json.write(
+          context,
+          new Status(status, height.orElse(null), progress == Progress.UNKNOWN && inDoubt));
     }
   }
 }

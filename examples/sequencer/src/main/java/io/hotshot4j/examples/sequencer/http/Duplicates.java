@@ -57,7 +57,7 @@ record Duplicates(
    * schedules another check. That block is at or below the height {@code decided}.
    */
   private void check(Hash hash, CompletableFuture<Waiters.Decided> result, long decided) {
-    if (result.isDone() || node.isPending(hash)) {
+    if (result.isDone() || node.isPending(hash) || node.isInDoubt(hash)) {
       return;
     }
     long next = decided;

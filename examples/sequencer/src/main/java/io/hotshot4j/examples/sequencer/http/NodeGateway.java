@@ -53,6 +53,9 @@ public interface NodeGateway extends MemberGateway {
   /** Returns whether this node holds the transaction and has not seen it decided. */
   boolean isPending(Hash transaction);
 
+  /** Returns whether this node has dropped the transaction, and cannot tell if it is decided. */
+  boolean isInDoubt(Hash transaction);
+
   /** Returns the node's status, or empty before the network has started. */
   Optional<NodeStatus> status();
 

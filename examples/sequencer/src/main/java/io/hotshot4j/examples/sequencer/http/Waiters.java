@@ -47,6 +47,7 @@ final class Waiters implements AutoCloseable {
 
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration MAX_TIMEOUT = Duration.ofSeconds(300);
+  private static final long DOUBT_MILLIS = 500;
   private static final Pattern QUERY = Pattern.compile("timeout=([0-9]{1,9}(?:\\.[0-9]{1,3})?)");
 
   /**
@@ -57,6 +58,7 @@ final class Waiters implements AutoCloseable {
   record Decided(String hash, long blockHeight, int index) {}
 
   private final ChainReader chain;
+  private final NodeGateway node;
   private final ClientBudget places;
   private final Duplicates duplicates;
 
@@ -83,6 +85,7 @@ final class Waiters implements AutoCloseable {
   /** Allows up to {@code most} requests to wait, of which one client may have half. */
   Waiters(ChainReader chain, NodeGateway node, int most) {
     this.chain = chain;
+    this.node = node;
     this.places = new ClientBudget(most);
     this.duplicates = new Duplicates(chain, node, answers, lookups);
     answers.setRemoveOnCancelPolicy(true);
@@ -175,9 +178,12 @@ final class Waiters implements AutoCloseable {
                 .whenComplete((taken, failure) -> {
                   if (failure != null) {
                     result.completeExceptionally(failure);
-                  } else if (taken == SubmitResult.DUPLICATE) {
+                    return;
+                  }
+                  if (taken == SubmitResult.DUPLICATE) {
                     duplicates.resolve(hash, result);
                   }
+                  failIfInDoubt(hash, result);
                 });
       }
     } catch (QueryException e) {
@@ -189,6 +195,31 @@ final class Waiters implements AutoCloseable {
       // Failure policy: the request reports it.
       result.completeExceptionally(e);
     }
+  }
+
+  /** Checks periodically, until a request is answered, whether its transaction is in doubt. */
+  private synchronized void failIfInDoubt(Hash hash, CompletableFuture<Decided> result) {
+    if (closed) {
+      return;
+    }
+    Runnable check =
+        () -> {
+          if (node.isInDoubt(hash)) {
+            result.completeExceptionally(inDoubt(hash));
+          }
+        };
+    Future<?> checks =
+        answers.scheduleWithFixedDelay(check, DOUBT_MILLIS, DOUBT_MILLIS, TimeUnit.MILLISECONDS);
+    var unused = result.whenComplete((decided, failure) -> checks.cancel(false));
+  }
+
+  private static ApiError inDoubt(Hash hash) {
+    return ApiError.of(
+        409,
+        "in_doubt",
+        ("this node has dropped transaction %s, because it lacks blocks that may contain it; look it"
+                + " up on a node that has them before you submit it again")
+            .formatted(hash));
   }
 
   private synchronized void stored(long height, List<Transaction> payload) {

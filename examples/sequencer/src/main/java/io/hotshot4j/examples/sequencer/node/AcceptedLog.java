@@ -16,20 +16,25 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Stores transactions accepted from clients in a file until they are decided, so that a killed node
- * can resubmit them at its next start. The file is never synced: a record survives the process once
- * {@link #commit} has returned, but a power failure may lose it.
+ * can resubmit them at its next start. The file is synced only before blocks are pruned: a record
+ * survives the process once {@link #commit} has returned, but a power failure may lose it.
  *
  * <p>A transaction that has left the mempool counts as decided. The query database is asked only
- * about <em>unfinished</em> ones, which were accepted before consensus last stopped.
+ * about <em>unfinished</em> ones, which were accepted before consensus last stopped. The log also
+ * stores a <em>checked height</em>, up to which no block contains a pending transaction, so that
+ * one is resubmitted only if all later blocks are known.
  *
  * <p>Thread-safe. The lock is held during file access, so the synchronized methods wait for the
  * disk.
@@ -42,11 +47,21 @@ public final class AcceptedLog implements AutoCloseable {
 
   private final PoolLimits limits;
   private final Predicate<Hash> isDecided;
+  private final AcceptedSummary summary;
+  private volatile LongUnaryOperator searchable = LongUnaryOperator.identity();
 
   // Guarded by this.
   private final AcceptedRecords records;
   private final Map<Hash, Entry> pooled = new LinkedHashMap<>();
   private Predicate<Hash> isPooled = hash -> true;
+  private Supplier<OptionalLong> poolHeight = OptionalLong::empty;
+
+  /** The checked heights of the pooled transactions, of the unfinished ones, and in the file. */
+  private long pooledChecked;
+
+  private long unfinishedChecked;
+  private long recordedChecked = -1;
+  private int recalls;
 
   /**
    * The transactions accepted before consensus last stopped, which wait to be resubmitted. Changed
@@ -79,7 +94,10 @@ public final class AcceptedLog implements AutoCloseable {
       throws IOException {
     this.limits = limits;
     this.isDecided = isDecided;
+    this.summary = new AcceptedSummary(file);
     this.records = new AcceptedRecords(file, opener, this::forget);
+    pooledChecked = summary.checkedHeight().orElse(0);
+    unfinishedChecked = pooledChecked;
     records.entries().forEach(this::addUnfinished);
     records.flush();
   }
@@ -138,6 +156,45 @@ public final class AcceptedLog implements AutoCloseable {
   /** Sets the test for whether the mempool still holds a transaction. */
   synchronized void follow(Predicate<Hash> pool) {
     isPooled = pool;
+  }
+
+  /** Sets the source of the mempool's checked height, which is empty while consensus is down. */
+  synchronized void followHeight(Supplier<OptionalLong> checked) {
+    poolHeight = checked;
+  }
+
+  /**
+   * Tells the log which blocks the query database can search. Call it before consensus starts.
+   *
+   * @param height the database's height. It is the checked height of a file that has none, because
+   *     earlier releases marked every decided transaction before its block left the database
+   * @param completeUpTo returns the height up to which the database has every transaction above a
+   *     given height, or that height itself. Throws a {@link QueryException} if it cannot tell now
+   */
+  synchronized void searchIn(long height, LongUnaryOperator completeUpTo) {
+    searchable = completeUpTo;
+    if (summary.checkedHeight().isEmpty()) {
+      pooledChecked = height;
+      unfinishedChecked = height;
+      recordChecked();
+    }
+  }
+
+  /** Returns the height up to which no block contains a transaction that awaits resubmission. */
+  synchronized long unfinishedChecked() {
+    return unfinishedChecked;
+  }
+
+  private long checked() {
+    return unfinished.isEmpty() ? pooledChecked : Math.min(pooledChecked, unfinishedChecked);
+  }
+
+  private void recordChecked() {
+    long height = checked();
+    if (height != recordedChecked && records.flush()) {
+      summary.setCheckedHeight(height);
+      recordedChecked = height;
+    }
   }
 
   /**
@@ -266,8 +323,11 @@ public final class AcceptedLog implements AutoCloseable {
     if (closed) {
       return;
     }
+    // The height is read first, so that it holds for whatever is still pooled afterwards.
+    pooledChecked = poolHeight.get().orElse(pooledChecked);
     removeUnless(isPooled).forEach(records::drop);
     records.flush();
+    recordChecked();
     long inUse = records.parts().stream().filter(each -> each.live > 0).count();
     sweepAt = records.sequence() + 1 + inUse / 2;
   }
@@ -309,6 +369,8 @@ public final class AcceptedLog implements AutoCloseable {
    */
   synchronized void recall(Predicate<Hash> isHeld) {
     sweep();
+    unfinishedChecked = checked();
+    recalls++;
     removeUnless(isHeld).forEach(this::addUnfinished);
     isResuming = false;
     cleanTo = 0;
@@ -376,25 +438,43 @@ public final class AcceptedLog implements AutoCloseable {
     entry.transaction = transaction.get();
     unfinished.remove(entry.hash);
     pooled.put(entry.hash, entry);
+    pooledChecked = Math.min(pooledChecked, unfinishedChecked);
     return true;
   }
 
   /**
-   * Drops those transactions awaiting resubmission that the query database shows as decided.
-   * Returns false if the database cannot tell now. The queries run without the lock.
+   * Drops those transactions awaiting resubmission that the query database shows as decided, and
+   * raises the checked height of the others. Returns false if the database cannot tell now. The
+   * queries run without the lock.
    */
   private boolean dropDecided() {
     List<Hash> all;
+    long from;
+    int recallsBefore;
     synchronized (this) {
       all = new ArrayList<>(unfinished.keySet());
+      from = unfinishedChecked;
+      recallsBefore = recalls;
+    }
+    if (all.isEmpty()) {
+      return true;
     }
     try {
+      long before = searchable.applyAsLong(from);
       all.stream().filter(isDecided).forEach(this::dropUnfinished);
-      commit();
+      // Asks again, because another node may have pruned a shared database meanwhile.
+      onSearched(Math.min(before, searchable.applyAsLong(from)), recallsBefore);
       return true;
     } catch (QueryException e) {
       LOG.debug("cannot tell which accepted transactions are decided: {}", e.getMessage());
       return false;
+    }
+  }
+
+  private synchronized void onSearched(long height, int recallsBefore) {
+    if (commit() && recalls == recallsBefore) {
+      unfinishedChecked = Math.max(unfinishedChecked, height);
+      recordChecked();
     }
   }
 
@@ -407,7 +487,7 @@ public final class AcceptedLog implements AutoCloseable {
   }
 
   /**
-   * Marks decided transactions as such in the file before their blocks are pruned. Afterwards they
+   * Durably marks decided transactions as such before their blocks are pruned. Afterwards they
    * could not be looked up, and the next start would resubmit them.
    *
    * @param until blocks below this height are to be pruned
@@ -420,6 +500,12 @@ public final class AcceptedLog implements AutoCloseable {
     }
     sweep();
     if (!dropDecided() || !commit()) {
+      return false;
+    }
+    try {
+      summary.sync();
+    } catch (IOException e) {
+      LOG.debug("cannot sync the accepted log", e);
       return false;
     }
     cleanTo = latest;

@@ -7,32 +7,22 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads and compacts the file of an {@link AcceptedLog} at startup. The file is a series of {@link
  * AcceptedSegment}s or, if hotshot4j release 2 wrote it, of records with a 4-byte length, a 4-byte
  * CRC-32C and the transaction.
- *
- * <p>The file {@code accepted.size} beside it has the log's size and its bitwise complement, in 8
- * bytes each. It shows when whole segments are missing, and is ignored if it is damaged itself.
  */
 final class AcceptedLogLoader {
-  private static final Logger LOG = LoggerFactory.getLogger(AcceptedLogLoader.class);
-
-  private static final String SIZE = "accepted.size";
   private static final int HEADER_OF_RELEASE_2 = 8;
 
   /** Receives each transaction that is read from the log file. */
@@ -49,7 +39,7 @@ final class AcceptedLogLoader {
    * returns the corruption found.
    */
   static AcceptedDamage read(Path file, Sink each) throws IOException {
-    long expected = recordedSize(file);
+    long expected = new AcceptedSummary(file).size();
     AcceptedDamage damage = AcceptedDamage.NONE;
     long size = 0;
     if (Files.exists(file)) {
@@ -138,7 +128,7 @@ final class AcceptedLogLoader {
    * transactions. Without disk space for the copy, a file in the current format stays as it is.
    */
   static void compact(Path file) throws IOException {
-    recordSize(file, 0);
+    new AcceptedSummary(file).setSize(0);
     try {
       DurableFiles.rewrite(
           file,
@@ -159,31 +149,6 @@ final class AcceptedLogLoader {
               e);
         }
       }
-    }
-  }
-
-  /**
-   * Writes a lower bound of the log file's size to {@code accepted.size}, so that truncation can be
-   * detected. Call it after growing the log, and before shrinking it.
-   */
-  static void recordSize(Path file, long size) {
-    try (OutputStream out =
-        Files.newOutputStream(
-            file.resolveSibling(SIZE), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-      out.write(ByteBuffer.allocate(2 * Long.BYTES).putLong(size).putLong(~size).array());
-    } catch (IOException e) {
-      LOG.debug("cannot record the size of {}", file, e);
-    }
-  }
-
-  private static long recordedSize(Path file) {
-    try (InputStream in = Files.newInputStream(file.resolveSibling(SIZE))) {
-      ByteBuffer both = ByteBuffer.wrap(in.readNBytes(2 * Long.BYTES));
-      return both.limit() == 2 * Long.BYTES && both.getLong(0) == ~both.getLong(Long.BYTES)
-          ? both.getLong(0)
-          : 0;
-    } catch (IOException e) {
-      return 0; // Earlier releases did not write it.
     }
   }
 

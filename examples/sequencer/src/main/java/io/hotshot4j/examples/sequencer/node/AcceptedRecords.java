@@ -98,7 +98,7 @@ final class AcceptedRecords {
       throw e;
     }
     sequence = parts.stream().mapToLong(part -> part.sequence).max().orElse(0);
-    AcceptedLogLoader.recordSize(path, file.size());
+    new AcceptedSummary(path).setSize(file.size());
   }
 
   private void report(AcceptedDamage damage) {
@@ -187,7 +187,7 @@ final class AcceptedRecords {
         parts.set((int) (next.position / BYTES), next);
       } else {
         parts.add(next);
-        AcceptedLogLoader.recordSize(path, size());
+        new AcceptedSummary(path).setSize(size());
       }
       current = next;
       warned = false;

@@ -180,6 +180,11 @@ public final class SequencerGateway implements NodeGateway {
   }
 
   @Override
+  public boolean isInDoubt(Hash transaction) {
+    return submissions.isInDoubt(transaction);
+  }
+
+  @Override
   public Optional<NodeStatus> status() {
     return state.running().map(HotShotNode::status);
   }

@@ -4,12 +4,15 @@ import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NotAdmittedException;
 import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.SubmitResult;
+import io.hotshot4j.api.TransactionInDoubtException;
 import io.hotshot4j.api.TransactionRefusedException;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.examples.sequencer.node.SubmitQueue.Request;
 import io.hotshot4j.light.NamespacedTransaction;
+import io.hotshot4j.query.ChainReader;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.store.QueryStore;
 import io.hotshot4j.support.internal.chain.IsolatedMemberSubmissionCutoff;
@@ -19,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -40,8 +44,9 @@ final class Submissions {
   private static final long NONE = -1;
 
   /**
-   * How many calls of {@link #offerAgain}, about a second apart, wait for missing payloads before
-   * transactions from before a restart are resubmitted anyway. The payloads might never arrive.
+   * How many calls of {@link #offerAgain}, about a second apart, wait for the same missing payload
+   * before the transactions from before a restart go to the mempool. That holds them back until it
+   * has the payload, or drops them as in doubt.
    */
   static final int PAYLOAD_CHECKS = 60;
 
@@ -61,6 +66,7 @@ final class Submissions {
   private volatile Optional<SubmitQueue> queue = Optional.empty();
   private volatile LongFunction<Stored> stored = height -> Stored.WHOLE;
   private final AtomicInteger checksWithoutPayloads = new AtomicInteger();
+  private volatile long awaitedPayload = NONE;
 
   /**
    * The running consensus engine, whose mempool holds the accepted transactions; null while none
@@ -127,8 +133,9 @@ final class Submissions {
    */
   AcceptedLog keepIn(Path file, QueryStore database) {
     AcceptedLog log = AcceptedLog.open(file, limits, hash -> isDecided(database, hash));
+    log.searchIn(heightOf(database), above -> completeUpTo(database.chain(), above));
     database.pruner().guardWith(log::letGo);
-    keepIn(log, height -> stored(database, height));
+    keepIn(log, height -> stored(database, log.unfinishedChecked(), height));
     return log;
   }
 
@@ -150,6 +157,7 @@ final class Submissions {
    */
   void keepIn(AcceptedLog log, LongFunction<Stored> database) {
     log.follow(this::isPooled);
+    log.followHeight(this::checkedHeight);
     stored = database;
     accepted = Optional.of(log);
   }
@@ -163,14 +171,42 @@ final class Submissions {
     return database.chain().transaction(transaction).isPresent();
   }
 
-  private Stored stored(QueryStore database, long height) {
+  private static long heightOf(QueryStore database) {
+    try {
+      return database.chain().height();
+    } catch (QueryException e) {
+      return 0; // Nothing counts as checked, which is safe.
+    }
+  }
+
+  /** Returns the height up to which the database has every transaction above a height. */
+  static long completeUpTo(ChainReader chain, long above) {
+    long height = chain.height();
+    if (height <= above || chain.incompleteness().isPresent() || chain.oldest() > above + 1) {
+      return above;
+    }
+    return chain.firstMissing(above + 1, height + 1).orElse(height + 1) - 1;
+  }
+
+  private OptionalLong checkedHeight() {
+    HotShotNode node = engine;
+    return node == null ? OptionalLong.empty() : OptionalLong.of(node.checkedHeight().value());
+  }
+
+  private Stored stored(QueryStore database, long checked, long height) {
     try {
       if (database.chain().height() < height || database.chain().incompleteness().isPresent()) {
         return Stored.NOT_YET;
       }
-      return retrieves && database.chain().firstMissing(0, height + 1).isPresent()
-          ? Stored.WITHOUT_SOME_PAYLOADS
-          : Stored.WHOLE;
+      long missing =
+          retrieves && checked < height
+              ? database.chain().firstMissing(checked + 1, height + 1).orElse(NONE)
+              : NONE;
+      if (missing != awaitedPayload) {
+        awaitedPayload = missing;
+        checksWithoutPayloads.set(0);
+      }
+      return missing == NONE ? Stored.WHOLE : Stored.WITHOUT_SOME_PAYLOADS;
     } catch (QueryException e) {
       return Stored.NOT_YET;
     }
@@ -328,6 +364,11 @@ final class Submissions {
         || isPooled(transaction);
   }
 
+  boolean isInDoubt(Hash transaction) {
+    HotShotNode node = engine;
+    return node != null && node.isInDoubt(transaction);
+  }
+
   /**
    * Switches to a consensus engine that has just started, and gives it the transactions accepted
    * before its start, oldest first.
@@ -339,6 +380,7 @@ final class Submissions {
       LOG.info("submitting {} transactions accepted before the network started", early.size());
     }
     early.offer(node::resubmit);
+    accepted.ifPresent(AcceptedLog::sweep); // The engine may have started from a snapshot.
     var unused = node.termination().whenComplete((end, failure) -> retire(node));
   }
 
@@ -384,7 +426,7 @@ final class Submissions {
       return;
     }
     try {
-      log.resume(transaction -> resubmit(node, transaction));
+      log.resume(transaction -> resubmit(node, transaction, log.unfinishedChecked()));
     } catch (NotAdmittedException e) {
       if (!isStranded) {
         LOG.warn(
@@ -400,27 +442,29 @@ final class Submissions {
   }
 
   /**
-   * Resubmits a transaction from before a restart. A refused one is reported as a duplicate, so
-   * that it leaves the {@link AcceptedLog} and blocks no other.
+   * Resubmits a transaction from before a restart. One that is refused or in doubt is reported as a
+   * duplicate, so that it leaves the {@link AcceptedLog} and blocks no other.
    */
-  private static SubmitResult resubmit(HotShotNode node, Transaction transaction) {
+  private static SubmitResult resubmit(HotShotNode node, Transaction transaction, long checked) {
     try {
-      return resultOf(node.resubmit(transaction));
+      return resultOf(node.resubmit(transaction, new BlockHeight(checked)));
     } catch (IllegalStateException e) {
-      if (!(e.getCause() instanceof TransactionRefusedException refusal)) {
+      Throwable cause = e.getCause();
+      if (!(cause instanceof TransactionRefusedException
+          || cause instanceof TransactionInDoubtException)) {
         throw e;
       }
       LOG.warn(
-          "transaction {}, accepted before the last shutdown, is now refused and was dropped: {}",
+          "transaction {}, accepted before the last shutdown, was dropped: {}",
           transaction.hash(),
-          refusal.getMessage());
+          cause.getMessage());
       return SubmitResult.DUPLICATE;
     }
   }
 
   /**
-   * Returns whether every decided transaction can be recognized, so that none is resubmitted: by
-   * the query database up to the height {@code awaited}, and by the mempool above it.
+   * Returns whether the query database has caught up to the height {@code awaited}, so that the
+   * mempool needs to remember only the blocks above it.
    */
   private boolean knowsWhatIsDecided(HotShotNode node) {
     if (!state.readiness().ready()) {
@@ -431,22 +475,11 @@ final class Submissions {
     boolean knows =
         switch (stored.apply(height)) {
           case NOT_YET -> false;
-          case WITHOUT_SOME_PAYLOADS -> hasWaitedForPayloads();
+          case WITHOUT_SOME_PAYLOADS -> checksWithoutPayloads.incrementAndGet() >= PAYLOAD_CHECKS;
           case WHOLE -> true;
         };
     awaited = knows ? NONE : height;
     return knows;
-  }
-
-  private boolean hasWaitedForPayloads() {
-    int checks = checksWithoutPayloads.incrementAndGet();
-    if (checks == PAYLOAD_CHECKS) {
-      LOG.warn(
-          "some payloads are still missing; resubmitting the transactions accepted before"
-              + " the last shutdown, of which some may be decided twice. Check that the payloads"
-              + " arrive");
-    }
-    return checks >= PAYLOAD_CHECKS;
   }
 
   /** Returns the number of transactions still waiting in the {@link PreStartPool}. */

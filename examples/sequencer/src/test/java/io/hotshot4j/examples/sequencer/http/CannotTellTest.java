@@ -139,6 +139,26 @@ class CannotTellTest {
   }
 
   @Test
+  void aTransactionThatTheNodeHasDroppedIsInDoubtUntilItIsFound() throws Exception {
+    String status = "/v0/submit/status/" + SOUGHT.hash();
+    assertEquals("{\"status\":\"unknown\",\"height\":null}", api.get(status).toString());
+    api.node.pool =
+        transaction -> {
+          api.node.submitted.clear();
+          api.node.isInDoubt = true;
+          return SubmitResult.ACCEPTED;
+        };
+    String body = "{\"namespace\":7,\"payload\":\"c291Z2h0\"}";
+    assertTrue(
+        api.error(409, "in_doubt", api.post("/v0/submit/wait", body))
+            .contains("dropped transaction " + SOUGHT.hash()));
+    assertEquals(
+        "{\"status\":\"unknown\",\"height\":null,\"in_doubt\":true}", api.get(status).toString());
+    api.decide(api.chain.next(SOUGHT));
+    assertEquals("{\"status\":\"decided\",\"height\":1}", api.get(status).toString());
+  }
+
+  @Test
   void aRepeatedTransactionOutlivesItsFirstBlock() throws Exception {
     api.decide(api.chain.next(SOUGHT));
     requireFound(ofTransaction());

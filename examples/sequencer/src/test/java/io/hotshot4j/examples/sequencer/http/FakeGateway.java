@@ -62,6 +62,7 @@ final class FakeGateway implements NodeGateway {
   final Semaphore held = new Semaphore(0);
 
   volatile boolean backlogged;
+  volatile boolean isInDoubt;
   volatile boolean running = true;
 
   /** Whether block 1 is decided, and the node is unready because its database lacks it. */
@@ -178,6 +179,11 @@ final class FakeGateway implements NodeGateway {
   @Override
   public boolean isPending(Hash transaction) {
     return submitted.stream().anyMatch(each -> each.hash().equals(transaction));
+  }
+
+  @Override
+  public boolean isInDoubt(Hash transaction) {
+    return isInDoubt;
   }
 
   @Override

@@ -13,6 +13,7 @@ import io.hotshot4j.api.Rejoining;
 import io.hotshot4j.api.Role;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.Termination;
+import io.hotshot4j.api.TransactionInDoubtException;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Hash;
@@ -44,6 +45,10 @@ final class FakeNode implements HotShotNode {
   long decided = 5;
   long applied = 5;
   long certified = 6;
+
+  /** The height above which its pool remembers the decided transactions. */
+  long horizon;
+
   int waiting;
   boolean gaveUp;
   boolean isRemoved;
@@ -96,6 +101,18 @@ final class FakeNode implements HotShotNode {
     }
     submitted.add(transaction);
     return CompletableFuture.completedStage(SubmitResult.ACCEPTED);
+  }
+
+  @Override
+  public CompletionStage<SubmitResult> resubmit(Transaction transaction, BlockHeight checked) {
+    return checked.value() < horizon
+        ? CompletableFuture.failedStage(new TransactionInDoubtException(new BlockHeight(horizon)))
+        : submit(transaction);
+  }
+
+  @Override
+  public BlockHeight checkedHeight() {
+    return new BlockHeight(decided);
   }
 
   @Override

@@ -8,7 +8,6 @@ import io.hotshot4j.api.app.Screening;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Membership;
-import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.runtime.internal.application.ApplicationCallDependencies;
@@ -28,6 +27,7 @@ import io.hotshot4j.runtime.internal.epoch.EpochTable;
 import io.hotshot4j.runtime.internal.epoch.NextCommitteeQuery;
 import io.hotshot4j.runtime.internal.epochswitch.EpochSwitch;
 import io.hotshot4j.runtime.internal.epochswitch.PendingEpochChangeTracker;
+import io.hotshot4j.runtime.internal.forwarding.DroppedTransactionReporter;
 import io.hotshot4j.runtime.internal.forwarding.ForwardedTransactionLimiter;
 import io.hotshot4j.runtime.internal.forwarding.RemovedMemberPoolDrainer;
 import io.hotshot4j.runtime.internal.forwarding.TransactionForwarder;
@@ -53,6 +53,7 @@ import io.hotshot4j.runtime.internal.net.ResponseBuilder;
 import io.hotshot4j.runtime.internal.payload.PayloadAndShareCache;
 import io.hotshot4j.runtime.internal.payload.RetrievalSink;
 import io.hotshot4j.runtime.internal.pool.PendingReceipts;
+import io.hotshot4j.runtime.internal.pool.ReceivedForward;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.pruning.DurableHeightTracker;
 import io.hotshot4j.runtime.internal.pruning.PruningRule;
@@ -131,14 +132,16 @@ final class CompositionRoot {
       memory =
           new PayloadAndShareCache(
               application, epoch.assignment(), node.net().codec().limits().payloadBytes());
-      pool = forPool.newPool(epoch, node::nanoTime);
+      pool = forPool.newPool(epoch, node.scheduling());
       pool.timeWith(() -> node.steps().begin(Step.TRANSACTION));
       pool.onEpoch(epoch.membership(), epoch.assignment().storesPayloads());
       node.net().members().follow(pool::setMembers);
       recentDecisions = new RecentTransactionLoader(pool, ApplicationLane.effective(application));
       recentDecisions.read(log, node.reporter());
       slowMember = new SkippedLeaderTurnMonitor(node, pool);
-      handover = new RemovedMemberPoolDrainer(node, loop, pool, receipts);
+      var dropped = new DroppedTransactionReporter(node.reporter(), receipts);
+      pool.onInDoubt(dropped::onInDoubt);
+      handover = new RemovedMemberPoolDrainer(node, loop, pool, dropped);
       period = new BlockPeriodMismatchMonitor(node);
       forwarder =
           new TransactionForwarder(
@@ -193,6 +196,9 @@ final class CompositionRoot {
       Lane lane = base.applicationLane;
       BlockLogReader log = base.log;
       BlockHeight height = base.startup.startApplication(log);
+      // The application may never have had the blocks below its snapshot, so it gets no payloads.
+      long snapshot = Math.max(0, base.startup.snapshots().keptHeight());
+      base.pool.onUnretrievable(new BlockHeight(snapshot));
       ApplicationStatesByBlock states = new ApplicationStatesByBlock(log.last(), height);
       blockWorkers =
           app.screening().isEmpty() || own.assignment().isDispersed()
@@ -407,7 +413,8 @@ final class CompositionRoot {
    * to a screening that uses them. Each kind of work has its own threads, so that a block never
    * queues behind the others.
    */
-  private static BiConsumer<PeerId, Payload> forwards(NodeContext node, Base base, Workers blocks) {
+  private static BiConsumer<PeerId, ReceivedForward> forwards(
+      NodeContext node, Base base, Workers blocks) {
     Optional<Screening> screening = node.components().application().screening();
     if (screening.isPresent()) {
       int threads = workerThreads(node);
@@ -420,7 +427,7 @@ final class CompositionRoot {
           ::add;
     }
     return (from, forward) -> {
-      base.pool.addForwarded(from, forward.transactions());
+      base.pool.addForwarded(from, forward);
       base.onPoolChanged();
     };
   }

@@ -85,6 +85,7 @@ record DaCommitteePayloadDelivery(
             application,
             needs,
             height -> request(retrieval, List.of(height), false),
+            retrieval::wantUrgently,
             retrieves,
             pool.unseen()::isOnlySearched,
             retrieval::delivered,
@@ -159,7 +160,7 @@ record DaCommitteePayloadDelivery(
 
   @Override
   public void onPruned(BlockHeight height) {
-    pool.unseen().forgetUpTo(height);
+    pool.onUnretrievable(height);
   }
 
   @Override

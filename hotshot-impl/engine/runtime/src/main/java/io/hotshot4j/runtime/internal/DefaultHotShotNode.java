@@ -189,6 +189,23 @@ public final class DefaultHotShotNode implements HotShotNode {
     return offer(transaction, true, this::intoPool);
   }
 
+  @Override
+  public CompletionStage<SubmitResult> resubmit(Transaction transaction, BlockHeight checked) {
+    Objects.requireNonNull(checked, "checked");
+    return offer(
+        transaction, true, it -> CompletableFuture.completedStage(base.pool.resubmit(it, checked)));
+  }
+
+  @Override
+  public BlockHeight checkedHeight() {
+    return base.pool.checkedHeight();
+  }
+
+  @Override
+  public boolean isInDoubt(Hash transaction) {
+    return base.pool.isInDoubt(transaction);
+  }
+
   private CompletionStage<SubmitResult> intoPool(Transaction transaction) {
     return CompletableFuture.completedStage(base.pool.submit(transaction));
   }

@@ -2,7 +2,6 @@ package io.hotshot4j.runtime.internal;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
-import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.runtime.internal.context.NetworkComponents;
 import io.hotshot4j.runtime.internal.context.SubmitterPolicy;
@@ -10,6 +9,7 @@ import io.hotshot4j.runtime.internal.forwarding.ForwardedTransactionLimiter;
 import io.hotshot4j.runtime.internal.health.ReadinessTracker;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.net.RequestServer;
+import io.hotshot4j.runtime.internal.pool.ReceivedForward;
 import io.hotshot4j.runtime.internal.repair.SnapshotSync;
 import io.hotshot4j.runtime.internal.verify.PeerRequestSink;
 import io.hotshot4j.runtime.internal.verify.VerifyingInbox;
@@ -69,7 +69,7 @@ record InboundFrameAdmission(
       RequestServer server,
       ForwardedTransactionLimiter admission,
       SubmitterPolicy submitterPolicy,
-      BiConsumer<PeerId, Payload> pool,
+      BiConsumer<PeerId, ReceivedForward> pool,
       BiConsumer<PeerId, Message> observer)
       implements PeerRequestSink {
     @Override
@@ -88,9 +88,9 @@ record InboundFrameAdmission(
     }
 
     @Override
-    public void onForward(PeerId from, Payload transactions) {
-      if (submitterPolicy.admit(from, transactions.transactions().isEmpty())) {
-        pool.accept(from, transactions);
+    public void onForward(PeerId from, ReceivedForward forward) {
+      if (submitterPolicy.admit(from, forward.payload().transactions().isEmpty())) {
+        pool.accept(from, forward);
       }
     }
   }

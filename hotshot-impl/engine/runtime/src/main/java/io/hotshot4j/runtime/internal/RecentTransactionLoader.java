@@ -5,18 +5,20 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.runtime.internal.context.NodeEventReporter;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
+import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.repair.BlockRepairRequestForwarder;
 import io.hotshot4j.support.internal.text.SettingName;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
  * Gives a new pool the transactions that were decided shortly before this start, so that a client's
- * retry is still recognized as a duplicate. The limits bound the start time;
- * doc/embedding/application.md#transactions states them.
+ * retry or a late forward is still recognized as a duplicate, and tells it which blocks that leaves
+ * out. The limits bound the start time; doc/embedding/application.md#transactions states them.
  */
 final class RecentTransactionLoader {
   private static final int MAX_BLOCKS = 2_048;
@@ -43,30 +45,35 @@ final class RecentTransactionLoader {
 
   /** Reads the latest blocks, and skips those that are unreadable. */
   public void read(BlockLogReader log, NodeEventReporter reporter) {
-    Deque<Payload> newestLast = new ArrayDeque<>();
+    TreeMap<BlockHeight, Optional<Payload>> payloads = new TreeMap<>();
     int transactions = 0;
     long bytes = 0;
-    for (long height = log.lastDecided().value();
+    long height = log.lastDecided().value();
+    for (;
         height > 0
-            && newestLast.size() < MAX_BLOCKS
+            && payloads.size() < MAX_BLOCKS
             && bytes < MAX_BYTES
             && transactions < pool.remembered()
             && unreadable.size() < MAX_UNREADABLE;
         height--) {
+      BlockHeight at = new BlockHeight(height);
       try {
-        Optional<BlockLogReader.Decided> decided = log.decided(new BlockHeight(height));
-        if (decided.isEmpty()) {
+        Optional<BlockRecord> stored = log.decided(at).map(BlockLogReader.Decided::record);
+        if (stored.isEmpty()) {
           break;
         }
-        Payload payload = BlockLogReader.payload(decided.get().record());
-        bytes += payload.encoded().length();
-        Payload counted = effective.apply(payload);
-        newestLast.addFirst(counted);
-        transactions += counted.transactions().size();
+        Optional<Payload> payload =
+            stored.filter(BlockRecord::hasPayload).map(BlockLogReader::payload);
+        Optional<Payload> counted = payload.map(effective);
+        payloads.put(at, counted);
+        bytes += payload.map(it -> it.encoded().length()).orElse(0);
+        transactions += counted.map(it -> it.transactions().size()).orElse(0);
       } catch (UncheckedIOException e) {
-        unreadable.add(new Unreadable(new BlockHeight(height), e));
+        unreadable.add(new Unreadable(at, e));
       }
     }
+    payloads.forEach((at, payload) -> pool.remember(at, payload.orElse(null)));
+    pool.skipTo(unreadable.isEmpty() ? new BlockHeight(height) : unreadable.element().height());
     if (!unreadable.isEmpty()) {
       reporter.warn(
           "Transactions decided earlier may be accepted again: "
@@ -74,7 +81,6 @@ final class RecentTransactionLoader {
               + ". Check the disk, and verify the stored chain with "
               + SettingName.CHECK);
     }
-    newestLast.forEach(pool::remember);
   }
 
   /** Fetches the skipped blocks in the background, newest first, until one is not available. */
@@ -85,7 +91,7 @@ final class RecentTransactionLoader {
           repair
               .getIfAvailable(next.height(), next.why())
               .thenAccept(block -> {
-                block.payload().map(effective).ifPresent(pool::remember);
+                block.payload().map(effective).ifPresent(it -> pool.remember(next.height(), it));
                 fetchUnreadable(repair);
               });
     }

@@ -50,7 +50,7 @@ class EffectRunnerTest {
   private final List<Throwable> failures = new ArrayList<>();
   private final NodeContext node = Contexts.of(GENESIS, KEY, MemoryStorage.create(), failures::add);
   private final TransactionPool pool =
-      node.components().newPool(node.epochs().current(), node::nanoTime);
+      node.components().newPool(node.epochs().current(), node.scheduling());
   private final CertificateVerifier certificates = node.epochs().current().certificates();
   private final EffectRunner runner = runner();
 

@@ -8,7 +8,6 @@ import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
-import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.SignerSet;
@@ -27,6 +26,7 @@ import io.hotshot4j.runtime.internal.inbox.MessageInbox;
 import io.hotshot4j.runtime.internal.payload.PayloadAndShareCache;
 import io.hotshot4j.runtime.internal.payload.PayloadAssignment;
 import io.hotshot4j.runtime.internal.payload.RetrievalSink;
+import io.hotshot4j.runtime.internal.pool.ReceivedForward;
 import io.hotshot4j.runtime.internal.verify.EpochChangeMessageSink;
 import io.hotshot4j.runtime.internal.verify.FrameVerifier;
 import io.hotshot4j.runtime.internal.verify.PeerRequestSink;
@@ -198,7 +198,7 @@ final class FailedViews {
     }
 
     @Override
-    public void onForward(PeerId from, Payload transactions) {
+    public void onForward(PeerId from, ReceivedForward forward) {
       throw new IllegalStateException("unexpected transactions");
     }
   }

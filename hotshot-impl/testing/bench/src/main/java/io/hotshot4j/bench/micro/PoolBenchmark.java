@@ -37,6 +37,7 @@ public class PoolBenchmark extends Microbenchmark {
     pool =
         new TransactionPool(
             LIMITS,
+            TransactionPool.rememberedFor(LIMITS),
             members.genesis,
             members.keys.stream().map(key -> key.publicKey().toPeerId()).toList(),
             transaction -> 0,
@@ -64,13 +65,13 @@ public class PoolBenchmark extends Microbenchmark {
     }
     Block block = members.block(parent.leaf(), view, BATCH);
     List<Transaction> taken =
-        pool.select(block.view(), parent.commitment(), BATCH, Genesis.DEFAULT_MAX_BLOCK_BYTES);
+        pool.select(block.view(), parent, BATCH, Genesis.DEFAULT_MAX_BLOCK_BYTES);
     if (taken.size() != BATCH) {
       throw new IllegalStateException("took " + taken.size() + " of " + BATCH);
     }
     Payload payload = Payload.of(taken);
     pool.onAccepted(block, payload);
-    pool.onDecided(block.view(), payload);
+    pool.onDecided(block, payload);
     parent = block;
     return pool.size();
   }

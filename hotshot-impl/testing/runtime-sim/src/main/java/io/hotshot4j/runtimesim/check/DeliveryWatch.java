@@ -4,11 +4,14 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.sim.kit.Violation;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.ObjLongConsumer;
 
@@ -21,12 +24,18 @@ public final class DeliveryWatch {
 
   private final long[] height;
   private final Set<Hash> known = new HashSet<>();
-  private final Map<Hash, Integer> promised = new LinkedHashMap<>();
+  private final SequencedMap<Hash, Integer> promised = new LinkedHashMap<>();
   private final Map<Hash, Long> decidedAt = new HashMap<>();
   private final BooleanSupplier altered;
+  private final boolean dispersed;
+
+  /** The nodes that have restored a snapshot since they started. */
+  private final BitSet restored = new BitSet();
+
   private long repeats;
 
-  DeliveryWatch(int nodes, BooleanSupplier altered) {
+  DeliveryWatch(int nodes, boolean dispersed, BooleanSupplier altered) {
+    this.dispersed = dispersed;
     this.altered = altered;
     height = new long[nodes];
   }
@@ -52,13 +61,36 @@ public final class DeliveryWatch {
     promised.remove(transaction);
   }
 
+  /**
+   * Ends the oldest promises as long as their nodes report the transactions as in doubt, which
+   * takes a snapshot or a missing payload.
+   */
+  public void releaseInDoubt(BiPredicate<Integer, Hash> isInDoubt) {
+    for (var oldest = promised.firstEntry();
+        oldest != null && isInDoubt.test(oldest.getValue(), oldest.getKey());
+        oldest = promised.firstEntry()) {
+      int node = oldest.getValue();
+      Violation.unless(
+          dispersed || restored.get(node),
+          NAME,
+          () -> "node " + node + " has seen every block, but has a transaction in doubt");
+      promised.pollFirstEntry();
+    }
+  }
+
   /** A node has ended; pools are not durable. */
   public void onEnd(int node) {
     promised.values().removeIf(acceptor -> acceptor == node);
+    restored.clear(node);
   }
 
   void onStart(int node, long kept) {
     height[node] = kept;
+  }
+
+  void onRestored(int node, long at) {
+    height[node] = at;
+    restored.set(node);
   }
 
   void onDecided(int node, long at) {

@@ -117,8 +117,8 @@ public final class Watch {
     this.dice = dice;
     boundary = new BoundaryWatch(genesis, keys, succession, quorums, tampered);
     altered = () -> universe.faults.has(Fault.BIT_FLIP) || universe.faults.has(Fault.TRUNCATION);
-    delivery = new DeliveryWatch(nodes, altered);
-    repeats = new RepeatWatch(universe, nodes, genesis.availability().isDispersed());
+    delivery = new DeliveryWatch(nodes, genesis.availability().isDispersed(), altered);
+    repeats = new RepeatWatch(codec);
     this.keys = List.copyOf(keys);
     reported = new long[nodes];
     applied = new Leaf[nodes];
@@ -445,7 +445,6 @@ public final class Watch {
       applied[node] = last.leaf();
     }
     delivery.onStart(node, kept);
-    repeats.onStart(node);
   }
 
   /**
@@ -463,8 +462,7 @@ public final class Watch {
         "chain",
         () -> "node " + node + " restored the state after " + block + ", which was not decided");
     applied[node] = block.leaf();
-    delivery.onStart(node, height);
-    repeats.onStart(node);
+    delivery.onRestored(node, height);
     reported[node] = Math.max(reported[node], height);
     restored++;
   }

@@ -27,6 +27,7 @@ public final class SimScheduling implements Scheduling {
   private boolean inTurn;
   private boolean dead;
   private long nonces;
+  private int maxRemembered = Integer.MAX_VALUE;
   private long replicaPauseNanos;
   private long pausedUntilNanos;
 
@@ -40,6 +41,16 @@ public final class SimScheduling implements Scheduling {
     this.dice = dice;
     this.clock = clock;
     this.mostDelayNanos = mostDelayNanos;
+  }
+
+  /** Limits the node's duplicate filter. Must be called before the node starts. */
+  public void limitRememberedTransactions(int most) {
+    maxRemembered = most;
+  }
+
+  @Override
+  public int rememberedTransactions(int configured) {
+    return Math.min(configured, maxRemembered);
   }
 
   @Override

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Carries frames between processes, badly. */
@@ -25,6 +26,9 @@ public final class SimNet {
 
   /** Sees each frame before the random faults do. */
   public Tap tap = (from, to, frame) -> Optional.of(frame);
+
+  /** Sees each frame that a fault has altered. */
+  public Consumer<ByteBuffer> onAltered = frame -> {};
 
   private final Universe universe;
   private final Dice dice;
@@ -246,7 +250,11 @@ public final class SimNet {
       byte[] whole = bytes == null ? copy(frame) : bytes;
       bytes = Arrays.copyOf(whole, dice.below(whole.length));
     }
-    return bytes == null ? frame : ByteBuffer.wrap(bytes);
+    if (bytes == null) {
+      return frame;
+    }
+    onAltered.accept(ByteBuffer.wrap(bytes));
+    return ByteBuffer.wrap(bytes);
   }
 
   private static byte[] copy(ByteBuffer frame) {

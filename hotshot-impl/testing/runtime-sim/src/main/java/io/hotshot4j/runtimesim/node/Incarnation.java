@@ -6,7 +6,6 @@ import io.hotshot4j.api.NodeState;
 import io.hotshot4j.api.StepListener;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.Termination;
-import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.types.Block;
@@ -47,6 +46,8 @@ import org.jspecify.annotations.Nullable;
 /** One life of a node: the real one, on parts that are not. */
 public final class Incarnation
     implements SimTransport.Outgoing, SimApp.Witness, FaultyStorage.Ends {
+  private static final List<Integer> REMEMBERED = List.of(4, 16, 128, Integer.MAX_VALUE);
+
   /** The note for each applied block whose proof has a commit certificate. */
   public static final String BY_COMMIT_VOTES = "decisions by commit certificate";
 
@@ -126,6 +127,9 @@ public final class Incarnation
                 /* history= */ Optional.empty(),
                 /* bootstrapObjection= */ Optional::empty)
             .withPacing(host.pacing().spacing(host.index), host.pacing().trails(host.index));
+    // Three nodes in four soon forget decided transactions, each after another number.
+    int size = Math.floorMod(world.genesis().chainId() / 8 + host.index, REMEMBERED.size());
+    scheduling.limitRememberedTransactions(REMEMBERED.get(size));
     scheduling.onHostThread("start-" + host.index, () -> start(parts));
   }
 
@@ -417,16 +421,6 @@ public final class Incarnation
   }
 
   @Override
-  public void onBuild(BuildContext context, long applied) {
-    if (!killed) {
-      world
-          .watch()
-          .repeats()
-          .onBuild(host.index, context.view(), context.parent().commitment(), applied);
-    }
-  }
-
-  @Override
   public void inCallback() {
     HotShotNode up = node;
     if (killed || up == null || !universe.faults.strikes(Fault.REENTRANT_CALL, 0.05, dice)) {
@@ -462,6 +456,9 @@ public final class Incarnation
     Transaction transaction = submitted.get(blamed);
     DeliveryWatch delivery = world.watch().delivery();
     if (transaction != null && !killed && isUp() && delivery.isPromised(blamed)) {
+      if (!node().isPending(blamed)) {
+        world.watch().repeats().onResubmitted(blamed);
+      }
       var unused =
           node()
               .submitForReceipt(transaction)
@@ -473,11 +470,15 @@ public final class Incarnation
     }
   }
 
+  /** Returns whether the node has dropped a transaction as in doubt. */
+  public boolean isInDoubt(Hash transaction) {
+    return node().isInDoubt(transaction);
+  }
+
   /** A client's transaction. */
   public void submit(Transaction transaction) {
     HotShotNode up = node();
     world.watch().delivery().onCreated(transaction);
-    world.watch().repeats().onCreated(transaction);
     submitted.put(transaction.hash(), transaction);
     var unused =
         up.submit(transaction)

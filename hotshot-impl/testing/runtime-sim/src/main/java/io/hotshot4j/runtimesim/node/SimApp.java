@@ -50,9 +50,6 @@ class SimApp implements DurableApplication {
     /** It has the state after a block that it was not given. */
     void onRestored(Block block);
 
-    /** It is asked for a block, and has applied this height. */
-    default void onBuild(BuildContext context, long applied) {}
-
     /** A callback has a moment to call the node. */
     void inCallback();
   }
@@ -105,7 +102,6 @@ class SimApp implements DurableApplication {
 
   @Override
   public CompletionStage<BlockDraft> build(BuildContext context) {
-    witness.onBuild(context, database.height());
     return called(
         "build",
         () -> {

@@ -88,6 +88,9 @@ final class RequestSubmitter<R> implements RequestCheckRunner.Listener<R> {
 
   private @Nullable PendingRequest<R> reminder;
 
+  /** Whether a snapshot has been restored since the last block was applied. */
+  private boolean wasRestored;
+
   RequestSubmitter(FrontendContext<R> node) {
     this.node = node;
     this.domain = node.genesis().domain();
@@ -406,10 +409,29 @@ final class RequestSubmitter<R> implements RequestCheckRunner.Listener<R> {
     if (hasCalls && requestAdmission.areBlocksFull(block.height())) {
       admitted.onFullBlock();
     }
+    if (wasRestored) {
+      wasRestored = false;
+      List.copyOf(open).forEach(pending -> resubmitIfInDoubt(pending, block));
+    }
+  }
+
+  /**
+   * Gives the pool a request again that it has dropped for a snapshot. The pool cannot tell whether
+   * the skipped blocks contain it, but the state shows that it has not run up to this block. If the
+   * pool does not take it, the request expires.
+   */
+  private void resubmitIfInDoubt(PendingRequest<R> pending, Block applied) {
+    SignedRequest request = pending.request();
+    if (request != null
+        && !pending.isUnobserved()
+        && node.engine().isInDoubt(request.encoded().hash())) {
+      var unused = node.engine().resubmit(request.encoded(), applied.height());
+    }
   }
 
   void onRestored(Block block) {
     seen = block;
+    wasRestored = true;
     for (PendingRequest<R> pending : List.copyOf(open)) {
       if (pending.request() != null) {
         lookUp(pending, pending.request(), block.height().value());

@@ -10,6 +10,7 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.crypto.Epochs;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.EpochHistory;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.state.internal.app.Driver;
@@ -30,6 +31,11 @@ final class ManualNode implements HotShotNode, FrontendEnvironment {
   final List<Transaction> pool = new ArrayList<>();
   final CompletableFuture<Termination> termination = new CompletableFuture<>();
   SubmitResult answer = SubmitResult.ACCEPTED;
+
+  /** The transactions that it has dropped as in doubt, and the heights of their resubmissions. */
+  final List<Transaction> inDoubt = new ArrayList<>();
+
+  final List<BlockHeight> resubmittedAt = new ArrayList<>();
   boolean wantsBlock;
   boolean runsChecks = true;
 
@@ -107,6 +113,17 @@ final class ManualNode implements HotShotNode, FrontendEnvironment {
     application.accept(transaction);
     pool.add(transaction);
     return CompletableFuture.completedStage(answer);
+  }
+
+  @Override
+  public CompletionStage<SubmitResult> resubmit(Transaction transaction, BlockHeight checked) {
+    resubmittedAt.add(checked);
+    return submit(transaction);
+  }
+
+  @Override
+  public boolean isInDoubt(Hash transaction) {
+    return inDoubt.stream().anyMatch(each -> each.hash().equals(transaction));
   }
 
   @Override

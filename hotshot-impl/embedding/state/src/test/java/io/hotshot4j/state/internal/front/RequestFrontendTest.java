@@ -195,6 +195,22 @@ class RequestFrontendTest {
   }
 
   @Test
+  void onlyARequestThatASnapshotDoesNotCoverIsSubmittedAgain() {
+    var covered = execute("add a 1");
+    other.next(engine.sent());
+    var missed = execute("add a 10");
+    engine.inDoubt.addAll(List.of(engine.sent()));
+    engine.pool.clear();
+    node.restore(other);
+    assertEquals("applied at height 1", answer(covered).toString());
+    decide();
+    assertEquals(List.of(engine.inDoubt.get(1)), List.of(engine.sent()));
+    assertEquals(List.of(new BlockHeight(2)), engine.resubmittedAt);
+    decide();
+    assertEquals("11", answer(missed).result());
+  }
+
+  @Test
   void anExpiryIsCertainOnlyIfTheNodeHasSeenEveryBlock() {
     Request late =
         Request.sign(

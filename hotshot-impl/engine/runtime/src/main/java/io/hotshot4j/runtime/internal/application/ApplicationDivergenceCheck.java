@@ -10,6 +10,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.runtime.internal.lane.CompletionStages;
 import io.hotshot4j.runtime.internal.lane.Lane;
+import io.hotshot4j.runtime.internal.payload.UrgentPayloadRequest;
 import io.hotshot4j.support.internal.text.FailureText;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -146,6 +147,11 @@ public final class ApplicationDivergenceCheck implements BlockExecutionStrategy 
   @Override
   public void onRestored(BlockHeight height) {
     execution.onRestored(height);
+  }
+
+  @Override
+  public void retrieveUrgently(UrgentPayloadRequest request) {
+    execution.retrieveUrgently(request);
   }
 
   @Override

@@ -50,6 +50,7 @@ public final class ApplicationLane {
   private final UnfinishedCallbacks reads;
   private final UnappliedPayloads unapplied;
   private final CallbackFailureReporter failures;
+  private final LeaderPayloadWait payloadWait;
 
   private record Vote(long failedViews, BooleanSupplier abandoned) implements VoteContext {
     @Override
@@ -89,6 +90,7 @@ public final class ApplicationLane {
     this.execution = execution;
     this.effective = effective(context.application());
     this.recheck = new PoolRecheck(context);
+    this.payloadWait = new LeaderPayloadWait(pool, execution, lane, this::onPayload);
     this.validator = new ProtocolBlockChecks(genesis, memory.emptyCommitment());
     this.time =
         new PeerClockEstimator(membership, memory.assignment().self(), states.decidedView());
@@ -119,17 +121,20 @@ public final class ApplicationLane {
       EmptyBlocksAfterDaFailure attempts,
       Consumer<ReplicaWorkItem> answer) {
     BlockBuilder.Job job = builder.job(effect, answer);
+    Hash leaf = effect.parent().commitment();
+    Consumer<ApplicationStatesByBlock.State> start =
+        parent ->
+            job.start(
+                parent,
+                () -> states.isKnown(leaf),
+                undecided(parent.block()),
+                highQc,
+                attempts,
+                recheck::ask);
+    // Looks the state up again after the wait, in which a decision or a restore may discard it.
     lane.execute(() ->
         states.whenKnown(
-            effect.parent().commitment(),
-            parent ->
-                job.start(
-                    parent,
-                    () -> states.isKnown(effect.parent().commitment()),
-                    undecided(parent.block()),
-                    highQc,
-                    attempts,
-                    recheck::ask)));
+            leaf, known -> payloadWait.before(effect, () -> states.whenKnown(leaf, start))));
     return job;
   }
 
@@ -312,6 +317,7 @@ public final class ApplicationLane {
       pool.onPayload(block, counted);
       unapplied.add(block, counted);
       context.poolChanged().run();
+      payloadWait.onPayload();
     });
   }
 
@@ -347,14 +353,14 @@ public final class ApplicationLane {
   }
 
   /**
-   * Discards forwarded transactions and cached states after the suspended application's state has
-   * been replaced. Thread-safe.
+   * Discards the cached states after the suspended application's state has been replaced by that at
+   * this height. Thread-safe.
    *
    * @param validateAgain receives each accepted, undecided block on the lane, parents first
    */
-  public void onRestored(Consumer<Block> validateAgain) {
+  public void onRestored(BlockHeight height, Consumer<Block> validateAgain) {
     lane.execute(() -> {
-      pool.dropForwarded();
+      pool.onUnretrievable(height);
       context.poolChanged().run();
       states.invalidate().forEach(validateAgain);
     });
@@ -380,11 +386,24 @@ public final class ApplicationLane {
     lane.executeWithNext(() -> {
       for (FinalBlock each : blocks) {
         states.decided(each.block());
-        if (dispersed) {
-          pool.unseen().onDecided(each.height(), each.payload().isPresent());
-        }
-        settle(each.block(), each.payload().map(effective).orElse(Payload.EMPTY));
+        Optional<Payload> counted = each.payload().map(effective);
+        pool.onDecided(each.block(), counted.orElse(null));
+        counted.ifPresent(payload -> context.receipts().onDecided(each.height(), payload));
       }
+      context.poolChanged().run();
+    });
+  }
+
+  /**
+   * Records that the chain continues from the block of a snapshot, without the blocks before it.
+   * Takes the place of {@link #decided} for that block. Thread-safe.
+   */
+  public void skippedTo(Block block) {
+    time.decided(block.view());
+    lane.executeWithNext(() -> {
+      states.decided(block);
+      pool.skipTo(block.height());
+      pool.onDecided(block, Payload.EMPTY);
       context.poolChanged().run();
     });
   }
@@ -402,16 +421,14 @@ public final class ApplicationLane {
   public void onRetrieved(Block block, Payload payload) {
     Payload counted = effective.apply(payload);
     boolean onlySearched = pool.unseen().isOnlySearched(block.height());
-    settle(block, onlySearched ? pool.pendingIn(counted) : counted);
+    Payload settled = onlySearched ? pool.pendingIn(counted) : counted;
+    pool.onRetrieved(block, settled);
+    context.receipts().onDecided(block.height(), settled);
     pool.unseen().onRetrieved(block.height(), counted.transactions().size());
     context.receipts().onApplied(block.height());
     context.poolChanged().run();
     pool.neededPayloads(states.appliedHeight()).forEach(execution::retrieve);
-  }
-
-  private void settle(Block block, Payload counted) {
-    pool.onDecided(block.view(), counted);
-    context.receipts().onDecided(block.height(), counted);
+    payloadWait.onPayload();
   }
 
   /** Another epoch begins, and the undecided blocks of this one are abandoned. Any thread. */
@@ -419,7 +436,7 @@ public final class ApplicationLane {
     time = time.in(next, self);
     outage().onEpoch();
     lane.execute(() -> {
-      pool.onDecided(new View(View.MAX_VALUE), Payload.EMPTY);
+      pool.onEpochEnded();
       context.poolChanged().run();
     });
   }

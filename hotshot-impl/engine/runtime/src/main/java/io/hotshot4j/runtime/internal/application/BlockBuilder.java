@@ -232,9 +232,7 @@ final class BlockBuilder {
       @Override
       public List<Transaction> select(int maxCount) {
         screening.ifPresent(it -> context.pool().prioritize(it, maxCount, maxPayloadBytes));
-        return context
-            .pool()
-            .select(effect.view(), effect.parent().commitment(), maxCount, maxPayloadBytes);
+        return context.pool().select(effect.view(), effect.parent(), maxCount, maxPayloadBytes);
       }
 
       @Override

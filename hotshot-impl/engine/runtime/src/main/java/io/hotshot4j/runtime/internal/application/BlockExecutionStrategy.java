@@ -6,6 +6,7 @@ import io.hotshot4j.api.app.VoteContext;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.runtime.internal.payload.UrgentPayloadRequest;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -34,6 +35,11 @@ public interface BlockExecutionStrategy {
 
   /** Requests the payload of a block that was applied without it, even if retrieval is off. */
   default void retrieve(BlockHeight height) {}
+
+  /** Requests the payloads that a leader waits for. It ends at once unless they are dispersed. */
+  default void retrieveUrgently(UrgentPayloadRequest request) {
+    request.ended().run();
+  }
 
   /** The application has restored a snapshot at this height. */
   default void onRestored(BlockHeight height) {}

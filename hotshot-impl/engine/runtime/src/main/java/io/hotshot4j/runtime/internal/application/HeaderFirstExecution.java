@@ -10,6 +10,7 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.runtime.internal.lane.CompletionStages;
 import io.hotshot4j.runtime.internal.lane.Lane;
+import io.hotshot4j.runtime.internal.payload.UrgentPayloadRequest;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
@@ -22,6 +23,7 @@ import java.util.function.Predicate;
  *
  * @param needsPayload whether a vote for a block requires the validation of its payload
  * @param retrieval fetches the payload of a block that was applied without
+ * @param urgentRetrieval fetches the payloads that a leader waits for
  * @param retrievesAll whether every missing payload is fetched, or only those that the pool needs
  * @param onlySearched whether a retrieved payload was fetched only for the pool to look for its
  *     transactions, and is not passed to the application
@@ -33,6 +35,7 @@ public record HeaderFirstExecution(
     DispersedApplication application,
     Predicate<Block> needsPayload,
     Consumer<BlockHeight> retrieval,
+    Consumer<UrgentPayloadRequest> urgentRetrieval,
     boolean retrievesAll,
     Predicate<BlockHeight> onlySearched,
     Consumer<BlockHeight> onCompleted,
@@ -92,6 +95,11 @@ public record HeaderFirstExecution(
   @Override
   public void retrieve(BlockHeight height) {
     retrieval.accept(height);
+  }
+
+  @Override
+  public void retrieveUrgently(UrgentPayloadRequest request) {
+    urgentRetrieval.accept(request);
   }
 
   @Override

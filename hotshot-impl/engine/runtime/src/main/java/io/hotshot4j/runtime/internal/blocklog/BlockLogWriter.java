@@ -336,7 +336,7 @@ public final class BlockLogWriter {
     flush();
     forgetUpTo(block);
     boolean othersWait = !waiting.isEmpty();
-    application.decided(List.of(new FinalBlock(block, record.proof(), Optional.empty())));
+    application.skippedTo(block);
     memory.prune(block.view());
     chainWrites.then(
         storage.beginAnew(first),

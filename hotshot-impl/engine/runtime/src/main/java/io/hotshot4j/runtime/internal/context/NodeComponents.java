@@ -17,6 +17,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.core.internal.BlockPacing;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtime.internal.health.WatchedApplication;
+import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.payload.PayloadAssignment;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.pruning.BlockRetentionPolicy;
@@ -27,7 +28,6 @@ import io.hotshot4j.support.internal.time.BlockSpacingCodec;
 import io.hotshot4j.transport.Transport;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -164,16 +164,17 @@ public record NodeComponents(
   }
 
   /** Creates an empty pool. */
-  public TransactionPool newPool(EpochContext current, LongSupplier nanoTime) {
+  public TransactionPool newPool(EpochContext current, Scheduling scheduling) {
     return new TransactionPool(
         options.pool(),
+        scheduling.rememberedTransactions(TransactionPool.rememberedFor(options.pool())),
         genesis,
         current.peers(),
         application::quotaKey,
         application::objectionTo,
         current.assignment().storesPayloads(),
         options.retrieval(),
-        nanoTime);
+        scheduling::nanoTime);
   }
 
   /** Whether the application has a kind of snapshots that the storage can hold. */

@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.TransactionForward;
 import io.hotshot4j.runtime.internal.loop.Timers;
+import io.hotshot4j.runtime.internal.pool.OutgoingForward;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
 import io.hotshot4j.transport.PeerId;
@@ -116,16 +117,20 @@ final class LaterLeaderForwarder {
       return;
     }
     List<Proposer> recipients = recipients(open);
-    List<Transaction> copies =
-        recipients.isEmpty() ? List.of() : pool.takeCopies(batch, open.plus(LATER_VIEWS));
+    if (!recipients.isEmpty()) {
+      send(pool.takeCopies(batch, open.plus(LATER_VIEWS)), recipients, now);
+    }
     batch.clear();
     batchBytes = 0;
-    if (!copies.isEmpty()) {
-      var forward = new TransactionForward(Payload.of(copies).encoded());
+  }
+
+  private void send(OutgoingForward copies, List<Proposer> recipients, long now) {
+    int count = copies.transactions().size();
+    if (count > 0) {
+      TransactionForward forward = copies.message();
       recipients.removeIf(each -> !pool.admitCopy(each.index(), forward.transactions().length()));
       recipients.forEach(each -> network.accept(each.key().toPeerId(), forward));
-      long cost =
-          FRAME_COST + forward.transactions().length() + (long) TRANSACTION_COST * copies.size();
+      long cost = FRAME_COST + forward.transactions().length() + (long) TRANSACTION_COST * count;
       long available = Math.min(now - emptyAtNanos, BURST_BYTES * NANOS_PER_BYTE);
       emptyAtNanos = now - available + recipients.size() * cost * NANOS_PER_BYTE;
     }

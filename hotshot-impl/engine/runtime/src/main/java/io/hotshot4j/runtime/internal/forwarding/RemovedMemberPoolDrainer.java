@@ -11,7 +11,6 @@ import io.hotshot4j.core.message.TransactionForward;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.context.SubmitterPolicy.Removal;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
-import io.hotshot4j.runtime.internal.pool.PendingReceipts;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.transport.PeerId;
 import java.util.List;
@@ -24,7 +23,6 @@ import java.util.Optional;
  */
 public final class RemovedMemberPoolDrainer {
   private static final long TICK_NANOS = 1_000_000_000L;
-  private static final int HASHES_PER_LINE = 1_000;
   private static final TransactionForward ANNOUNCEMENT =
       new TransactionForward(Payload.of(List.of()).encoded());
 
@@ -32,7 +30,7 @@ public final class RemovedMemberPoolDrainer {
   private final ReplicaLoop loop;
   private final TransactionPool pool;
   private final PeerId self;
-  private final PendingReceipts receipts;
+  private final DroppedTransactionReporter dropped;
 
   private volatile boolean isWatching;
 
@@ -41,12 +39,15 @@ public final class RemovedMemberPoolDrainer {
 
   /** Creates the handover. Must be called before the node accepts transactions. */
   public RemovedMemberPoolDrainer(
-      NodeContext node, ReplicaLoop loop, TransactionPool pool, PendingReceipts receipts) {
+      NodeContext node,
+      ReplicaLoop loop,
+      TransactionPool pool,
+      DroppedTransactionReporter dropped) {
     this.node = node;
     this.loop = loop;
     this.pool = pool;
     this.self = node.components().self().toPeerId();
-    this.receipts = receipts;
+    this.dropped = dropped;
     node.epochs().onEnd(this::onEnd);
     node.net().members().follow(peers -> onMembers());
   }
@@ -184,10 +185,6 @@ public final class RemovedMemberPoolDrainer {
         new NodeRemovedException(
             "this node's key %s, and the transaction was not handed over in time; submit it to a member"
                 .formatted(removal));
-    left.forEach(hash -> receipts.fail(hash, lost));
-    for (int from = 0; from < left.size(); from += HASHES_PER_LINE) {
-      int until = Math.min(left.size(), from + HASHES_PER_LINE);
-      node.reporter().info("transactions that were not handed over: " + left.subList(from, until));
-    }
+    dropped.fail(left, lost, "transactions that were not handed over");
   }
 }

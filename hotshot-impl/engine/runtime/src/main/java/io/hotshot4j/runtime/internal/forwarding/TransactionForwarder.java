@@ -3,18 +3,16 @@ package io.hotshot4j.runtime.internal.forwarding;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
-import io.hotshot4j.api.types.Payload;
-import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.core.internal.BlockPacing;
 import io.hotshot4j.core.message.TransactionForward;
 import io.hotshot4j.runtime.internal.loop.Timers;
 import io.hotshot4j.runtime.internal.pool.AdaptivePayloadLimit;
+import io.hotshot4j.runtime.internal.pool.OutgoingForward;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.verify.EpochContext;
 import io.hotshot4j.transport.PeerId;
-import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -199,10 +197,10 @@ public final class TransactionForwarder {
       replica.accept(new Input.PoolChanged(now));
     }
     if (!gathering && pool.hasForwards()) {
-      List<Transaction> transactions = pool.takeForwards();
-      if (!transactions.isEmpty()) {
-        network.accept(proposer, new TransactionForward(Payload.of(transactions).encoded()));
-        copies.add(proposer, transactions);
+      OutgoingForward forward = pool.takeForwards();
+      if (!forward.transactions().isEmpty()) {
+        network.accept(proposer, forward.message());
+        copies.add(proposer, forward.transactions());
         gather(timers);
         repeatLater(timers);
       }

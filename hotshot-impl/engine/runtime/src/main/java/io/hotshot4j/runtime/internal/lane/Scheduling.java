@@ -66,6 +66,14 @@ public interface Scheduling {
     return 1;
   }
 
+  /**
+   * Returns how many decided transactions the node remembers, given the configured number. A
+   * simulation may lower it, so that its short runs reach the limit.
+   */
+  default int rememberedTransactions(int configured) {
+    return configured;
+  }
+
   /** Runs a task once, on a thread that ends with it. */
   void detach(String name, Runnable task);
 

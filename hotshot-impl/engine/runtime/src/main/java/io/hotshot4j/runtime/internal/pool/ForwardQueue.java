@@ -81,6 +81,9 @@ final class ForwardQueue {
 
   private long sharedBytes;
 
+  /** A lower bound for the checked heights of those transactions. */
+  private long lowestChecked = PendingTransaction.UNSENT;
+
   /** The bytes of forwards and copies that a slow link would still have to send. */
   private final InFlightBytesEstimator sent = new InFlightBytesEstimator(1);
 
@@ -380,6 +383,8 @@ final class ForwardQueue {
   private void countShared(PendingTransaction pending, int sign) {
     shared += sign;
     sharedBytes += sign * pending.length();
+    lowestChecked =
+        shared == 0 ? PendingTransaction.UNSENT : Math.min(lowestChecked, pending.checked);
   }
 
   void preferNew() {
@@ -417,26 +422,12 @@ final class ForwardQueue {
         && pending.forwards >= FORWARDS_BEYOND_WINDOW;
   }
 
-  /** Returns whether another leader may propose one of this node's transactions. */
-  boolean hasShared() {
-    return shared > 0;
-  }
-
   /**
-   * Returns whether this leader proposes a transaction itself, at the risk of a duplicate, because
-   * it has been forwarded so often that other leaders may be refusing it. Called once per view that
-   * this node leads. The first call after that many forwards still returns false, to leave time to
-   * find the transaction in older payloads.
+   * Returns a height up to which no block contains a transaction of this node's clients that other
+   * nodes have too.
    */
-  boolean givesUpOn(PendingTransaction pending) {
-    if (pending.forwards >= overdueForwards() && pending.overdueTurns < 2) {
-      pending.overdueTurns++;
-    }
-    return pending.overdueTurns == 2;
-  }
-
-  private int overdueForwards() {
-    return membership.committee().size() + SPARE_FORWARDS;
+  long lowestChecked() {
+    return lowestChecked;
   }
 
   /**
@@ -535,10 +526,11 @@ final class ForwardQueue {
   /**
    * Returns the batch, without the transactions that have got into a block, and marks it as sent.
    *
+   * @param decided the height of the last decided block
    * @param resent receives each transaction that a leader has had before
    */
-  List<Transaction> take(Consumer<PendingTransaction> resent) {
-    int enough = overdueForwards();
+  List<Transaction> take(long decided, Consumer<PendingTransaction> resent) {
+    int enough = membership.committee().size() + SPARE_FORWARDS;
     long now = nanoTime.getAsLong();
     List<Transaction> taken = new ArrayList<>(batch.size());
     for (PendingTransaction each : batch) {
@@ -547,6 +539,7 @@ final class ForwardQueue {
           resent.accept(each);
         }
         if (each.forwards == 0) {
+          each.checked = decided; // Only this node's blocks could contain it, and it has those.
           countShared(each, 1);
         }
         each.forwards = Math.min(each.forwards + 1, enough);

@@ -1,6 +1,5 @@
 package io.hotshot4j.runtime.internal.pool;
 
-import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -28,7 +27,7 @@ public final class ForwardScreeningQueue {
 
   private final Executor lane;
   private final Function<PeerId, TransactionPoolPartition> quotas;
-  private final BiConsumer<PeerId, Payload> screen;
+  private final BiConsumer<PeerId, ReceivedForward> screen;
 
   /** The queued bytes of each peer and each quota. Guarded by this. */
   private final Map<Object, Long> queued = new HashMap<>();
@@ -36,7 +35,7 @@ public final class ForwardScreeningQueue {
   /** Guarded by this. */
   private final Map<PeerId, ArrayDeque<Forward>> waiting = new HashMap<>();
 
-  private record Forward(Payload payload, TransactionPoolPartition quota, long bytes) {}
+  private record Forward(ReceivedForward received, TransactionPoolPartition quota, long bytes) {}
 
   /**
    * Creates a queue that runs {@code screen}, the admission check of forwarded transactions, on the
@@ -45,7 +44,7 @@ public final class ForwardScreeningQueue {
   ForwardScreeningQueue(
       Executor lane,
       Function<PeerId, TransactionPoolPartition> quotas,
-      BiConsumer<PeerId, Payload> screen) {
+      BiConsumer<PeerId, ReceivedForward> screen) {
     this.lane = lane;
     this.quotas = quotas;
     this.screen = screen;
@@ -55,9 +54,9 @@ public final class ForwardScreeningQueue {
    * Queues a peer's forwarded transactions for the admission check. A peer with nothing queued may
    * exceed the byte limit that it shares with other peers.
    */
-  public void add(PeerId from, Payload forward) {
+  public void add(PeerId from, ReceivedForward forward) {
     TransactionPoolPartition quota = quotas.apply(from);
-    long bytes = OVERHEAD + forward.encoded().length();
+    long bytes = OVERHEAD + forward.payload().encoded().length();
     synchronized (this) {
       long own = queued.getOrDefault(from, 0L);
       if (own >= PEER_BYTES || queued.getOrDefault(quota, 0L) >= (own == 0 ? 8 : 1) * QUOTA_BYTES) {
@@ -83,7 +82,7 @@ public final class ForwardScreeningQueue {
     synchronized (this) {
       next = Objects.requireNonNull(waiting.get(from)).remove();
     }
-    screen.accept(from, next.payload());
+    screen.accept(from, next.received());
     synchronized (this) {
       count(from, next.quota(), -next.bytes());
       if (!queued.containsKey(from)) {

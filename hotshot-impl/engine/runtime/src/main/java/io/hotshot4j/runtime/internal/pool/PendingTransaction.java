@@ -26,7 +26,16 @@ final class PendingTransaction {
     SENT_TO_BLIND
   }
 
+  /** The {@link #checked} height of a transaction that has not left this node. */
+  static final long UNSENT = Long.MAX_VALUE;
+
   final Transaction transaction;
+
+  /**
+   * No decided block up to this height contains the transaction. The pool compares it with the
+   * payloads of the later ones.
+   */
+  long checked = UNSENT;
 
   /** The quota that it is charged to. */
   TransactionPoolPartition quota;
@@ -70,10 +79,9 @@ final class PendingTransaction {
   boolean overdue;
 
   /**
-   * The number of views that this node has led since the transaction became overdue, that is,
-   * forwarded so often that leaders may be ignoring it.
+   * How often this leader has left it out for lack of a payload; see {@link MissingPayloadRule}.
    */
-  byte overdueTurns;
+  byte withheldTurns;
 
   /** Its neighbours in the {@link TransactionForwardingList} of forwarding. */
   @Nullable PendingTransaction before;

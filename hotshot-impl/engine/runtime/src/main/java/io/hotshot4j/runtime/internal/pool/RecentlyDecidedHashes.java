@@ -39,6 +39,7 @@ final class RecentlyDecidedHashes {
 
   private int[] lapBefore = emptyTable(0);
   private int next;
+  private long laps;
 
   /** Never read. It keeps the compiler from eliminating the prefetching loads. */
   int prefetched;
@@ -62,6 +63,11 @@ final class RecentlyDecidedHashes {
 
   int capacity() {
     return capacity;
+  }
+
+  /** Returns how many hashes have been stored so far, including the evicted ones. */
+  long stored() {
+    return laps * capacity + next;
   }
 
   /** Prefetches all table entries before it adds the hashes, so that the cache misses overlap. */
@@ -149,6 +155,7 @@ final class RecentlyDecidedHashes {
     lapBefore = thisLap;
     thisLap = spare;
     next = 0;
+    laps++;
   }
 
   private int home(int[] table, long first) {

@@ -2,6 +2,7 @@ package io.hotshot4j.runtime.internal.pool;
 
 import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.SubmitResult;
+import io.hotshot4j.api.TransactionInDoubtException;
 import io.hotshot4j.api.TransactionRefusedException;
 import io.hotshot4j.api.app.Screening;
 import io.hotshot4j.api.types.Block;
@@ -27,6 +28,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -37,12 +39,14 @@ import org.jspecify.annotations.Nullable;
  * ones have an additional quarter of the capacity, divided into quotas by peer. A full quota evicts
  * its oldest transaction, which the sender still has and forwards again. A proposal removes
  * nothing, so the transactions of an abandoned proposal stay pending.
+ *
+ * <p>No transaction is proposed twice: each has a {@linkplain PendingTransaction#checked checked
+ * height}, and is proposed only when it has been compared with every later block of the chain. One
+ * for which that has become impossible is dropped. doc/spec/protocol.md#no-repeats has the proof.
  */
 public final class TransactionPool {
   /** The maximum number of transactions in one forwarding message. */
   public static final int MAX_FORWARDED = ForwardQueue.BUDGET_BYTES / 4;
-
-  private static final int RECENT_PER_TRANSACTION = 2;
 
   /**
    * The number of times this leader skips a forwarded transaction before dropping it, in case its
@@ -58,6 +62,7 @@ public final class TransactionPool {
   private static final int RECHECK_BLOCKS = 16;
 
   private final int maxLength;
+  private final boolean isDispersed;
   private final ToLongFunction<Transaction> senders;
   private final Function<Transaction, Optional<String>> objections;
   private final UnretrievedPayloads unseen;
@@ -72,7 +77,9 @@ public final class TransactionPool {
   private final Map<Hash, PendingTransaction> passedOver = new LinkedHashMap<>();
 
   private final UndecidedBlockTransactions undecided = new UndecidedBlockTransactions();
-  private final RecentlyDecidedHashes recent;
+  private final DuplicateFilter recent;
+  private final MissingPayloadRule missingPayloads = new MissingPayloadRule();
+  private final TransactionsInDoubt inDoubt;
   private final TransactionPoolPartition own;
   private final EvictionCandidates evictable;
   private final ForwardQuotas forwarding;
@@ -84,12 +91,19 @@ public final class TransactionPool {
   private int emptyBlocks;
   private volatile boolean hasHeldBack;
   private volatile Consumer<Transaction> evictions = any -> {};
+  private volatile ObjLongConsumer<List<Hash>> doubts = (any, height) -> {};
+  private long decidedHeight;
+
+  /** A lower bound for the checked heights of the pending transactions. */
+  private long lowestChecked = PendingTransaction.UNSENT;
+
   private long bytes;
   private volatile int proposable;
 
   /**
    * Creates a pool with a quota for each of these peers and one for all others together.
    *
+   * @param remembered the number of decided transactions that it recognizes as duplicates
    * @param senders returns the quota key of a client's transaction, or 0 for none
    * @param objections returns why the application rejects a transaction, if it does
    * @param seesPayloads whether this node has the payloads of undecided blocks
@@ -98,6 +112,7 @@ public final class TransactionPool {
    */
   public TransactionPool(
       PoolLimits limits,
+      int remembered,
       Genesis genesis,
       Collection<PeerId> memberPeers,
       ToLongFunction<Transaction> senders,
@@ -108,9 +123,10 @@ public final class TransactionPool {
     this.objections = objections;
     this.senders = senders;
     maxLength = Math.min(limits.transactionBytes(), genesis.maxBlockBytes() - 8);
-    recent =
-        new RecentlyDecidedHashes(RECENT_PER_TRANSACTION * Math.max(limits.transactions(), 10_000));
-    unseen = new UnretrievedPayloads(learnsPayloads, recent.capacity());
+    isDispersed = genesis.availability().isDispersed();
+    recent = new DuplicateFilter(remembered);
+    inDoubt = new TransactionsInDoubt(Math.max(remembered, 2 * limits.transactions()));
+    unseen = new UnretrievedPayloads(learnsPayloads, remembered, nanoTime);
     window = new AdaptivePayloadLimit(genesis.maxBlockBytes());
     suspects = new SuspectTransactions(nanoTime);
     own = new TransactionPoolPartition(limits.transactions(), limits.bytes(), false);
@@ -118,6 +134,11 @@ public final class TransactionPool {
     forwards = new ForwardQueue(limits, Membership.of(genesis), seesPayloads, nanoTime);
     this.seesPayloads = seesPayloads;
     forwarding = new ForwardQuotas(limits, memberPeers);
+  }
+
+  /** Returns how many decided transactions a pool with these limits should remember. */
+  public static int rememberedFor(PoolLimits limits) {
+    return 2 * Math.max(limits.transactions(), 10_000);
   }
 
   /** Times submitted transactions until they are decided. */
@@ -153,6 +174,14 @@ public final class TransactionPool {
    */
   public void onEvicted(Consumer<Transaction> listener) {
     evictions = listener;
+  }
+
+  /**
+   * Sets the listener that learns, outside the lock, which transactions of this node's clients are
+   * dropped because blocks up to a height may contain them.
+   */
+  public void onInDoubt(ObjLongConsumer<List<Hash>> listener) {
+    doubts = listener;
   }
 
   /**
@@ -198,6 +227,20 @@ public final class TransactionPool {
    * @throws TransactionRefusedException if the application rejects it
    */
   public SubmitResult submit(Transaction transaction) {
+    return offer(transaction, PendingTransaction.UNSENT);
+  }
+
+  /**
+   * Adds a transaction that other nodes may have had before, and that is in no block up to the
+   * checked height.
+   *
+   * @throws TransactionInDoubtException if the pool does not remember all later blocks
+   */
+  public SubmitResult resubmit(Transaction transaction, BlockHeight checked) {
+    return offer(transaction, checked.value());
+  }
+
+  private SubmitResult offer(Transaction transaction, long checked) {
     int length = transaction.bytes().length();
     if (length > maxLength) {
       return SubmitResult.TOO_LARGE;
@@ -212,7 +255,7 @@ public final class TransactionPool {
       if (!hasRoom) {
         evictFor(transaction, sender, length).forEach(evictions);
       }
-      return submit(transaction, transaction.hash(), sender);
+      return submit(transaction, transaction.hash(), sender, checked);
     }
     if (isOwnOrDecided(transaction.hash())) {
       // The application may be rejecting the transaction because it is already decided.
@@ -229,6 +272,18 @@ public final class TransactionPool {
   /** Whether a transaction was decided lately. */
   public synchronized boolean isDecided(Hash hash) {
     return recent.contains(hash);
+  }
+
+  /** Returns whether a transaction was lately dropped as in doubt, and has not been seen since. */
+  public synchronized boolean isInDoubt(Hash hash) {
+    return inDoubt.contains(hash) && !recent.contains(hash);
+  }
+
+  /**
+   * Returns a height up to which no block contains a pending transaction of this node's clients.
+   */
+  public synchronized BlockHeight checkedHeight() {
+    return new BlockHeight(unseen.completeUpTo(forwards.lowestChecked(), decidedHeight));
   }
 
   /** Returns the transactions of this node's clients that are not decided yet. */
@@ -274,7 +329,8 @@ public final class TransactionPool {
     return evicted;
   }
 
-  private synchronized SubmitResult submit(Transaction transaction, Hash hash, long sender) {
+  private synchronized SubmitResult submit(
+      Transaction transaction, Hash hash, long sender, long checked) {
     if (isOwnOrDecided(hash)) {
       return SubmitResult.DUPLICATE;
     }
@@ -287,8 +343,12 @@ public final class TransactionPool {
       known.quota = own;
       known.sender = sender;
       own.add(known);
+    } else if (checked < recent.horizon()) {
+      inDoubt.add(hash);
+      throw new TransactionInDoubtException(new BlockHeight(recent.horizon()));
     }
-    PendingTransaction owned = known != null ? known : add(transaction, own, sender);
+    inDoubt.remove(hash);
+    PendingTransaction owned = known != null ? known : add(transaction, own, sender, checked);
     owned.span = spans.get();
     forwards.onOwned(owned);
     evictable.addIfBlamed(owned);
@@ -296,8 +356,8 @@ public final class TransactionPool {
   }
 
   /** Adds a peer's forwarded transactions, within the peer's quota. */
-  public void addForwarded(PeerId from, List<Transaction> transactions) {
-    addWanted(from, ForwardAdmission.withoutObjection(objections, unknown(transactions)));
+  public void addForwarded(PeerId from, ReceivedForward forward) {
+    addWanted(from, forward, ForwardAdmission.withoutObjection(objections, unknown(forward)));
   }
 
   /**
@@ -312,8 +372,7 @@ public final class TransactionPool {
         lane,
         this::quotaOf,
         (from, forward) -> {
-          List<Transaction> unknown = unknown(forward.transactions());
-          addWanted(from, ForwardAdmission.admitted(screening, stacks, unknown));
+          addWanted(from, forward, ForwardAdmission.admitted(screening, stacks, unknown(forward)));
           onChanged.run();
         });
   }
@@ -322,8 +381,8 @@ public final class TransactionPool {
    * Returns the transactions that are within the length limit and neither pending nor recently
    * decided. The application then checks these outside the lock.
    */
-  private List<Transaction> unknown(List<Transaction> transactions) {
-    List<Transaction> unknown = new ArrayList<>(transactions);
+  private List<Transaction> unknown(ReceivedForward forward) {
+    List<Transaction> unknown = new ArrayList<>(forward.payload().transactions());
     unknown.removeIf(each -> each.bytes().length() > maxLength);
     Transaction.hashAll(unknown);
     synchronized (this) {
@@ -342,7 +401,16 @@ public final class TransactionPool {
     return known != null && known.quota != own && known.skips() >= MAX_SKIPS;
   }
 
-  private synchronized void addWanted(PeerId from, List<Transaction> transactions) {
+  /**
+   * Adds these transactions of a forward, unless its sender lacks blocks that this pool does not
+   * remember. The sender forwards those that are undecided again when it has caught up.
+   */
+  private synchronized void addWanted(
+      PeerId from, ReceivedForward forward, List<Transaction> transactions) {
+    long checked = forward.checkedHeight().map(BlockHeight::value).orElse(recent.horizon());
+    if (checked < recent.horizon()) {
+      return;
+    }
     TransactionPoolPartition quota = forwarding.of(from);
     long sender = forwarding.sender(from);
     for (Transaction transaction : transactions) {
@@ -356,14 +424,17 @@ public final class TransactionPool {
         }
         // Copies the transaction out of its frame, which may be far longer and would otherwise stay
         // in memory.
-        add(transaction.detached(), quota, sender).forwards = 1;
+        add(transaction.detached(), quota, sender, Math.min(checked, decidedHeight));
       }
     }
   }
 
   private PendingTransaction add(
-      Transaction transaction, TransactionPoolPartition quota, long sender) {
+      Transaction transaction, TransactionPoolPartition quota, long sender, long checked) {
     PendingTransaction added = new PendingTransaction(transaction, quota);
+    added.checked = checked;
+    added.forwards = checked == PendingTransaction.UNSENT ? 0 : 1;
+    lowestChecked = Math.min(lowestChecked, Math.min(checked, decidedHeight));
     added.sender = sender;
     pending.put(transaction.hash(), added);
     quota.add(added);
@@ -438,21 +509,18 @@ public final class TransactionPool {
 
   /**
    * Selects the oldest transactions that fit in a block and are not in its undecided ancestors. A
-   * leader that lacks a payload of that chain selects only transactions that no other leader can
-   * have received, and those of its own clients that other leaders have not included after many
-   * forwards. The selection ends with the transaction that fills the {@linkplain
-   * AdaptivePayloadLimit size limit}. Suspects do not count against the limits.
+   * leader that lacks a payload of that chain follows the {@link MissingPayloadRule}. The selection
+   * ends with the transaction that fills the {@linkplain AdaptivePayloadLimit size limit}. Suspects
+   * do not count against the limits.
    */
   public synchronized List<Transaction> select(
-      View view, Hash parent, int maxCount, int maxPayloadBytes) {
-    List<UndecidedBlockTransactions.Node> ancestors = undecided.ancestors(parent);
-    UnretrievedPayloads.Shared shared =
-        unseen.onTurn(
-            UndecidedBlockTransactions.areSeen(ancestors), seesPayloads, forwards.hasOverdue());
-    boolean takesShared = shared == UnretrievedPayloads.Shared.ALL;
-    boolean takesOverdue = shared == UnretrievedPayloads.Shared.OVERDUE;
-    if (!takesShared && !seesPayloads && !unseen.isRetrieving()) {
-      dropForwarded(); // This node would never find out whether they are decided.
+      View view, Block parent, int maxCount, int maxPayloadBytes) {
+    List<UndecidedBlockTransactions.Node> ancestors = undecided.ancestors(parent, decidedHeight);
+    long highestMissing = highestMissing(parent);
+    missingPayloads.onTurn(highestMissing, seesPayloads);
+    if (highestMissing > 0 && !seesPayloads && !unseen.isRetrieving()) {
+      // This node would never find out whether the forwarded transactions are decided.
+      pending.values().stream().filter(each -> each.quota != own).toList().forEach(this::remove);
     }
     List<Transaction> selected = new ArrayList<>(Math.min(maxCount, proposable));
     int room = maxPayloadBytes - 4;
@@ -471,11 +539,12 @@ public final class TransactionPool {
       }
       if (group != null
           && length <= room
-          && (takesShared || each.forwards == 0 || (forwards.givesUpOn(each) && takesOverdue))
           && !(each.quota == own
               && count + 1 >= minTransactions
               && forwards.leavesToForwarding(each, view, windowBytes))
-          && !UndecidedBlockTransactions.isIn(ancestors, each)) {
+          && !UndecidedBlockTransactions.isIn(ancestors, each)
+          && missingPayloads.admit(each)) {
+        each.checked = each.forwards == 0 ? decidedHeight : each.checked;
         forwards.onSelected(each, view);
         selected.add(each.transaction);
         count += group == Group.FRESH ? 1 : 0;
@@ -485,6 +554,31 @@ public final class TransactionPool {
     }
     publishCount();
     return selected;
+  }
+
+  private long highestMissing(Block parent) {
+    return undecided.areSeen(parent, decidedHeight) ? unseen.highest() : Long.MAX_VALUE;
+  }
+
+  /**
+   * Begins a wait for payloads before this leader builds on a block, if it has left a transaction
+   * out for too long and the payloads can arrive soon.
+   */
+  public synchronized Optional<PayloadWait> beginWait(Block parent) {
+    Optional<PayloadWait> wait =
+        missingPayloads
+            .delayed()
+            .map(delayed -> delayed.checked)
+            .filter(checked -> lacksPayload(parent, checked) && unseen.areExpectedSoon(checked))
+            .map(checked ->
+                new PayloadWait(
+                    undecided.unseen(parent, decidedHeight), () -> !lacksPayload(parent, checked)));
+    wait.ifPresent(any -> missingPayloads.onWait());
+    return wait;
+  }
+
+  private synchronized boolean lacksPayload(Block parent, long above) {
+    return highestMissing(parent) > above;
   }
 
   /**
@@ -627,16 +721,85 @@ public final class TransactionPool {
   }
 
   /**
+   * Records the next decided block, and removes its transactions. {@code payload} is null if it is
+   * dispersed and this node does not have it.
+   */
+  public void onDecided(Block block, @Nullable Payload payload) {
+    long lost;
+    synchronized (this) {
+      decidedHeight = block.height().value();
+      if (payload == null) {
+        unseen.add(decidedHeight);
+      }
+      onRetrieved(block, payload == null ? Payload.EMPTY : payload);
+      lost = unseen.onDecision();
+    }
+    if (lost > 0) {
+      skipTo(new BlockHeight(lost));
+    }
+  }
+
+  /** Removes the transactions of a block that was decided without its payload. */
+  public synchronized void onRetrieved(Block block, Payload payload) {
+    recent.add(block.height().value(), payload.transactions());
+    settle(block.view(), payload);
+  }
+
+  /** Stops tracking the undecided blocks, which the end of their epoch has abandoned. */
+  public synchronized void onEpochEnded() {
+    settle(new View(View.MAX_VALUE), Payload.EMPTY);
+  }
+
+  /** Records that the missing payloads up to this height will not be retrieved. */
+  public void onUnretrievable(BlockHeight height) {
+    skipTo(new BlockHeight(unseen.highestUpTo(height.value())));
+    unseen.forgetUpTo(height.value());
+  }
+
+  /**
+   * Records that the pool will never see some decided block up to this height, and drops the
+   * transactions that it may contain. Those of this node's clients are then in doubt.
+   */
+  public void skipTo(BlockHeight height) {
+    List<Hash> dropped = dropUncheckedAt(height.value());
+    if (!dropped.isEmpty()) {
+      doubts.accept(dropped, height.value());
+    }
+  }
+
+  private synchronized List<Hash> dropUncheckedAt(long height) {
+    decidedHeight = Math.max(decidedHeight, height);
+    recent.raiseHorizon(height);
+    unseen.forgetUpTo(height);
+    if (height <= lowestChecked) {
+      return List.of();
+    }
+    List<Hash> dropped = new ArrayList<>();
+    lowestChecked = decidedHeight;
+    for (PendingTransaction each : List.copyOf(pending.values())) {
+      if (each.checked >= height) {
+        lowestChecked = Math.min(lowestChecked, each.checked);
+        continue;
+      }
+      remove(each);
+      if (each.quota == own) {
+        dropped.add(each.transaction.hash());
+      }
+    }
+    dropped.forEach(inDoubt::add);
+    return dropped;
+  }
+
+  /**
    * Removes the transactions of a decided payload from the pool, and stops tracking the blocks up
    * to its view, which are now decided or abandoned.
    */
-  public synchronized void onDecided(View view, Payload decided) {
+  private void settle(View view, Payload decided) {
     List<UndecidedBlockTransactions.Node> over = undecided.removeUpTo(view);
     suspects.onDecided(decided.transactions());
     if (offeredInVain > 0 && !decided.transactions().isEmpty()) {
       clearInVain(); // The new state may make a skipped transaction valid.
     }
-    recent.addAll(decided.transactions());
     for (PendingTransaction known :
         UndecidedBlockTransactions.pooled(decided.transactions(), over, pending)) {
       if (!known.removed) {
@@ -645,9 +808,6 @@ public final class TransactionPool {
       }
     }
     over.forEach(this::release);
-    if (pending.isEmpty()) {
-      unseen.onPoolEmpty();
-    }
     if (!decided.transactions().isEmpty()) { // An empty payload may stand for a missing one.
       forwards.onProposed(view);
       forwards.onMissed(view);
@@ -670,10 +830,11 @@ public final class TransactionPool {
 
   /**
    * Returns the applied blocks whose payloads must be fetched to learn which pending transactions
-   * are decided, on a node that does not retrieve all payloads anyway.
+   * are decided.
    */
   public synchronized List<BlockHeight> neededPayloads(BlockHeight applied) {
-    return unseen.request(applied, forwards, seesPayloads && !pending.isEmpty());
+    boolean keepsForwarded = seesPayloads || unseen.isRetrieving();
+    return unseen.request(applied, forwards, keepsForwarded && !pending.isEmpty());
   }
 
   /**
@@ -685,16 +846,18 @@ public final class TransactionPool {
   }
 
   /**
-   * Drops all transactions that peers have forwarded, because blocks that this node has skipped may
-   * already contain them.
+   * Records a block that was decided before this pool was created. {@code payload} is null if the
+   * log lacks it: it is dispersed, or the log begins with this block.
    */
-  public synchronized void dropForwarded() {
-    pending.values().stream().filter(each -> each.quota != own).toList().forEach(this::remove);
-  }
-
-  /** Records transactions that were decided before this pool was created, oldest payload first. */
-  public synchronized void remember(Payload decided) {
-    recent.addAll(decided.transactions());
+  public synchronized void remember(BlockHeight height, @Nullable Payload payload) {
+    decidedHeight = Math.max(decidedHeight, height.value());
+    if (payload != null) {
+      recent.add(height.value(), payload.transactions());
+    } else if (isDispersed) {
+      unseen.add(height.value());
+    } else {
+      recent.raiseHorizon(height.value());
+    }
   }
 
   /** Returns how many decided transactions the pool can recognize as duplicates. */
@@ -802,12 +965,15 @@ public final class TransactionPool {
   }
 
   /** Returns the transactions to forward now, if any, and marks them as sent. */
-  public synchronized List<Transaction> takeForwards() {
-    return forwards.take(this::markPassedOver);
+  public synchronized OutgoingForward takeForwards() {
+    List<Transaction> taken = forwards.take(decidedHeight, this::markPassedOver);
+    return new OutgoingForward(taken, checkedHeight());
   }
 
   /** Returns the forwarded transactions that the leaders up to a view still need a copy of. */
-  public synchronized List<Transaction> takeCopies(List<Transaction> sent, View last) {
-    return sent.stream().filter(each -> forwards.copy(pending.get(each.hash()), last)).toList();
+  public synchronized OutgoingForward takeCopies(List<Transaction> sent, View last) {
+    List<Transaction> copies =
+        sent.stream().filter(each -> forwards.copy(pending.get(each.hash()), last)).toList();
+    return new OutgoingForward(copies, checkedHeight());
   }
 }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class UndecidedBlockTransactions {
   /**
    * The maximum number of tracked blocks, which is enough for any chain that makes progress. Beyond
-   * it, a transaction may be proposed twice.
+   * it, a leader treats the payloads of its chain as missing.
    */
   private static final int MAX_BLOCKS = 64;
 
@@ -123,28 +123,35 @@ final class UndecidedBlockTransactions {
     return node;
   }
 
-  /**
-   * Returns the undecided blocks from a leaf back through its ancestors, omitting those known to be
-   * empty.
-   */
-  List<Node> ancestors(Hash leaf) {
-    List<Node> path = new ArrayList<>();
-    for (Node node = nodes.get(leaf); node != null; node = nodes.get(node.block.leaf().parent())) {
-      if (!node.transactions.isEmpty() || !node.seen) {
-        path.add(node);
-      }
-    }
-    return path;
+  /** Returns the undecided blocks of a leaf's chain that are known to have transactions. */
+  List<Node> ancestors(Block leaf, long decided) {
+    return chain(leaf, decided).stream().filter(node -> !node.transactions.isEmpty()).toList();
   }
 
-  /** Returns whether the transactions of all these blocks are known. */
-  static boolean areSeen(List<Node> blocks) {
-    for (Node block : blocks) {
-      if (!block.seen) {
-        return false;
-      }
+  /**
+   * Returns whether the transactions are known of a block and of all its ancestors above the
+   * decided height.
+   */
+  boolean areSeen(Block leaf, long decided) {
+    List<Node> chain = chain(leaf, decided);
+    return chain.size() >= leaf.height().value() - decided
+        && chain.stream().allMatch(node -> node.seen);
+  }
+
+  /** Returns the undecided blocks of a leaf's chain whose payloads are missing. */
+  List<Block> unseen(Block leaf, long decided) {
+    return chain(leaf, decided).stream().filter(node -> !node.seen).map(it -> it.block).toList();
+  }
+
+  /** Returns a block and its ancestors above the decided height, as far as they are tracked. */
+  private List<Node> chain(Block leaf, long decided) {
+    List<Node> path = new ArrayList<>();
+    for (Node node = nodes.get(leaf.commitment());
+        node != null && node.block.height().value() > decided;
+        node = nodes.get(node.block.leaf().parent())) {
+      path.add(node);
     }
-    return true;
+    return path;
   }
 
   /** Whether one of these blocks contains a transaction. */

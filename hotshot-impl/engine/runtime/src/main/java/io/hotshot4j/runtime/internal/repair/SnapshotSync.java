@@ -257,7 +257,8 @@ public final class SnapshotSync {
     await(begun(record));
     history.resume();
     snapshots.onBegun(height);
-    application.onRestored(block -> loop.post(new ComponentNotification.StateDiscarded(block)));
+    application.onRestored(
+        height, block -> loop.post(new ComponentNotification.StateDiscarded(block)));
     cursor.onStateAfter(record.block());
     cursor.goOn(height);
     application.resume();

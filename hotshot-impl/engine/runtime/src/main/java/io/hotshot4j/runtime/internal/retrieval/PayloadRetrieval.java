@@ -13,6 +13,7 @@ import io.hotshot4j.runtime.internal.lane.Turn;
 import io.hotshot4j.runtime.internal.net.OutboundSender;
 import io.hotshot4j.runtime.internal.payload.PayloadAssignment;
 import io.hotshot4j.runtime.internal.payload.RetrievalSink;
+import io.hotshot4j.runtime.internal.payload.UrgentPayloadRequest;
 import io.hotshot4j.runtime.internal.payload.VerifiedPayloadShare;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
@@ -93,6 +94,7 @@ public final class PayloadRetrieval implements RetrievalSink {
   private final Map<BlockHeight, Long> postponed = new LinkedHashMap<>();
 
   private final Map<BlockHeight, RetrievalAttempt> active = new TreeMap<>();
+  private final UrgentRetrieval urgent = new UrgentRetrieval();
 
   private final Set<BlockHeight> unreadable = new TreeSet<>();
   private final Backoff rereads = new Backoff(FIRST_REREAD_NANOS, MAX_REREAD_NANOS);
@@ -226,6 +228,15 @@ public final class PayloadRetrieval implements RetrievalSink {
   }
 
   /**
+   * Retrieves the payloads that a leader waits for. Meanwhile, every attempt asks all members for
+   * their shares at once, because the DA committee may be what withholds them. Thread-safe.
+   */
+  public void wantUrgently(UrgentPayloadRequest request) {
+    execute(
+        () -> urgent.begin(request, block -> newAttempt(block, 1, false), scheduling.nanoTime()));
+  }
+
+  /**
    * Queues the retrieval of a payload that is only to be stored, not given to the application.
    * Returns false if it is under way already. Runs on the retrieval's loop.
    */
@@ -302,7 +313,7 @@ public final class PayloadRetrieval implements RetrievalSink {
   @Override
   public void onBlock(PeerId from, Hash leaf, Optional<Payload> payload) {
     execute(() -> {
-      for (RetrievalAttempt each : List.copyOf(active.values())) {
+      for (RetrievalAttempt each : attempts().toList()) {
         if (each.block().commitment().equals(leaf)) {
           each.onAnswer(requests, from, payload.isPresent(), scheduling.nanoTime());
           payload.ifPresent(it -> onSupplied(each, it));
@@ -314,13 +325,17 @@ public final class PayloadRetrieval implements RetrievalSink {
   @Override
   public void onShare(VidShare message, VerifiedPayloadShare share) {
     execute(() -> {
-      for (RetrievalAttempt each : List.copyOf(active.values())) {
+      for (RetrievalAttempt each : attempts().toList()) {
         if (!each.isFinished() && each.isOf(message)) {
           each.onShare(requests, message.member(), scheduling.nanoTime());
           each.add(share).ifPresent(payload -> onSupplied(each, payload));
         }
       }
     });
+  }
+
+  private Stream<RetrievalAttempt> attempts() {
+    return Stream.concat(active.values().stream(), urgent.attempts().stream());
   }
 
   /** Runs a task on the loop. Any thread. */
@@ -332,7 +347,9 @@ public final class PayloadRetrieval implements RetrievalSink {
   private void onSupplied(RetrievalAttempt attempt, Payload payload) {
     if (!attempt.isFinished()) {
       attempt.onSupplied(requests, scheduling.nanoTime());
-      finish(attempt, payload);
+      if (!urgent.finish(attempt, payload)) {
+        finish(attempt, payload);
+      }
     }
   }
 
@@ -405,7 +422,11 @@ public final class PayloadRetrieval implements RetrievalSink {
       awaited.ifPresent(this::beginAwaited);
       awaited = Optional.empty();
     }
-    open = active.values().stream().filter(each -> !each.isFinished()).toList();
+    long urgentPause = urgent.expire(scheduling.nanoTime());
+    open = attempts().filter(each -> !each.isFinished()).toList();
+    if (urgent.isOpen()) {
+      open.forEach(RetrievalAttempt::hurry);
+    }
     if (waiting.isEmpty() && askAgain && postponed.size() < MAX_WAITING / 2) {
       askAgain = false;
       moreWanted.accept(this);
@@ -418,7 +439,7 @@ public final class PayloadRetrieval implements RetrievalSink {
     for (RetrievalAttempt each : open) {
       pause = Math.min(pause, each.sendDue(requests, now));
     }
-    return Math.min(pause, followerPause);
+    return Math.min(pause, Math.min(followerPause, urgentPause));
   }
 
   private void beginAwaited(BlockHeight height) {
@@ -498,21 +519,14 @@ public final class PayloadRetrieval implements RetrievalSink {
       return;
     }
     Block block = stored.get().block();
-    PayloadAssignment assignment = requests.holders(block).assignment();
     // Ask for shares first only while another attempt asks the DA committee, to notice when that
     // is fast again.
     boolean sharesFirst =
         !waiting.isEmpty()
             && requests.areSharesFaster()
             && active.values().stream().anyMatch(each -> !each.asksSharesFirst());
-    var attempt =
-        new RetrievalAttempt(
-            block,
-            assignment,
-            checks.apply(assignment),
-            passes,
-            sharesFirst,
-            scheduling.nanoTime());
+    RetrievalAttempt attempt = newAttempt(block, passes, sharesFirst);
+    PayloadAssignment assignment = attempt.assignment();
     active.put(height, attempt);
     if (stored.get().hasPayload()) {
       finish(attempt, BlockLogReader.payload(stored.get()));
@@ -525,6 +539,12 @@ public final class PayloadRetrieval implements RetrievalSink {
         .flatMap(assignment::proven)
         .flatMap(attempt::add)
         .ifPresent(payload -> finish(attempt, payload));
+  }
+
+  private RetrievalAttempt newAttempt(Block block, long passes, boolean sharesFirst) {
+    PayloadAssignment assignment = requests.holders(block).assignment();
+    return new RetrievalAttempt(
+        block, assignment, checks.apply(assignment), passes, sharesFirst, scheduling.nanoTime());
   }
 
   /**

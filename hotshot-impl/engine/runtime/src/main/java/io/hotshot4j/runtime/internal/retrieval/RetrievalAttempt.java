@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** One attempt to retrieve the payload of a decided block. One thread at a time. */
+/** One attempt to retrieve the payload of a block. One thread at a time. */
 final class RetrievalAttempt {
   /**
    * After this many timeouts, the attempt asks all members for shares without waiting for the rest
@@ -91,7 +91,7 @@ final class RetrievalAttempt {
   private final long beganNanos;
 
   /** Whether this attempt asks for shares before it asks the DA committee. */
-  private final boolean sharesFirst;
+  private boolean sharesFirst;
 
   /** Whether all members have been asked for their shares at once. */
   private boolean askedAll;
@@ -147,6 +147,14 @@ final class RetrievalAttempt {
 
   boolean isGathering() {
     return gathering;
+  }
+
+  /** Makes the requests for all shares due now, unless they have been sent. */
+  void hurry() {
+    if (!askedAll && !gathering && !isEndingPass) {
+      sharesFirst = true;
+      askedNanos = -1;
+    }
   }
 
   /** Sends the requests that are due, and returns the nanoseconds until the next ones. */

@@ -38,6 +38,7 @@ import io.hotshot4j.runtime.internal.payload.PayloadAndShareCache.Known;
 import io.hotshot4j.runtime.internal.payload.PayloadAssignment;
 import io.hotshot4j.runtime.internal.payload.RetrievalSink;
 import io.hotshot4j.runtime.internal.payload.VerifiedPayloadShare;
+import io.hotshot4j.runtime.internal.pool.ReceivedForward;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.record.BlockRecord.StoredShare;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
@@ -179,9 +180,8 @@ public final class FrameVerifier {
       if (!shared.requests().admitsForward(from, forward.transactions())) {
         throw new DecodeException("forwarded transactions exceed the limit per view");
       }
-      shared
-          .requests()
-          .onForward(from, Payload.decode(forward.transactions(), TransactionPool.MAX_FORWARDED));
+      Payload payload = Payload.decode(forward.transactions(), TransactionPool.MAX_FORWARDED);
+      shared.requests().onForward(from, new ReceivedForward(payload, forward.checkedHeight()));
       return Optional.empty();
     }
     if (isAboutAvailability(message) && !assignment.isDispersed()) {

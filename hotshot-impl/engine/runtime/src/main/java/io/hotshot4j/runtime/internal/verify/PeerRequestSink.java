@@ -2,8 +2,8 @@ package io.hotshot4j.runtime.internal.verify;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
-import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.runtime.internal.pool.ReceivedForward;
 import io.hotshot4j.transport.PeerId;
 
 /**
@@ -25,5 +25,5 @@ public interface PeerRequestSink {
   }
 
   /** A peer forwards transactions for this node's next proposal. */
-  void onForward(PeerId from, Payload transactions);
+  void onForward(PeerId from, ReceivedForward forward);
 }

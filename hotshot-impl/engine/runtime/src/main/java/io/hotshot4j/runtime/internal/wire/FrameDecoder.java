@@ -81,10 +81,7 @@ final class FrameDecoder {
       case RANGE_REQUEST ->
           new RangeRequest(height(RangeRequestEnvelope.parseFrom(envelope).getFrom()));
       case RANGE_RESPONSE -> rangeResponse(RangeResponseEnvelope.parseFrom(envelope), tail);
-      case TRANSACTION_FORWARD -> {
-        TransactionForwardEnvelope.parseFrom(envelope);
-        yield new TransactionForward(tail);
-      }
+      case TRANSACTION_FORWARD -> forward(TransactionForwardEnvelope.parseFrom(envelope), tail);
       case REPORT_REQUEST ->
           new ReportRequest(hash(ReportRequestEnvelope.parseFrom(envelope).getNonce()));
       case REPORT -> report(ReportEnvelope.parseFrom(envelope), false);
@@ -99,6 +96,13 @@ final class FrameDecoder {
       case VID_SHARE -> vidShare(VidShareEnvelope.parseFrom(envelope), tail);
       case SHARE_REQUEST -> shareRequest(ShareRequestEnvelope.parseFrom(envelope));
     };
+  }
+
+  private static TransactionForward forward(TransactionForwardEnvelope envelope, Bytes tail)
+      throws DecodeException {
+    return envelope.hasCheckedHeight()
+        ? new TransactionForward(tail, Optional.of(height(envelope.getCheckedHeight())))
+        : new TransactionForward(tail);
   }
 
   private static Proposal proposal(ProposalEnvelope envelope) throws DecodeException {

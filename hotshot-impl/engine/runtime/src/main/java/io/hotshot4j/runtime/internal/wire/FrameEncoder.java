@@ -108,10 +108,9 @@ final class FrameEncoder {
       return frame(FrameKind.SNAPSHOT_RESPONSE, envelope(response), response.bytes());
     }
     if (message instanceof TransactionForward forward) {
-      return frame(
-          FrameKind.TRANSACTION_FORWARD,
-          TransactionForwardEnvelope.getDefaultInstance(),
-          forward.transactions());
+      var envelope = TransactionForwardEnvelope.newBuilder();
+      forward.checkedHeight().ifPresent(height -> envelope.setCheckedHeight(height.value()));
+      return frame(FrameKind.TRANSACTION_FORWARD, envelope.build(), forward.transactions());
     }
     return encodeAvailability(message);
   }

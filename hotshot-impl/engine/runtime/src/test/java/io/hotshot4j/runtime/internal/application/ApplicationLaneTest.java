@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal.application;
 
+import static io.hotshot4j.runtime.internal.pool.Pools.REMEMBERED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -113,6 +114,7 @@ class ApplicationLaneTest {
   private final TransactionPool pool =
       new TransactionPool(
           PoolLimits.defaults(),
+          REMEMBERED,
           genesis,
           List.of(),
           transaction -> 0,

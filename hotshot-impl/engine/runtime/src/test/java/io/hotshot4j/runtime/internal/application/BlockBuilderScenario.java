@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal.application;
 
+import static io.hotshot4j.runtime.internal.pool.Pools.REMEMBERED;
 import static java.util.concurrent.CompletableFuture.completedStage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -92,6 +93,7 @@ abstract class BlockBuilderScenario {
   final TransactionPool pool =
       new TransactionPool(
           new PoolLimits(POOL_SIZE, 1 << 20, 1 << 20),
+          REMEMBERED,
           GENESIS,
           List.of(),
           any -> 0,

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal.application;
 
+import static io.hotshot4j.runtime.internal.pool.Pools.blockAt;
 import static java.util.concurrent.CompletableFuture.completedStage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -101,7 +102,7 @@ class DraftRequesterTest extends BlockBuilderScenario {
         drafted.getOrDefault(answers.get(answers.size() - 1).payloadCommitment(), Payload.EMPTY);
     List<Transaction> taken =
         proposed.transactions().stream().filter(it -> pool.contains(it.hash())).toList();
-    pool.onDecided(view, proposed);
+    pool.onDecided(blockAt(view.value()), proposed);
     view = new View(view.value() + 1);
     return taken;
   }

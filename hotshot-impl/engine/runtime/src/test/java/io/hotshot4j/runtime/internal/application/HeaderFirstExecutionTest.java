@@ -46,6 +46,7 @@ class HeaderFirstExecutionTest {
             recording(DispersedApplication.class),
             any -> true,
             any -> {},
+            any -> {},
             true,
             any -> false,
             any -> {},

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal.application;
 
+import static io.hotshot4j.runtime.internal.pool.Pools.REMEMBERED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotshot4j.api.PoolLimits;
@@ -30,6 +31,7 @@ class PoolRecheckTest {
   private final TransactionPool pool =
       new TransactionPool(
           PoolLimits.defaults(),
+          REMEMBERED,
           genesis,
           List.of(),
           transaction -> 0,

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal.application;
 
+import static io.hotshot4j.runtime.internal.pool.Pools.REMEMBERED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -87,6 +88,7 @@ class RestoreTest {
   private final TransactionPool pool =
       new TransactionPool(
           PoolLimits.defaults(),
+          REMEMBERED,
           genesis,
           List.of(),
           any -> 0,
@@ -155,7 +157,7 @@ class RestoreTest {
   private void restored(Block block) {
     era = "new";
     lane.decidedAhead(block);
-    lane.onRestored(this::validate);
+    lane.onRestored(block.height(), this::validate);
     tasks.execute(() -> lane.onApplied(block.height()));
     lane.resume();
     tasks.run();

@@ -1,5 +1,8 @@
 package io.hotshot4j.runtime.internal.application;
 
+import static io.hotshot4j.runtime.internal.pool.Pools.REMEMBERED;
+import static io.hotshot4j.runtime.internal.pool.Pools.blockAt;
+import static io.hotshot4j.runtime.internal.pool.Pools.forwardOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -14,7 +17,6 @@ import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
@@ -46,6 +48,7 @@ class ScreeningTest {
   private final TransactionPool pool =
       new TransactionPool(
           PoolLimits.defaults(),
+          REMEMBERED,
           Genesis.of(Committee.ofEqualStake(List.of(new PublicKey(Bytes.ofUtf8("only"))))),
           List.of(ONE, TWO),
           transaction -> 0,
@@ -122,7 +125,7 @@ class ScreeningTest {
   }
 
   private List<String> select(int count) {
-    return pool.select(new View(1), Hash.ZERO, count, 1 << 22).stream()
+    return pool.select(new View(1), blockAt(0), count, 1 << 22).stream()
         .map(Transaction::utf8)
         .toList();
   }
@@ -130,7 +133,7 @@ class ScreeningTest {
   @Test
   void forwardsAreScreenedOnTheirLane() {
     refused.add("b");
-    queue.add(ONE, payload("a", "b", "fail", "c"));
+    queue.add(ONE, forwardOf(payload("a", "b", "fail", "c").transactions()));
     assertEquals(0, pool.size());
     worker.run();
     assertEquals(List.of("a", "c"), select(9));
@@ -138,19 +141,20 @@ class ScreeningTest {
 
   @Test
   void aPeerWithALongQueueLosesOnlyItsOwnForwards() {
-    queue.add(ONE, payload("x".repeat(256 << 10)));
-    queue.add(ONE, payload("dropped"));
-    queue.add(TWO, payload("other"));
+    queue.add(ONE, forwardOf(payload("x".repeat(256 << 10)).transactions()));
+    queue.add(ONE, forwardOf(payload("dropped").transactions()));
+    queue.add(TWO, forwardOf(payload("other").transactions()));
     worker.run();
-    queue.add(ONE, payload("later"));
+    queue.add(ONE, forwardOf(payload("later").transactions()));
     worker.run();
     assertEquals(List.of("other", "later"), select(9).subList(1, 3));
   }
 
   @Test
   void peersTakeTurns() {
-    Stream.of("a", "b", "c").forEach(each -> queue.add(ONE, payload(each)));
-    queue.add(TWO, payload("other"));
+    Stream.of("a", "b", "c")
+        .forEach(each -> queue.add(ONE, forwardOf(payload(each).transactions())));
+    queue.add(TWO, forwardOf(payload("other").transactions()));
     worker.run();
     assertEquals(List.of("a", "other", "b", "c"), select(9));
   }
@@ -162,7 +166,7 @@ class ScreeningTest {
             application, lane, pool, new PendingReceipts(), done::add, () -> {}, any -> {});
     PoolRecheck recheck = new PoolRecheck(context);
     pool.submit(Transaction.ofUtf8("own"));
-    pool.addForwarded(ONE, payload("copy").transactions());
+    pool.addForwarded(ONE, forwardOf(payload("copy").transactions()));
     for (int turn = 1; turn <= 8; turn++) {
       pool.onBuilt(payload("own", "copy").transactions(), Payload.EMPTY);
       recheck.ask();
@@ -174,7 +178,8 @@ class ScreeningTest {
   @Test
   void aSenderHasFewTransactionsOfTheHighestPriority() {
     pool.addForwarded(
-        ONE, IntStream.range(0, 300).mapToObj(i -> Transaction.ofUtf8("!" + i)).toList());
+        ONE,
+        forwardOf(IntStream.range(0, 300).mapToObj(i -> Transaction.ofUtf8("!" + i)).toList()));
     pool.submit(Transaction.ofUtf8("own"));
     pool.prioritize(application, 280, 1 << 20);
     assertEquals(256, select(280).indexOf("own"));
@@ -193,7 +198,7 @@ class ScreeningTest {
   @ValueSource(strings = {"memory", "linkage", "assertion"})
   void anErrorAffectsOnlyItsTransaction(String error) {
     String last = "priority throws " + error;
-    queue.add(ONE, payload(last, "admitted throws " + error, "a"));
+    queue.add(ONE, forwardOf(payload(last, "admitted throws " + error, "a").transactions()));
     worker.run();
 
     pool.prioritize(application, 1, 1 << 20);
@@ -208,7 +213,7 @@ class ScreeningTest {
   @Test
   void onlyAnOwnTransactionIsWithdrawn() {
     pool.submit(Transaction.ofUtf8("own"));
-    pool.addForwarded(ONE, payload("copy").transactions());
+    pool.addForwarded(ONE, forwardOf(payload("copy").transactions()));
     assertTrue(pool.withdraw(Transaction.ofUtf8("own").hash()));
     assertFalse(pool.withdraw(Transaction.ofUtf8("copy").hash()));
     assertEquals(List.of("copy"), select(9));
@@ -229,13 +234,13 @@ class ScreeningTest {
     payload("x".repeat(70_000), "y".repeat(70_000)).transactions().forEach(pool::submit);
     pool.onNextProposer(new View(1), true);
     for (int i = 0; i < 8; i++) {
-      assertEquals(1, pool.takeForwards().size());
+      assertEquals(1, pool.takeForwards().transactions().size());
       pool.repeatForwards();
     }
-    pool.takeForwards();
+    pool.takeForwards().transactions();
     payload("first", "second").transactions().forEach(pool::submit);
     pool.repeatForwards();
-    assertEquals(payload("first", "second").transactions(), pool.takeForwards());
+    assertEquals(payload("first", "second").transactions(), pool.takeForwards().transactions());
   }
 
   @Test

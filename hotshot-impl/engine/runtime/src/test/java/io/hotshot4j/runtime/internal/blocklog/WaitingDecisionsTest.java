@@ -86,7 +86,7 @@ class WaitingDecisionsTest {
             new ApplicationCallDependencies(
                 none,
                 new Inline(),
-                node.components().newPool(node.epochs().current(), node::nanoTime),
+                node.components().newPool(node.epochs().current(), node.scheduling()),
                 new PendingReceipts(),
                 trouble -> {},
                 () -> {},

@@ -17,7 +17,6 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochEnd;
-import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.RangeResponse;
@@ -28,6 +27,7 @@ import io.hotshot4j.runtime.internal.inbox.MessageInbox;
 import io.hotshot4j.runtime.internal.payload.PayloadAndShareCache;
 import io.hotshot4j.runtime.internal.payload.PayloadAssignment;
 import io.hotshot4j.runtime.internal.payload.RetrievalSink;
+import io.hotshot4j.runtime.internal.pool.ReceivedForward;
 import io.hotshot4j.runtime.internal.range.RangeResponseVerifier;
 import io.hotshot4j.runtime.internal.verify.EpochChangeMessageSink;
 import io.hotshot4j.runtime.internal.verify.FrameVerifier;
@@ -84,7 +84,7 @@ class BoundaryFramesTest {
                   public void onRequest(PeerId from, Message request) {}
 
                   @Override
-                  public void onForward(PeerId from, Payload transactions) {}
+                  public void onForward(PeerId from, ReceivedForward forward) {}
                 },
                 new EpochChangeMessageSink() {}),
             max -> List.of());

@@ -1,5 +1,7 @@
 package io.hotshot4j.runtime.internal.forwarding;
 
+import static io.hotshot4j.runtime.internal.pool.Pools.REMEMBERED;
+import static io.hotshot4j.runtime.internal.pool.Pools.blockAt;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -62,6 +64,7 @@ class LaterLeaderForwarderTest {
       pool =
           new TransactionPool(
               PoolLimits.defaults(),
+              REMEMBERED,
               genesis,
               PEERS,
               any -> 0,
@@ -126,7 +129,7 @@ class LaterLeaderForwarderTest {
         Transaction full = submit(WireLimits.FORWARD_BYTES - 8);
         forwarder.onNextProposer(new View(1), PEERS.get(0)); // Renews the view's budget.
         assertEquals(List.of(1, 2, 3), forwardsIn(1));
-        pool.onDecided(new View(1), Payload.of(List.of(full)));
+        pool.onDecided(blockAt(1), Payload.of(List.of(full)));
       }
     }
   }
@@ -171,7 +174,7 @@ class LaterLeaderForwarderTest {
               .distinct()
               .toList();
       assertEquals(leaders, node.forwardsIn(view));
-      node.pool.onDecided(new View(view), Payload.of(List.of(transaction)));
+      node.pool.onDecided(blockAt(view), Payload.of(List.of(transaction)));
     }
   }
 
@@ -267,7 +270,7 @@ class LaterLeaderForwarderTest {
       three.add(node.submit(16));
       assertEquals(List.of(4), node.after(2));
     }
-    node.pool.onDecided(new View(2), Payload.of(List.of(three.remove(0))));
+    node.pool.onDecided(blockAt(2), Payload.of(List.of(three.remove(0))));
     assertEquals(List.of(), node.after(2));
     long wait = node.timers.untilNext(node.now) / MILLI + 1;
     assertTrue(wait < 110, wait + " ms");
@@ -300,7 +303,7 @@ class LaterLeaderForwarderTest {
       node.frames.forEach(frame -> assertTrue(frame.bytes() <= WireLimits.FORWARD_BYTES));
       forwarded += node.frames.get(0).bytes();
       copied += node.frames.stream().skip(1).mapToLong(Frame::bytes).sum();
-      node.pool.onDecided(new View(view), Payload.of(block));
+      node.pool.onDecided(blockAt(view), Payload.of(block));
     }
     long allowed =
         LaterLeaderForwarder.BURST_BYTES + node.now / LaterLeaderForwarder.NANOS_PER_BYTE;
@@ -328,7 +331,7 @@ class LaterLeaderForwarderTest {
     node.forwarder.onViewsFailed(new View(5), new View(6));
     long limited = bytesForMember5(node, view);
     assertTrue(limited > 0 && limited <= 2 * WireLimits.FORWARD_BYTES, limited + " bytes");
-    node.pool.onDecided(new View(405), Payload.of(List.of(Transaction.ofUtf8("other"))));
+    node.pool.onDecided(blockAt(405), Payload.of(List.of(Transaction.ofUtf8("other"))));
     node.after(200_000);
     long unlimited = bytesForMember5(node, view + 400);
     assertTrue(unlimited > 4 * WireLimits.FORWARD_BYTES, unlimited + " bytes");
@@ -338,7 +341,7 @@ class LaterLeaderForwarderTest {
   void aFailedViewDoesNotLimitALeaderWhoseTransactionsHaveArrived() {
     Node node = new Node(EQUAL, OBSERVER);
     IntStream.range(0, 300).forEach(i -> node.submit(3_000));
-    node.pool.onDecided(new View(5), Payload.of(List.of(Transaction.ofUtf8("other"))));
+    node.pool.onDecided(blockAt(5), Payload.of(List.of(Transaction.ofUtf8("other"))));
     node.forwarder.onViewsFailed(new View(5), new View(6));
     assertTrue(bytesForMember5(node, 25) > 4 * WireLimits.FORWARD_BYTES);
   }

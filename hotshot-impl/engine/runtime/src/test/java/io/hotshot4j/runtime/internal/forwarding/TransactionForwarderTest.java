@@ -1,5 +1,7 @@
 package io.hotshot4j.runtime.internal.forwarding;
 
+import static io.hotshot4j.runtime.internal.pool.Pools.REMEMBERED;
+import static io.hotshot4j.runtime.internal.pool.Pools.blockAt;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -54,6 +56,7 @@ class TransactionForwarderTest {
   private TransactionPool pool() {
     return new TransactionPool(
         new PoolLimits(1_000, 1_000_000, 1_000),
+        REMEMBERED,
         GENESIS,
         List.of(NEXT, OTHER),
         transaction -> 0,
@@ -147,7 +150,7 @@ class TransactionForwarderTest {
     turn();
     submit(2);
     submit(3);
-    pool.onDecided(new View(1), Payload.of(List.of(tx(2))));
+    pool.onDecided(blockAt(1), Payload.of(List.of(tx(2))));
     now += TransactionForwarder.GATHER_NANOS;
     turn();
     assertEquals(List.of(forward(NEXT, 1), forward(NEXT, 3)), sent);

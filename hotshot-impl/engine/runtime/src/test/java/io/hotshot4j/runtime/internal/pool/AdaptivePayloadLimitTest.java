@@ -1,5 +1,7 @@
 package io.hotshot4j.runtime.internal.pool;
 
+import static io.hotshot4j.runtime.internal.pool.Pools.REMEMBERED;
+import static io.hotshot4j.runtime.internal.pool.Pools.blockAt;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotshot4j.api.PoolLimits;
@@ -27,6 +29,7 @@ class AdaptivePayloadLimitTest {
   private final TransactionPool pool =
       new TransactionPool(
           PoolLimits.defaults(),
+          REMEMBERED,
           genesis,
           List.of(),
           any -> 0,
@@ -52,7 +55,7 @@ class AdaptivePayloadLimitTest {
   }
 
   private List<Transaction> select() {
-    return pool.select(view, Hash.ZERO, 100, genesis.maxBlockBytes());
+    return pool.select(view, blockAt(0), 100, genesis.maxBlockBytes());
   }
 
   @Test

@@ -1,5 +1,7 @@
 package io.hotshot4j.runtime.internal.pool;
 
+import static io.hotshot4j.runtime.internal.pool.Pools.REMEMBERED;
+import static io.hotshot4j.runtime.internal.pool.Pools.blockAt;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -7,7 +9,6 @@ import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
@@ -35,6 +36,7 @@ class ForwardingTurnsTest {
   private TransactionPool observer() {
     return new TransactionPool(
         PoolLimits.defaults(),
+        REMEMBERED,
         genesis(4),
         List.of(),
         each -> 0,
@@ -61,7 +63,7 @@ class ForwardingTurnsTest {
 
   private static List<Transaction> forwardedAtOnce(TransactionPool pool, int view) {
     pool.onNextProposer(new View(view), true);
-    return pool.takeForwards();
+    return pool.takeForwards().transactions();
   }
 
   /** The members may have decided them so long ago that only they remember. */
@@ -140,9 +142,9 @@ class ForwardingTurnsTest {
     IntStream.range(0, 3).forEach(i -> pool.submit(huge(i)));
     forwardedAtOnce(pool, 1);
     forwardedAtOnce(pool, 2);
-    assertEquals(List.of(huge(2)), pool.select(new View(3), Hash.ZERO, 10, BLOCK_BYTES));
+    assertEquals(List.of(huge(2)), pool.select(new View(3), blockAt(0), 10, BLOCK_BYTES));
     nanos += SlowLinkTransitTime.MAX_NANOS;
-    assertEquals(List.of(huge(0), huge(1)), pool.select(new View(7), Hash.ZERO, 10, BLOCK_BYTES));
+    assertEquals(List.of(huge(0), huge(1)), pool.select(new View(7), blockAt(0), 10, BLOCK_BYTES));
   }
 
   @Test
@@ -152,10 +154,10 @@ class ForwardingTurnsTest {
     pool.window().onViewEntered(new View(1), false);
     pool.submit(large(0));
     for (int turn = 0; turn < 3; turn++) {
-      assertEquals(List.of(), pool.select(new View(4L * turn + 1), Hash.ZERO, 9, BLOCK_BYTES));
+      assertEquals(List.of(), pool.select(new View(4L * turn + 1), blockAt(0), 9, BLOCK_BYTES));
       assertEquals(List.of(large(0)), forwarded(pool, 4 * turn + 2));
     }
-    assertEquals(List.of(large(0)), pool.select(new View(13), Hash.ZERO, 9, BLOCK_BYTES));
+    assertEquals(List.of(large(0)), pool.select(new View(13), blockAt(0), 9, BLOCK_BYTES));
   }
 
   @Test
@@ -169,7 +171,7 @@ class ForwardingTurnsTest {
     pool.repeatForwards();
     pool.onEmptyBlock(new View(1));
     pool.submit(second);
-    assertEquals(List.of(first, second), pool.takeForwards());
+    assertEquals(List.of(first, second), pool.takeForwards().transactions());
   }
 
   @Test
@@ -180,7 +182,7 @@ class ForwardingTurnsTest {
     for (int turn = 1; turn <= 4; turn++) {
       View own = new View(4L * turn);
       pool.onNextProposer(own, false);
-      assertEquals(one, pool.select(own, Hash.ZERO, 10, 1_000));
+      assertEquals(one, pool.select(own, blockAt(0), 10, 1_000));
       pool.onEmptyBlock(own);
       assertEquals(turn <= 3 ? one : List.of(), forwarded(pool, 4 * turn + 1), "turn " + turn);
     }

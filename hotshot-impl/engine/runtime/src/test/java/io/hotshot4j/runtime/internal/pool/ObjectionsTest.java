@@ -1,5 +1,8 @@
 package io.hotshot4j.runtime.internal.pool;
 
+import static io.hotshot4j.runtime.internal.pool.Pools.REMEMBERED;
+import static io.hotshot4j.runtime.internal.pool.Pools.blockAt;
+import static io.hotshot4j.runtime.internal.pool.Pools.forwardOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -37,6 +40,7 @@ class ObjectionsTest {
   private final TransactionPool pool =
       new TransactionPool(
           new PoolLimits(100, 1_000, 100),
+          REMEMBERED,
           GENESIS,
           List.of(PEER),
           each -> 0,
@@ -65,14 +69,14 @@ class ObjectionsTest {
   /** Most likely it is of no use because it has been decided: its client may stop asking. */
   @Test
   void whatIsDecidedIsADuplicateWhateverTheApplicationSays() {
-    pool.onDecided(new View(1), Payload.of(List.of(BAD)));
+    pool.onDecided(blockAt(1), Payload.of(List.of(BAD)));
     assertEquals(SubmitResult.DUPLICATE, pool.submit(BAD));
   }
 
   @Test
   void whatPeersForwardIsAskedAboutAsWell() {
-    pool.addForwarded(PEER, List.of(BAD, WORSE, GOOD));
-    assertEquals(List.of(GOOD), pool.select(new View(1), GENESIS.block().commitment(), 10, 10_000));
+    pool.addForwarded(PEER, forwardOf(List.of(BAD, WORSE, GOOD)));
+    assertEquals(List.of(GOOD), pool.select(new View(1), GENESIS.block(), 10, 10_000));
   }
 
   @Test
@@ -107,7 +111,7 @@ class ObjectionsTest {
     assertEquals(List.of(), pool.passedOver());
     pool.onBuilt(offered, Payload.of(List.of(BETTER)));
     assertEquals(List.of(GOOD, BEST), pool.passedOver());
-    pool.onDecided(new View(1), Payload.of(List.of(GOOD)));
+    pool.onDecided(blockAt(1), Payload.of(List.of(GOOD)));
     assertEquals(List.of(BEST), pool.passedOver());
     pool.onObjection(BEST);
     assertFalse(pool.hasPassedOver());
@@ -117,11 +121,11 @@ class ObjectionsTest {
   void whatIsForwardedOnceMoreIsInDoubt() {
     pool.onNextProposer(new View(1), true);
     pool.submit(GOOD);
-    pool.takeForwards();
+    pool.takeForwards().transactions();
     assertEquals(List.of(), pool.passedOver());
     pool.submit(BETTER);
     pool.repeatForwards();
-    assertEquals(List.of(GOOD, BETTER), pool.takeForwards());
+    assertEquals(List.of(GOOD, BETTER), pool.takeForwards().transactions());
     assertEquals(List.of(GOOD), pool.passedOver());
   }
 }

@@ -1,5 +1,8 @@
 package io.hotshot4j.runtime.internal.pool;
 
+import static io.hotshot4j.runtime.internal.pool.Pools.REMEMBERED;
+import static io.hotshot4j.runtime.internal.pool.Pools.blockAt;
+import static io.hotshot4j.runtime.internal.pool.Pools.forwardOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -31,13 +34,14 @@ class TransactionPoolTest {
           .withMaxBlockBytes(200_000);
   private static final PeerId PEER = PeerId.of(new byte[] {7});
   private static final View VIEW = new View(1);
-  private static final Hash ROOT = GENESIS.block().commitment();
+  private static final Block ROOT = GENESIS.block();
 
   private final TransactionPool pool = pool(new PoolLimits(100, 1_000_000, 150_000));
 
   private static TransactionPool pool(PoolLimits limits) {
     return new TransactionPool(
         limits,
+        REMEMBERED,
         GENESIS,
         List.of(PEER),
         transaction -> 0,
@@ -82,9 +86,9 @@ class TransactionPoolTest {
   void aNonMemberEvictsOnlyItsOwnTransactions() {
     PeerId flooder = PeerId.of(new byte[] {8});
     List<Transaction> flood = IntStream.range(1, 2_001).mapToObj(TransactionPoolTest::tx).toList();
-    pool.addForwarded(flooder, flood.subList(0, 1_000));
-    pool.addForwarded(PeerId.of(new byte[] {9}), List.of(tx(0)));
-    pool.addForwarded(flooder, flood.subList(1_000, 2_000));
+    pool.addForwarded(flooder, forwardOf(flood.subList(0, 1_000)));
+    pool.addForwarded(PeerId.of(new byte[] {9}), forwardOf(List.of(tx(0))));
+    pool.addForwarded(flooder, forwardOf(flood.subList(1_000, 2_000)));
     List<Transaction> kept = pool.select(VIEW, ROOT, 2_000, 100_000);
     assertTrue(kept.contains(tx(0)) && kept.contains(tx(2_000)), kept::toString);
     assertTrue(kept.size() <= 64, kept.size() + " are kept");
@@ -95,7 +99,7 @@ class TransactionPoolTest {
   void aForwardedTransactionDoesNotKeepItsFrame() {
     byte[] frame = new byte[100_000];
     Transaction part = Transaction.of(Bytes.wrap(frame, 5, 10));
-    pool.addForwarded(PEER, List.of(part));
+    pool.addForwarded(PEER, forwardOf(List.of(part)));
     Transaction kept = pool.select(VIEW, ROOT, 1, 100_000).get(0);
     assertEquals(part, kept);
     Arrays.fill(frame, (byte) 1);
@@ -106,10 +110,10 @@ class TransactionPoolTest {
   void whatIsForwardedGoesAgainUntilItIsInABlock() {
     pool.submit(tx(1));
     pool.onNextProposer(new View(1), true);
-    assertEquals(List.of(tx(1)), pool.takeForwards());
+    assertEquals(List.of(tx(1)), pool.takeForwards().transactions());
     assertFalse(pool.hasForwards());
     pool.repeatForwards();
-    assertEquals(List.of(tx(1)), pool.takeForwards());
+    assertEquals(List.of(tx(1)), pool.takeForwards().transactions());
     Payload payload = Payload.of(List.of(tx(1)));
     pool.onAccepted(block(new View(1), GENESIS.block(), payload), payload);
     pool.repeatForwards();
@@ -120,7 +124,7 @@ class TransactionPoolTest {
   void whatComesAfterItsBlockIsNotPending() {
     Payload payload = Payload.of(List.of(tx(1)));
     pool.onAccepted(block(new View(1), GENESIS.block(), payload), payload);
-    pool.addForwarded(PEER, List.of(tx(1)));
+    pool.addForwarded(PEER, forwardOf(List.of(tx(1))));
     assertEquals(1, pool.size());
     assertEquals(0, pool.proposable());
     pool.onViewFailed(new View(1));
@@ -135,7 +139,7 @@ class TransactionPoolTest {
     pool.onNextProposer(new View(2), true);
     assertFalse(pool.hasForwards());
     pool.onNextProposer(new View(3), true);
-    assertEquals(List.of(tx(1)), pool.takeForwards());
+    assertEquals(List.of(tx(1)), pool.takeForwards().transactions());
   }
 
   @Test
@@ -151,6 +155,7 @@ class TransactionPoolTest {
   private static TransactionPool shared(PoolLimits limits) {
     return new TransactionPool(
         limits,
+        REMEMBERED,
         GENESIS,
         List.of(PEER),
         transaction -> transaction.utf8().startsWith("nobody") ? 0 : transaction.utf8().charAt(0),
@@ -190,7 +195,7 @@ class TransactionPoolTest {
   void roomComesBackWithWhatIsDecided() {
     TransactionPool pool = shared(new PoolLimits(100, 1_000_000, 1_000));
     assertEquals(75, flood(pool, "a"));
-    pool.onDecided(VIEW, Payload.of(pool.select(VIEW, ROOT, 100, 100_000)));
+    pool.onDecided(blockAt(VIEW.value()), Payload.of(pool.select(VIEW, ROOT, 100, 100_000)));
     assertEquals(0, pool.size());
     assertEquals(75, flood(pool, "a"));
   }
@@ -199,7 +204,7 @@ class TransactionPoolTest {
   @Test
   void aForwardedTransactionCountsOnceItIsSubmitted() {
     TransactionPool pool = shared(new PoolLimits(4, 1_000_000, 1_000));
-    pool.addForwarded(PEER, List.of(Transaction.ofUtf8("a000")));
+    pool.addForwarded(PEER, forwardOf(List.of(Transaction.ofUtf8("a000"))));
     assertEquals(3, flood(pool, "a"));
     assertEquals(SubmitResult.ACCEPTED, pool.submit(Transaction.ofUtf8("b")));
   }
@@ -247,7 +252,7 @@ class TransactionPoolTest {
     assertEquals(1, pool.proposable());
     pool.onViewFailed(new View(1));
     assertEquals(2, pool.proposable(), "somebody took it, and it has to go again");
-    pool.onDecided(new View(2), Payload.of(List.of(tx(2), tx(3))));
+    pool.onDecided(blockAt(2), Payload.of(List.of(tx(2), tx(3))));
     assertEquals(1, pool.proposable());
   }
 
@@ -258,13 +263,13 @@ class TransactionPoolTest {
     Block first = block(new View(1), GENESIS.block(), payload);
     pool.onAccepted(first, payload);
     assertEquals(2, pool.proposable(), "what is in a block does not wait any more");
-    assertEquals(List.of(tx(2), tx(3)), pool.select(VIEW, first.commitment(), 10, 100_000));
+    assertEquals(List.of(tx(2), tx(3)), pool.select(VIEW, first, 10, 100_000));
     assertEquals(
         4,
         pool.select(VIEW, ROOT, 10, 100_000).size(),
         "a fork that abandons the block has it again");
     pool.submit(tx(9));
-    assertEquals(List.of(tx(2), tx(3), tx(9)), pool.select(VIEW, first.commitment(), 10, 100_000));
+    assertEquals(List.of(tx(2), tx(3), tx(9)), pool.select(VIEW, first, 10, 100_000));
   }
 
   @Test
@@ -276,7 +281,7 @@ class TransactionPoolTest {
     assertEquals(4, pool.proposable());
     Payload decided = Payload.of(List.of(tx(1), tx(2)));
     pool.onAccepted(block(new View(2), GENESIS.block(), decided), decided);
-    pool.onDecided(new View(2), decided);
+    pool.onDecided(blockAt(2), decided);
     assertEquals(List.of(tx(0), tx(3)), pool.select(VIEW, ROOT, 10, 100_000));
     assertEquals(2, pool.proposable());
   }
@@ -284,16 +289,16 @@ class TransactionPoolTest {
   @Test
   void whatWasDecidedLatelyIsADuplicate() {
     Payload decided = Payload.of(List.of(tx(1)));
-    pool.onDecided(new View(1), decided);
+    pool.onDecided(blockAt(1), decided);
     assertEquals(SubmitResult.DUPLICATE, pool.submit(tx(1)));
-    pool.addForwarded(PEER, List.of(tx(1)));
+    pool.addForwarded(PEER, forwardOf(List.of(tx(1))));
     assertEquals(0, pool.size());
   }
 
   @Test
   void forwardedOnesNeverDisplaceOwnOnes() {
     IntStream.range(0, 100).forEach(i -> pool.submit(tx(i)));
-    pool.addForwarded(PEER, IntStream.range(1000, 2000).mapToObj(i -> tx(i)).toList());
+    pool.addForwarded(PEER, forwardOf(IntStream.range(1000, 2000).mapToObj(i -> tx(i)).toList()));
     assertEquals(100 + 64, pool.size(), "a share of its own, the latest of it");
     List<Transaction> all = pool.select(VIEW, ROOT, 1000, 200_000);
     assertTrue(all.contains(tx(99)));
@@ -303,9 +308,9 @@ class TransactionPoolTest {
 
   @Test
   void anOwnSubmissionOfAForwardedOneIsKept() {
-    pool.addForwarded(PEER, List.of(tx(1)));
+    pool.addForwarded(PEER, forwardOf(List.of(tx(1))));
     assertEquals(SubmitResult.ACCEPTED, pool.submit(tx(1)));
-    pool.addForwarded(PEER, IntStream.range(1000, 2000).mapToObj(i -> tx(i)).toList());
+    pool.addForwarded(PEER, forwardOf(IntStream.range(1000, 2000).mapToObj(i -> tx(i)).toList()));
     assertTrue(pool.select(VIEW, ROOT, 1000, 200_000).contains(tx(1)));
   }
 
@@ -315,18 +320,24 @@ class TransactionPoolTest {
     pool.onNextProposer(new View(1), true);
     pool.submit(tx(1));
     assertTrue(pool.hasForwards());
-    assertEquals(List.of(tx(0), tx(1)), pool.takeForwards(), "what was there, then what comes");
+    assertEquals(
+        List.of(tx(0), tx(1)),
+        pool.takeForwards().transactions(),
+        "what was there, then what comes");
     assertFalse(pool.hasForwards());
     pool.submit(Transaction.of(Bytes.wrap(new byte[65_000])));
     pool.submit(Transaction.of(Bytes.wrap(new byte[64_000])));
-    assertEquals(1, pool.takeForwards().size(), "the budget is spent");
+    assertEquals(1, pool.takeForwards().transactions().size(), "the budget is spent");
     pool.onNextProposer(new View(1), true);
     assertFalse(pool.hasForwards(), "the same proposer again");
     pool.onNextProposer(new View(2), true);
     assertEquals(
-        1, pool.takeForwards().size(), "a new budget, for what was not forwarded just before");
+        1,
+        pool.takeForwards().transactions().size(),
+        "a new budget, for what was not forwarded just before");
     pool.onNextProposer(new View(3), true);
-    assertEquals(3, pool.takeForwards().size(), "again one view later, the oldest first");
+    assertEquals(
+        3, pool.takeForwards().transactions().size(), "again one view later, the oldest first");
     pool.onNextProposer(new View(4), false);
     pool.submit(tx(5));
     assertFalse(pool.hasForwards(), "this node proposes itself");
@@ -338,23 +349,12 @@ class TransactionPoolTest {
     pool.submit(large);
     pool.submit(tx(1));
     pool.onNextProposer(new View(1), true);
-    assertEquals(List.of(large), pool.takeForwards());
-  }
-
-  @Test
-  void afterASnapshotRestoreOnlyOwnTransactionsAreProposed() {
-    pool.addForwarded(PEER, List.of(tx(1), tx(2)));
-    pool.submit(tx(2));
-    pool.dropForwarded();
-    assertEquals(1, pool.proposable());
-    assertEquals(List.of(tx(2)), pool.select(VIEW, ROOT, 10, 100_000));
-    pool.addForwarded(PEER, List.of(tx(1)));
-    assertEquals(2, pool.proposable(), "its owner forwards it again if it is still undecided");
+    assertEquals(List.of(large), pool.takeForwards().transactions());
   }
 
   @Test
   void forwardedOnesAreNotForwardedAgain() {
-    pool.addForwarded(PEER, List.of(tx(1)));
+    pool.addForwarded(PEER, forwardOf(List.of(tx(1))));
     pool.onNextProposer(new View(1), true);
     assertFalse(pool.hasForwards());
   }
@@ -363,10 +363,10 @@ class TransactionPoolTest {
   void afterAFailedViewTheNextProposerGetsItAtOnce() {
     pool.submit(tx(1));
     pool.onNextProposer(new View(1), true);
-    pool.takeForwards();
+    pool.takeForwards().transactions();
     pool.onViewFailed(new View(1));
     pool.onNextProposer(new View(2), true);
-    assertEquals(List.of(tx(1)), pool.takeForwards());
+    assertEquals(List.of(tx(1)), pool.takeForwards().transactions());
     pool.onNextProposer(new View(3), true);
     assertFalse(pool.hasForwards());
   }
@@ -392,7 +392,7 @@ class TransactionPoolTest {
   @Test
   void aForwardedTransactionIsHashedOnce() {
     Transaction forwarded = tx(1);
-    pool.addForwarded(PEER, List.of(forwarded));
+    pool.addForwarded(PEER, forwardOf(List.of(forwarded)));
     assertSame(forwarded.hash(), pool.select(VIEW, ROOT, 1, 100_000).get(0).hash());
   }
 }

@@ -1,5 +1,9 @@
 package io.hotshot4j.runtime.internal.pool;
 
+import static io.hotshot4j.runtime.internal.pool.Pools.REMEMBERED;
+import static io.hotshot4j.runtime.internal.pool.Pools.blockAt;
+import static io.hotshot4j.runtime.internal.pool.Pools.forwardAt;
+import static io.hotshot4j.runtime.internal.pool.Pools.forwardOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,7 +16,6 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
@@ -23,9 +26,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A pool in a network of 20 members, of which the first is the DA committee. */
 class UnretrievedPayloadsTest {
@@ -34,46 +38,64 @@ class UnretrievedPayloadsTest {
   private static final Genesis GENESIS =
       Genesis.of(Committee.ofEqualStake(KEYS)).withAvailability(Availability.committee(1));
   private static final PeerId PEER = KEYS.get(1).toPeerId();
+  private static final Block ROOT = GENESIS.block();
   private static final Block FIRST =
       Block.extending(GENESIS.block().leaf(), new View(1), Epoch.FIRST, GENESIS.header());
   private static final Transaction ONE = Transaction.ofUtf8("one");
   private static final Transaction TWO = Transaction.ofUtf8("two");
 
-  private static TransactionPool pool(boolean keeper, boolean retrieval) {
+  private long nanos;
+
+  private TransactionPool pool(boolean keeper, boolean retrieval) {
     return new TransactionPool(
         PoolLimits.defaults(),
+        REMEMBERED,
         GENESIS,
         List.of(PEER),
         each -> 0,
         each -> Optional.empty(),
         keeper,
         retrieval,
-        () -> 0);
+        () -> nanos);
   }
 
-  private static List<Transaction> select(TransactionPool pool, Hash parent) {
+  private static List<Transaction> select(TransactionPool pool, Block parent) {
     return pool.select(new View(2), parent, 100, 1 << 20);
   }
 
   private static List<Transaction> forward(TransactionPool pool, long view) {
     pool.onNextProposer(new View(view), true);
-    return pool.takeForwards();
+    return pool.takeForwards().transactions();
   }
 
   /** Decides and applies a block without its payload, and returns the heights to fetch. */
   private static List<Long> apply(TransactionPool pool, long height) {
-    pool.unseen().onDecided(new BlockHeight(height), false);
+    pool.onDecided(blockAt(height), null);
     return needed(pool, height);
+  }
+
+  private static void retrieve(TransactionPool pool, long height, Transaction... content) {
+    pool.onRetrieved(blockAt(height), Payload.of(List.of(content)));
+    pool.unseen().onRetrieved(new BlockHeight(height), content.length);
+  }
+
+  /** Returns the number of turns before the first one that selects anything. */
+  private static int emptyTurns(TransactionPool pool, Block parent) {
+    int turns = 0;
+    while (turns < 100 && select(pool, parent).isEmpty()) {
+      turns++;
+    }
+    return turns;
   }
 
   @Test
   void aPayloadThatArrivesAfterTheValidationIsLeftOutOfTheNextBlock() {
     TransactionPool pool = pool(true, true);
-    pool.addForwarded(PEER, List.of(ONE, TWO));
+    pool.addForwarded(PEER, forwardAt(0, ONE, TWO));
     pool.onAccepted(FIRST, null);
-    assertEquals(List.of(), select(pool, FIRST.commitment()));
+    assertEquals(100, emptyTurns(pool, FIRST));
     pool.onPayload(FIRST, Payload.of(List.of(ONE)));
-    assertEquals(List.of(TWO), select(pool, FIRST.commitment()));
+    assertEquals(List.of(TWO), select(pool, FIRST));
     assertEquals(1, pool.proposable());
   }
 
@@ -83,209 +105,170 @@ class UnretrievedPayloadsTest {
     pool.submit(ONE);
     forward(pool, 1);
     pool.submit(TWO);
-    assertEquals(List.of(), apply(pool, 1));
+    apply(pool, 1);
     for (int turn = 0; turn < 5; turn++) {
-      assertEquals(List.of(TWO), select(pool, Hash.ZERO));
+      assertEquals(List.of(TWO), select(pool, ROOT));
     }
-    pool.unseen().onRetrieved(new BlockHeight(1), 0);
-    assertEquals(List.of(ONE, TWO), select(pool, Hash.ZERO));
+    retrieve(pool, 1);
+    assertEquals(List.of(ONE, TWO), select(pool, ROOT));
+  }
+
+  @ParameterizedTest(name = "in the DA committee: {0}, retrieval: {1}")
+  @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+  void aTransactionThatAMissingPayloadMayContainIsNeverProposed(boolean keeper, boolean retrieval) {
+    TransactionPool pool = pool(keeper, retrieval);
+    pool.submit(ONE);
+    pool.submit(TWO);
+    IntStream.range(1, 400).forEach(view -> forward(pool, view));
+    assertTrue(apply(pool, 1).contains(1L));
+    pool.unseen().onUnsupplied(new BlockHeight(1));
+    assertEquals(100, emptyTurns(pool, ROOT));
+    retrieve(pool, 1, ONE);
+    assertEquals(List.of(TWO), select(pool, ROOT));
+  }
+
+  @Test
+  void aPayloadThatTheSenderHasCheckedHoldsATransactionBackForTwoTurnsOnly() {
+    TransactionPool pool = pool(true, true);
+    apply(pool, 1);
+    apply(pool, 2);
+    pool.addForwarded(PEER, forwardAt(1, ONE));
+    pool.addForwarded(PEER, forwardAt(2, TWO));
+    assertEquals(2, emptyTurns(pool, ROOT));
+    assertEquals(List.of(TWO), select(pool, ROOT));
+  }
+
+  @Test
+  void aForwardWithoutAHeightWaitsForEveryMissingPayload() {
+    TransactionPool pool = pool(true, true);
+    apply(pool, 1);
+    pool.addForwarded(PEER, forwardOf(List.of(ONE)));
+    assertEquals(100, emptyTurns(pool, ROOT));
+    retrieve(pool, 1);
+    assertEquals(List.of(ONE), select(pool, ROOT));
   }
 
   @Test
   void aMemberProposesItsOwnTransactionInTheEndIfNoOtherLeaderDoes() {
     TransactionPool pool = pool(false, false);
-    pool.submit(ONE);
     apply(pool, 1);
-    IntStream.range(1, 400).forEach(view -> forward(pool, view));
-    assertEquals(List.of(), select(pool, Hash.ZERO));
-    assertEquals(List.of(ONE), select(pool, Hash.ZERO));
-  }
-
-  @Test
-  void withheldPayloadsHoldBackAMemberOfTheDaCommitteeForTwoTurnsOnly() {
-    TransactionPool pool = pool(true, true);
-    pool.addForwarded(PEER, List.of(ONE));
-    apply(pool, 1);
-    assertEquals(List.of(), select(pool, Hash.ZERO));
-    assertEquals(List.of(), select(pool, Hash.ZERO));
-    assertEquals(List.of(ONE), select(pool, Hash.ZERO));
-  }
-
-  @Test
-  void aMemberOfTheDaCommitteeWaitsForPayloadsThatAreArriving() {
-    TransactionPool pool = pool(true, true);
-    pool.addForwarded(PEER, List.of(ONE, TWO));
-    miss(pool, 1, 30);
-    for (int height = 1; height < 30; height++) {
-      assertEquals(List.of(), select(pool, Hash.ZERO));
-      retrieve(pool, height);
-    }
-    pool.onDecided(new View(1), Payload.of(List.of(ONE)));
-    retrieve(pool, 30);
-    assertEquals(List.of(TWO), select(pool, Hash.ZERO));
-  }
-
-  @ParameterizedTest(name = "retrieval {0}")
-  @ValueSource(booleans = {true, false})
-  void anOverdueTransactionWaitsForPayloadsThatAreArriving(boolean retrieval) {
-    TransactionPool pool = pool(false, retrieval);
     pool.submit(ONE);
-    IntStream.range(1, 400).forEach(view -> forward(pool, view));
-    miss(pool, 1, 30);
-    for (int height = 1; height <= 30; height++) {
-      assertEquals(List.of(), select(pool, Hash.ZERO));
-      retrieve(pool, height);
+    forward(pool, 1);
+    assertEquals(100, emptyTurns(pool, ROOT));
+    IntStream.range(2, 400).forEach(view -> forward(pool, view));
+    assertEquals(2, emptyTurns(pool, ROOT));
+  }
+
+  @Test
+  void theCheckedHeightStopsBelowAPayloadThatMayContainAnOwnTransaction() {
+    TransactionPool pool = pool(false, true);
+    apply(pool, 1);
+    pool.submit(ONE);
+    pool.onNextProposer(new View(2), true);
+    assertEquals(1, pool.takeForwards().checkedHeight().value());
+    LongStream.rangeClosed(2, 4).forEach(height -> apply(pool, height));
+    retrieve(pool, 2);
+    retrieve(pool, 4);
+    pool.repeatForwards();
+    assertEquals(new OutgoingForward(List.of(ONE), new BlockHeight(2)), pool.takeForwards());
+    retrieve(pool, 3);
+    assertEquals(4, pool.checkedHeight().value());
+  }
+
+  @Test
+  void aLeaderWaitsForWithheldPayloadsInEveryThirdTurn() {
+    TransactionPool pool = pool(true, true);
+    pool.addForwarded(PEER, forwardAt(0, ONE));
+    pool.onAccepted(FIRST, null);
+    List<Integer> waits = new ArrayList<>();
+    for (int turn = 1; turn <= 9; turn++) {
+      if (pool.beginWait(FIRST).isPresent()) {
+        waits.add(turn);
+      }
+      assertEquals(List.of(), select(pool, FIRST));
     }
-    assertEquals(List.of(ONE), select(pool, Hash.ZERO));
+    assertEquals(List.of(3, 6, 9), waits);
   }
 
   @Test
-  void aPayloadIsAwaitedHoweverManyBlocksFollow() {
+  void theWaitEndsWithTheLastDecidedOrUndecidedPayload() {
     TransactionPool pool = pool(true, true);
-    pool.addForwarded(PEER, List.of(ONE));
-    miss(pool, 1, 1);
-    pool.unseen().onDecided(new BlockHeight(5_000), true);
-    assertEquals(100, emptyTurns(pool, 100, () -> {}));
+    Block second = Block.extending(FIRST.leaf(), new View(2), Epoch.FIRST, GENESIS.header());
+    pool.addForwarded(PEER, forwardAt(0, ONE));
+    pool.onDecided(FIRST, null);
+    pool.onAccepted(second, null);
+    emptyTurns(pool, second);
+    PayloadWait wait = pool.beginWait(second).orElseThrow();
+    assertEquals(List.of(second), wait.undecided());
+    pool.onPayload(second, Payload.of(List.of(TWO)));
+    assertFalse(wait.isOver().getAsBoolean());
+    retrieve(pool, 1);
+    assertTrue(wait.isOver().getAsBoolean());
+    assertEquals(List.of(ONE), select(pool, second));
   }
 
   @Test
-  void payloadsThatNobodySuppliesHoldTransactionsBackForTwoTurnsOnly() {
+  void aLeaderDoesNotWaitForABacklogOrAPayloadThatHasFailed() {
     TransactionPool pool = pool(true, true);
-    pool.addForwarded(PEER, List.of(ONE));
-    miss(pool, 1, 30);
-    for (int height = 1; height <= RetrievalProposalGate.MAX_FAILURES; height++) {
-      assertEquals(List.of(), select(pool, Hash.ZERO), "the link may have been jammed");
-      pool.unseen().onUnsupplied(new BlockHeight(height));
-    }
-    assertEquals(2, emptyTurns(pool, 100, () -> {}));
+    pool.addForwarded(PEER, forwardAt(0, ONE));
+    LongStream.rangeClosed(1, UnretrievedPayloads.MAX_AWAITED + 1).forEach(it -> apply(pool, it));
+    emptyTurns(pool, ROOT);
+    assertEquals(Optional.empty(), pool.beginWait(ROOT));
+    retrieve(pool, 1);
+    pool.unseen().onUnsupplied(new BlockHeight(2));
+    assertEquals(Optional.empty(), pool.beginWait(ROOT));
+    retrieve(pool, 2);
+    assertTrue(pool.beginWait(ROOT).isPresent());
   }
 
   @Test
-  void oneLostPayloadHoldsTransactionsBackForTwoTurnsOnly() {
+  void aPayloadThatNobodySuppliesForAMinuteOfDecisionsPutsOlderTransactionsInDoubt() {
     TransactionPool pool = pool(true, true);
-    pool.addForwarded(PEER, List.of(ONE));
-    miss(pool, 1, 1);
+    pool.submit(ONE);
+    forward(pool, 1);
+    apply(pool, 1);
     pool.unseen().onUnsupplied(new BlockHeight(1));
-    assertEquals(2, emptyTurns(pool, 100, () -> {}));
+    pool.submit(TWO);
+    forward(pool, 2);
+    for (int height = 2; height <= 7; height++) {
+      assertTrue(pool.contains(ONE.hash()), "a long pause may be this node's own outage");
+      nanos += UnretrievedPayloads.LOST_NANOS;
+      pool.onDecided(blockAt(height), Payload.EMPTY);
+    }
+    assertTrue(pool.isInDoubt(ONE.hash()));
+    assertEquals(List.of(TWO), select(pool, ROOT));
   }
 
   @Test
-  void aBacklogThatAppearsBetweenTwoTurnsHoldsBackAnOverdueTransaction() {
+  void soDoesOneThatIsPrunedOrTooOld() {
     TransactionPool pool = pool(false, true);
     pool.submit(ONE);
-    IntStream.range(1, 400).forEach(view -> forward(pool, view));
-    miss(pool, 1, 1);
-    assertEquals(List.of(), select(pool, Hash.ZERO));
-    retrieve(pool, 1);
-    miss(pool, 2, 100);
-    assertEquals(List.of(), select(pool, Hash.ZERO));
-  }
+    forward(pool, 1);
+    pool.onDecided(blockAt(1), Payload.EMPTY);
+    apply(pool, 2);
+    pool.onUnretrievable(new BlockHeight(1));
+    assertTrue(pool.contains(ONE.hash()));
+    pool.onUnretrievable(new BlockHeight(2));
+    assertTrue(pool.isInDoubt(ONE.hash()));
 
-  /** Before each turn, faulty leaders withhold a payload, which takes some turns to retrieve. */
-  @ParameterizedTest
-  @ValueSource(ints = {1, 2, 5})
-  void payloadsThatAreAlwaysLateCannotCensor(int lateTurns) {
-    TransactionPool pool = pool(true, true);
-    pool.addForwarded(PEER, List.of(ONE));
-    long[] height = {0};
-    int turns =
-        emptyTurns(
-            pool,
-            1_000,
-            () -> {
-              height[0]++;
-              miss(pool, height[0], height[0]);
-              retrieve(pool, Math.max(0, height[0] - lateTurns));
-            });
-    int most = lateTurns == 1 ? 2 : RetrievalProposalGate.MAX_SLOW_ROUNDS * lateTurns + 2;
-    assertTrue(turns <= most, turns + " turns");
-  }
-
-  /** While others are lost, the newest payloads are retrieved first. */
-  @ParameterizedTest(name = "in the DA committee: {0}")
-  @ValueSource(booleans = {true, false})
-  void aPayloadThatNewerOnesAlwaysOvertakeCannotCensor(boolean isKeeper) {
-    TransactionPool pool = pool(isKeeper, true);
-    pool.submit(ONE);
-    IntStream.range(1, 400).forEach(view -> forward(pool, view));
-    miss(pool, 1, 1);
-    long[] height = {1};
-    int turns =
-        emptyTurns(
-            pool,
-            1_000,
-            () -> {
-              height[0]++;
-              miss(pool, height[0], height[0]);
-              retrieve(pool, height[0]);
-            });
-    assertTrue(turns > 200 && turns < 300, turns + " turns");
+    pool.submit(TWO);
+    forward(pool, 3);
+    LongStream.range(3, 3 + UnretrievedPayloads.KEPT).forEach(height -> apply(pool, height));
+    assertTrue(pool.contains(TWO.hash()));
+    apply(pool, 3 + UnretrievedPayloads.KEPT);
+    assertTrue(pool.isInDoubt(TWO.hash()));
   }
 
   @Test
-  void aBacklogThatShrinksIsAwaitedAlthoughNewerPayloadsOvertakeIt() {
-    TransactionPool pool = pool(true, true);
-    pool.addForwarded(PEER, List.of(ONE));
-    miss(pool, 1, 50);
-    for (int turn = 1; turn < 1_000; turn++) {
-      miss(pool, 50 + turn, 50 + turn);
-      retrieve(pool, 50 + turn);
-      retrieve(pool, turn / 20);
-      assertEquals(List.of(), select(pool, Hash.ZERO));
-    }
-  }
-
-  /** Every slow round ends with a turn in which only an undecided payload is withheld. */
-  @Test
-  void alternatingLateAndUndecidedPayloadsCannotCensor() {
-    TransactionPool pool = pool(true, true);
-    pool.addForwarded(PEER, List.of(ONE));
-    pool.onAccepted(FIRST, null);
-    List<Transaction> proposed = new ArrayList<>();
-    for (int height = 1; height <= RetrievalProposalGate.MAX_SLOW_ROUNDS + 1; height++) {
-      miss(pool, height, height);
-      proposed.addAll(select(pool, FIRST.commitment()));
-      proposed.addAll(select(pool, FIRST.commitment()));
-      retrieve(pool, height);
-      proposed.addAll(select(pool, FIRST.commitment()));
-    }
-    assertTrue(proposed.contains(ONE));
-  }
-
-  @Test
-  void aNewMemberDoesNotWaitForTheHistoryBeforeItsFirstTransaction() {
-    TransactionPool pool = pool(true, true);
-    miss(pool, 1, 10);
-    pool.unseen().onDecided(new BlockHeight(100), true);
-    pool.onDecided(new View(100), Payload.EMPTY);
-    pool.addForwarded(PEER, List.of(ONE));
-    assertEquals(2, emptyTurns(pool, 100, () -> {}));
-  }
-
-  /** Decides and applies blocks without their payloads, and requests those. */
-  private static void miss(TransactionPool pool, long first, long last) {
-    for (long height = first; height <= last; height++) {
-      pool.unseen().onDecided(new BlockHeight(height), false);
-      if (pool.unseen().isRetrieving()) {
-        pool.unseen().onRequested(new BlockHeight(height));
-      }
-      needed(pool, height);
-    }
-  }
-
-  private static void retrieve(TransactionPool pool, long height) {
-    pool.unseen().onRetrieved(new BlockHeight(height), 1);
-  }
-
-  /** Returns the number of turns before the first one that selects anything. */
-  private static int emptyTurns(TransactionPool pool, int most, Runnable beforeTurn) {
-    for (int turn = 0; turn < most; turn++) {
-      beforeTurn.run();
-      if (!select(pool, Hash.ZERO).isEmpty()) {
-        return turn;
-      }
-    }
-    return most;
+  void aResubmittedTransactionWaitsForThePayloadsThatWereMissingAtTheRestart() {
+    TransactionPool pool = pool(false, false);
+    LongStream.rangeClosed(1, 3).forEach(height -> pool.remember(new BlockHeight(height), null));
+    pool.resubmit(ONE, new BlockHeight(1));
+    assertEquals(1, pool.checkedHeight().value());
+    assertEquals(List.of(3L, 2L), needed(pool, 3));
+    assertEquals(List.of(), select(pool, ROOT));
+    retrieve(pool, 2, ONE);
+    assertEquals(0, pool.size());
   }
 
   @Test
@@ -308,8 +291,8 @@ class UnretrievedPayloadsTest {
     pool.submit(TWO);
     forward(pool, 1);
     assertEquals(List.of(), forward(pool, 5));
-    pool.onDecided(new View(1), Payload.of(List.of(ONE)));
-    assertEquals(List.of(TWO), pool.takeForwards());
+    pool.onDecided(blockAt(1), Payload.of(List.of(ONE)));
+    assertEquals(List.of(TWO), pool.takeForwards().transactions());
   }
 
   @Test
@@ -319,19 +302,19 @@ class UnretrievedPayloadsTest {
     IntStream.range(0, 20).forEach(i -> pool.submit(Transaction.ofUtf8(i + "x".repeat(40_000))));
     IntStream.range(1, 100).forEach(view -> forward(pool, view));
     apply(pool, 1);
-    assertEquals(13, select(pool, Hash.ZERO).size());
+    assertEquals(13, select(pool, ROOT).size());
   }
 
   @Test
   void withoutRetrievalPayloadsAreFetchedOnlyWhileAnOwnTransactionMayBeInThem() {
     TransactionPool pool = pool(false, false);
-    pool.addForwarded(PEER, List.of(TWO));
+    pool.addForwarded(PEER, forwardOf(List.of(TWO)));
     assertEquals(List.of(), apply(pool, 1));
     pool.submit(ONE);
     forward(pool, 2);
     assertEquals(List.of(2L), apply(pool, 2));
     assertEquals(List.of(3L), apply(pool, 3));
-    pool.onDecided(new View(3), Payload.of(List.of(ONE)));
+    pool.onDecided(blockAt(3), Payload.of(List.of(ONE)));
     assertEquals(List.of(), apply(pool, 4));
   }
 
@@ -356,7 +339,7 @@ class UnretrievedPayloadsTest {
   void theSearchEndsWhenTheTransactionIsFound() {
     TransactionPool pool = overdueAt(9_000);
     assertEquals(OverdueTransactionChainScan.WINDOW, needed(pool, 9_000).size());
-    pool.onDecided(new View(1), pool.pendingIn(Payload.of(List.of(TWO, ONE))));
+    pool.onRetrieved(blockAt(9_000), pool.pendingIn(Payload.of(List.of(TWO, ONE))));
     pool.unseen().onRetrieved(new BlockHeight(9_000), 2);
     assertEquals(List.of(), needed(pool, 9_000));
     assertEquals(
@@ -374,20 +357,6 @@ class UnretrievedPayloadsTest {
   }
 
   @Test
-  void aLostPayloadHoldsTransactionsBackOnlyUntilItIsPrunedOrOld() {
-    TransactionPool pool = pool(false, true);
-    pool.addForwarded(PEER, List.of(ONE));
-    apply(pool, 1);
-    pool.unseen().forgetUpTo(new BlockHeight(1));
-    assertEquals(List.of(ONE), select(pool, Hash.ZERO));
-    apply(pool, 2);
-    pool.unseen().onDecided(new BlockHeight(2_050), true);
-    assertEquals(List.of(), select(pool, Hash.ZERO));
-    pool.unseen().onDecided(new BlockHeight(2_051), true);
-    assertEquals(List.of(ONE), select(pool, Hash.ZERO));
-  }
-
-  @Test
   void theApplicationGetsASearchedPayloadOnlyOnce() {
     UnretrievedPayloads unseen = overdueAt(9_000).unseen();
     BlockHeight height = new BlockHeight(9_000);
@@ -396,7 +365,7 @@ class UnretrievedPayloadsTest {
     assertTrue(unseen.isOnlySearched(height));
   }
 
-  private static TransactionPool overdueAt(int height) {
+  private TransactionPool overdueAt(int height) {
     TransactionPool pool = pool(false, false);
     IntStream.rangeClosed(height - 100, height).forEach(each -> apply(pool, each));
     pool.submit(ONE);
@@ -420,11 +389,12 @@ class UnretrievedPayloadsTest {
 
   @Test
   void payloadsFromBeforeARestartAreAwaitedUntilTheirRetrievalEnds() {
-    UnretrievedPayloads unseen = pool(false, true).unseen();
+    TransactionPool pool = pool(false, true);
+    UnretrievedPayloads unseen = pool.unseen();
     assertTrue(unseen.isAwaiting());
     unseen.onMissingRequested();
     List<Consumer<BlockHeight>> endings =
-        List.of(it -> unseen.onRetrieved(it, 1), unseen::onUnsupplied, unseen::forgetUpTo);
+        List.of(it -> unseen.onRetrieved(it, 1), unseen::onUnsupplied, pool::onUnretrievable);
     for (Consumer<BlockHeight> ending : endings) {
       unseen.onRequested(FIRST.height());
       assertTrue(unseen.isAwaiting());

@@ -27,6 +27,7 @@ import io.hotshot4j.runtime.internal.inbox.MessageInbox;
 import io.hotshot4j.runtime.internal.payload.PayloadAndShareCache;
 import io.hotshot4j.runtime.internal.payload.PayloadAssignment;
 import io.hotshot4j.runtime.internal.payload.RetrievalSink;
+import io.hotshot4j.runtime.internal.pool.ReceivedForward;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
 import io.hotshot4j.storage.MemoryStorage;
@@ -58,7 +59,7 @@ class FrameVerifierTest {
         }
 
         @Override
-        public void onForward(PeerId from, Payload transactions) {
+        public void onForward(PeerId from, ReceivedForward forward) {
           throw new AssertionError();
         }
       };

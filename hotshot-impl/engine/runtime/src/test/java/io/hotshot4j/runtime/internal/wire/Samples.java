@@ -109,6 +109,9 @@ public final class Samples {
         "range-response-empty",
         new RangeResponse(BlockHeight.GENESIS, List.of(), Optional.empty()));
     all.put("transaction-forward", new TransactionForward(PAYLOAD.encoded()));
+    all.put(
+        "transaction-forward-checked",
+        new TransactionForward(PAYLOAD.encoded(), Optional.of(new BlockHeight(300))));
     all.put("snapshot-request", new SnapshotRequest(hash(6), 2));
     all.put(
         "snapshot-response",

@@ -1,0 +1,84 @@
+package io.hotshot4j.examples.sequencer.node;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.OptionalLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The file {@code accepted.size} beside an {@link AcceptedLog}. It has the log's size and then its
+ * checked height, each in 8 bytes followed by their bitwise complement. Earlier releases wrote only
+ * the size, or no such file.
+ *
+ * @param log the file of the log
+ */
+record AcceptedSummary(Path log) {
+  private static final Logger LOG = LoggerFactory.getLogger(AcceptedSummary.class);
+
+  private static final int FIELD_BYTES = 2 * Long.BYTES;
+  private static final int SIZE = 0;
+  private static final int HEIGHT = FIELD_BYTES;
+
+  /** Returns a lower bound of the log's size, which shows when whole segments are missing. */
+  long size() {
+    return read(SIZE).orElse(0);
+  }
+
+  /** Records the size. Call it after growing the log, and before shrinking it. */
+  void setSize(long size) {
+    write(SIZE, size);
+  }
+
+  /** Returns the height up to which no block contains a transaction that the log has as pending. */
+  OptionalLong checkedHeight() {
+    return read(HEIGHT);
+  }
+
+  /** Records the checked height. Call it after marking the transactions that are decided. */
+  void setCheckedHeight(long height) {
+    write(HEIGHT, height);
+  }
+
+  /** Makes the log and this file durable. */
+  void sync() throws IOException {
+    for (Path each : List.of(log, file())) {
+      try (FileChannel channel = AcceptedFile.Opener.DISK.open(each)) {
+        channel.force(false);
+      }
+    }
+  }
+
+  private Path file() {
+    return log.resolveSibling("accepted.size");
+  }
+
+  /** Returns a field, 0 if it is damaged, or empty if the file does not have it. */
+  private OptionalLong read(int offset) {
+    try (InputStream in = Files.newInputStream(file())) {
+      ByteBuffer content = ByteBuffer.wrap(in.readNBytes(offset + FIELD_BYTES));
+      if (content.limit() < offset + FIELD_BYTES) {
+        return OptionalLong.empty();
+      }
+      long value = content.getLong(offset);
+      boolean isIntact = value >= 0 && value == ~content.getLong(offset + Long.BYTES);
+      return OptionalLong.of(isIntact ? value : 0);
+    } catch (IOException e) {
+      return OptionalLong.empty();
+    }
+  }
+
+  private void write(int offset, long value) {
+    try (var out = FileChannel.open(file(), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+      out.write(ByteBuffer.allocate(FIELD_BYTES).putLong(value).putLong(~value).flip(), offset);
+    } catch (IOException e) {
+      LOG.debug("cannot write {}", file(), e);
+    }
+  }
+}
