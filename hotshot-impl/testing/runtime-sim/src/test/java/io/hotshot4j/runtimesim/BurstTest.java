@@ -72,7 +72,7 @@ class BurstTest {
 
   /** In these seeds, a leader needs several transit times to send its payload to everyone. */
   @ParameterizedTest
-  @ValueSource(longs = {6901, 7071})
+  @ValueSource(longs = {8543, 7071})
   void votersDoNotRequestAPayloadThatIsStillBeingSent(long seed) {
     run(BurstPlan.of(seed));
   }
