@@ -12,6 +12,9 @@ import java.util.stream.Collectors;
  * without a final newline. Such a setting would silently have no effect.
  */
 final class JoinedLines {
+  /** Matches a word from its first slash or colon on, where a URL's parameters can be. */
+  private static final Pattern URL_END = Pattern.compile("[:/]\\S*");
+
   /** Matches the name of a URL's parameter, which may end like a setting's, as in ?apikey=. */
   private static final Pattern PARAMETER = Pattern.compile("[?&][\\w.-]+=");
 
@@ -79,7 +82,10 @@ final class JoinedLines {
   }
 
   private static String withoutParameters(String text) {
-    return PARAMETER.matcher(text).replaceAll("?");
+    return URL_END
+        .matcher(text)
+        .replaceAll(
+            url -> Matcher.quoteReplacement(PARAMETER.matcher(url.group()).replaceAll("?")));
   }
 
   /** Returns what to add to the refusal of a joined value of this setting or variable. */

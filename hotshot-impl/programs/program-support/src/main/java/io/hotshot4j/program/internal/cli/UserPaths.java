@@ -29,7 +29,7 @@ final class UserPaths {
 
   /** Matches a comment or a further setting at the end of a line. */
   private static final Pattern LINE_END =
-      Pattern.compile("(?:^|\\s+|(?<=/))(?:[#;]|//(?!\\S)).*|#\\s.*|=.*");
+      Pattern.compile("(?:^|\\s+|(?<=/))(?:[#;]|//(?!\\S)).*|[#=].*");
 
   /**
    * A path as the user wrote it.

@@ -32,6 +32,7 @@ class JoinedLinesTest {
         "# Who may submit",
         "# Who may submit ",
         "# Who may submit:",
+        "# Who may submit?",
         "# See the manual.",
         "# Who may submit (all of them)",
         "# ------",
@@ -59,6 +60,9 @@ class JoinedLinesTest {
         "# diskstorage = /my disk",
         "# all of it port = 1 host = a",
         "host = a# comment",
+        "storage = /state#Logging",
+        "storage = /state########",
+        "storage = /state#",
         "host = 'a",
         "host = aESPRESSO_SEQUENCER_KEY=/k",
         "storage = /statemisspelt-name = 1"

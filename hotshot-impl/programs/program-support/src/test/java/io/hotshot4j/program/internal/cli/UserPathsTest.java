@@ -41,7 +41,7 @@ class UserPathsTest {
         "${HOME}/node-$ID/n${ID}a | /h/node-7/n7a",
         "\"~/a b\" | /h/a b",
         "'/a # b=c' | /a # b=c",
-        "/a#b/~/it's | /a#b/~/it's",
+        "/a/~/it's | /a/~/it's",
         "./~old.pem | ./~old.pem",
       })
   void quotesTheTildeAndVariablesAreReplaced(String written, String meant) {
@@ -79,6 +79,7 @@ class UserPathsTest {
         "'/a' # the disk | write /a,",
         "/a #1 | write /a, or put it in quotes",
         "/a ; the disk | write /a, or put it in quotes",
+        "/a#disk | write /a, or put it in quotes",
         "/a# disk | write /a, or put it in quotes",
         "/aTZ=UTC | write a plain absolute path, or put it in quotes",
         "/a\ufffd | locale",
@@ -89,7 +90,7 @@ class UserPathsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"$NONE", "a$ID", "x ", "x # y", "'x", "~old", "a=b"})
+  @ValueSource(strings = {"$NONE", "a$ID", "x ", "x # y", "x#y", "'x", "~old", "a=b"})
   void suchSyntaxMayBePartOfANameThatExists(String name) throws IOException {
     Path existing = Files.createDirectories(working.resolve(name));
     assertEquals(existing, paths().path(Written.variable(name)));
