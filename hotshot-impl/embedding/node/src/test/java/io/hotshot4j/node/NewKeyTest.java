@@ -192,6 +192,19 @@ class NewKeyTest implements Application {
   }
 
   @Test
+  void aDamagedRecordWithoutBlocksCanBeDiscarded() throws IOException {
+    Files.delete(file);
+    builder().start().close();
+    Files.writeString(home.consensus().resolve("safety"), "damaged");
+    Exception refusal = assertThrows(HotShotException.class, () -> builder().start());
+    assertTrue(refusal.toString().contains("NextStart.rejoin"), refusal::toString);
+    home.nextStart().rejoin();
+    try (Node node = builder().start()) {
+      assertTrue(node.engine().status().rejoining().isPresent());
+    }
+  }
+
+  @Test
   void aBackupHasNoNewKey() throws IOException {
     assertDecides(builder());
     home.newKeyFile().write(key.publicKey());

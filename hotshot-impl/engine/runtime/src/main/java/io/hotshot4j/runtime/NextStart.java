@@ -78,14 +78,30 @@ public final class NextStart {
    * on a copy of a storage, or if the record is damaged, and on one member at a time.
    */
   public void rejoin() {
-    discard((rules, storage) -> {
-      if (rules.found().equals(StoredSafety.EMPTY) && !storage.hasNewKey()) {
-        throw new HotShotException(
-            "The storage is empty, so it has no safety record to discard. Check that it is the right"
-                + " one. On an empty storage, a member rejoins by itself");
-      }
-      return rules.rejoin();
-    });
+    Change unlessEmpty =
+        (rules, storage) ->
+            rules.found().equals(StoredSafety.EMPTY) && !storage.hasNewKey()
+                ? rules.found()
+                : rules.rejoin();
+    if (discard(unlessEmpty).lost()) {
+      return;
+    }
+    // Without blocks, a storage whose record is damaged looks empty once that record is discarded.
+    if (opensWithItsRecord()) {
+      throw new HotShotException(
+          "The storage is empty, so it has no safety record to discard. Check that it is the right"
+              + " one. On an empty storage, a member rejoins by itself");
+    }
+    discard((rules, _) -> rules.rejoin());
+  }
+
+  private boolean opensWithItsRecord() {
+    try (ConsensusStorage storage = opener.open()) {
+      storage.recover();
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   /**
@@ -176,11 +192,11 @@ public final class NextStart {
     write(change, false);
   }
 
-  private void discard(Change change) {
-    write(change, true);
+  private StoredSafety discard(Change change) {
+    return write(change, true);
   }
 
-  private void write(Change change, boolean discards) {
+  private StoredSafety write(Change change, boolean discards) {
     try (ConsensusStorage storage = opener.open()) {
       if (discards) {
         storage.discardSafetyRecord();
@@ -195,8 +211,12 @@ public final class NextStart {
       var rules =
           new StartPreparation(
               found.orElse(UNREADABLE), state.lastDecided().orElse(BlockHeight.GENESIS));
-      WriteBatch batch = WriteBatch.ofSafetyRecord(change.apply(rules, storage).encoded());
-      storage.append(batch, Durability.SYNCED).toCompletableFuture().join();
+      StoredSafety next = change.apply(rules, storage);
+      if (!next.equals(StoredSafety.EMPTY) || !rules.found().equals(StoredSafety.EMPTY)) {
+        WriteBatch batch = WriteBatch.ofSafetyRecord(next.encoded());
+        storage.append(batch, Durability.SYNCED).toCompletableFuture().join();
+      }
+      return next;
     } catch (IOException | DecodeException | CompletionException e) {
       throw new HotShotException("The storage cannot be used: " + FailureText.message(e), e);
     }
