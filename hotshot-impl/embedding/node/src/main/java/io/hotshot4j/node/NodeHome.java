@@ -278,6 +278,13 @@ public final class NodeHome implements AutoCloseable {
         && holdsNothing();
   }
 
+  /** Returns whether the storage has no block, and what a call of {@link #nextStart} has left. */
+  boolean hasOnlyInstructions() {
+    return peek(state ->
+        state.lastDecided().isEmpty()
+            && signed(state).filter(it -> it.genesis().isEmpty() || it.lost()).isPresent());
+  }
+
   /** Returns whether the storage has at most instructions for a first start. */
   private boolean holdsNothing() {
     return of(consensus()).isUnused()
@@ -333,7 +340,8 @@ public final class NodeHome implements AutoCloseable {
 
   /**
    * Returns the calls that prepare this directory's storage for a first start or a recovery. Each
-   * locks the directory, so the node must be stopped.
+   * locks the directory, so the node must be stopped. A node that is given another storage needs
+   * {@link NextStart#of} instead.
    */
   public NextStart nextStart() {
     return NextStart.of(() -> {

@@ -276,6 +276,14 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
    * both cases, to hold its lock: a process that runs another release may check no other lock.
    */
   private ConsensusStorage openStorage(UnaryOperator<ConsensusStorage> watch) {
+    if (plan.storage().isPresent()
+        && plan.home().filter(NodeHome::hasOnlyInstructions).isPresent()) {
+      throw new NodeException(
+          ("A call of NodeHome.nextStart() has written to %s, but this node is given another storage,"
+                  + " which it has not changed. Move that directory away, and repeat the call with"
+                  + " NextStart.of on the node's storage")
+              .formatted(plan.home().get().consensus()));
+    }
     try {
       ConsensusStorage ofHome =
           plan.home().isPresent()

@@ -14,6 +14,7 @@ import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.storage.Durability;
 import io.hotshot4j.api.storage.WriteBatch;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
@@ -24,6 +25,7 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.node.chain.ChainTools;
+import io.hotshot4j.runtime.NextStart;
 import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.storage.MemoryStorage;
@@ -39,6 +41,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -105,6 +108,25 @@ class NewKeyTest implements Application {
   void aHomeOverrulesAStorageInMemory() {
     assertDecides(builder().storage(MemoryStorage::create));
     assertWaits(builder().storage(MemoryStorage::create));
+  }
+
+  @Test
+  void aCallOnTheUnusedStorageOfAHomeIsNotLostSilently() throws IOException {
+    MemoryStorage own = MemoryStorage.create();
+    assertDecides(builder().storage(() -> own));
+    List<Consumer<NextStart>> calls =
+        List.of(
+            next -> next.forceRejoin(genesis, key.publicKey()),
+            next -> next.recoverJointly(new BlockHeight(1), genesis.hash(), List.of()),
+            next -> next.markNewKey(key.publicKey()));
+    for (Consumer<NextStart> call : calls) {
+      call.accept(home.nextStart());
+      Exception refusal =
+          assertThrows(NodeException.class, () -> builder().storage(() -> own).start().close());
+      assertTrue(refusal.toString().contains("NextStart.of"), refusal::toString);
+      FileTrees.delete(home.consensus());
+    }
+    builder().storage(() -> own).start().close();
   }
 
   @Test
