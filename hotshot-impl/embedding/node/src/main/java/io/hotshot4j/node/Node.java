@@ -164,7 +164,7 @@ public final class Node implements AutoCloseable {
     Transport transport = next.connect();
     storageUse.run(() -> {
       if (!next.isClosed()) {
-        next.start(transport);
+        next.start(transport, engine != null);
       }
     });
   }

@@ -167,8 +167,12 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
     }
   }
 
-  /** Starts the engine. The caller ensures that nothing else uses the storage meanwhile. */
-  void start(Transport connected) {
+  /**
+   * Starts the engine. The caller ensures that nothing else uses the storage meanwhile.
+   *
+   * @param isRestart whether an engine of this node has started before
+   */
+  void start(Transport connected, boolean isRestart) {
     outcome.starting("opening the storage and the application");
     Genesis network = genesis();
     // Stores the genesis in a new data directory before any consensus state. If there is such state
@@ -177,7 +181,7 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
     Optional<NodeHome> unbound = plan.home().filter(home -> !home.hasGenesis());
     unbound.filter(home -> !home.hasRun()).ifPresent(home -> home.store(network));
     try {
-      startEngine(network, connected, unbound.isPresent());
+      startEngine(network, connected, isRestart, unbound.isPresent());
     } catch (RuntimeException | Error e) {
       // Failure policy: remove a newly stored genesis that is still unused. It may have caused the
       // failed start, and the next start can then use another. The transport's factory may have
@@ -190,9 +194,13 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
     }
   }
 
-  private void startEngine(Genesis network, Transport connected, boolean isNewHome) {
+  private void startEngine(
+      Genesis network, Transport connected, boolean isRestart, boolean isNewHome) {
     boolean mayHaveChain = plan.home().map(NodeHome::hasRun).orElse(true);
     ConsensusStorage stored = openStorage(isNewHome ? this::observed : UnaryOperator.identity());
+    if (isRestart && plan.home().isEmpty()) {
+      stored = replace(stored, withUsedKey(stored));
+    }
     for (NodeExtension extension : plan.extensions()) {
       stored = replace(stored, extension.wrapStorage(this, stored));
     }
@@ -304,6 +312,16 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
     } catch (IOException e) {
       throw new NodeException(String.valueOf(e.getMessage()), e);
     }
+  }
+
+  /** A new storage in memory cannot know that an earlier engine has signed with the key. */
+  private static ConsensusStorage withUsedKey(ConsensusStorage given) {
+    return new ForwardingStorage(given) {
+      @Override
+      public boolean hasNewKey() {
+        return false;
+      }
+    };
   }
 
   private ConsensusStorage observed(ConsensusStorage given) {

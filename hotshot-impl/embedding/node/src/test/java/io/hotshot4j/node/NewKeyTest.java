@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
@@ -37,10 +38,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -88,11 +91,15 @@ class NewKeyTest implements Application {
 
   private static void assertWaits(Node.Builder builder) {
     try (Node node = builder.start()) {
-      Eventually.until(
-          "it waits for a chain",
-          () -> node.readiness().detail().contains("no peer has shown a chain"),
-          node::readiness);
+      assertWaits(node);
     }
+  }
+
+  private static void assertWaits(Node node) {
+    Eventually.until(
+        "it waits for a chain",
+        () -> node.readiness().detail().contains("no peer has shown a chain"),
+        node::readiness);
   }
 
   @Test
@@ -108,6 +115,32 @@ class NewKeyTest implements Application {
   void aHomeOverrulesAStorageInMemory() {
     assertDecides(builder().storage(MemoryStorage::create));
     assertWaits(builder().storage(MemoryStorage::create));
+  }
+
+  @Test
+  void aRestartedEngineOnANewStorageInMemoryStartsNoSecondChain() throws InterruptedException {
+    BlockingQueue<NodeRun> runs = new LinkedBlockingQueue<>();
+    NodeExtension watch =
+        new NodeExtension() {
+          @Override
+          public void attach(NodeRun run, HotShotNode engine) {
+            runs.add(run);
+          }
+        };
+    try (Node node =
+        Node.builder()
+            .key(key)
+            .genesis(genesis)
+            .storage(MemoryStorage::create)
+            .application(_ -> this)
+            .transport(run -> MemoryNetwork.create().endpoint(run.id()))
+            .with(watch)
+            .start()) {
+      node.engine().submitForReceipt(Transaction.ofUtf8("a")).toCompletableFuture().join();
+      runs.take().restart("failover");
+      assertFalse(runs.take().storage().hasNewKey());
+      assertWaits(node);
+    }
   }
 
   @Test

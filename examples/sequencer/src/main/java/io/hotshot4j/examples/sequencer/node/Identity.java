@@ -29,9 +29,9 @@ import org.slf4j.LoggerFactory;
  * A node's key and the network that it belongs to.
  *
  * @param genesis the network, if known before the start
- * @param isGenerated whether this process has generated the key in the data directory
+ * @param generatedIn the data directory, if this process has generated the key in it
  */
-record Identity(KeyPair key, Optional<Genesis> genesis, boolean isGenerated) {
+record Identity(KeyPair key, Optional<Genesis> genesis, Optional<NodeHome> generatedIn) {
   private static final Logger LOG = LoggerFactory.getLogger(Identity.class);
 
   /** The names, in the data directory, of the query database and the {@link AcceptedLog} file. */
@@ -95,11 +95,11 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean isGenerated) {
                   stored.isPresent() ? "the data directory " + state.get().path() : "the genesis",
                   genesis.get().chainId()));
     }
-    boolean isGenerated =
-        settings.key().isEmpty() && state.filter(it -> Files.notExists(it.keyFile())).isPresent();
+    Optional<NodeHome> generatedIn =
+        state.filter(it -> settings.key().isEmpty() && Files.notExists(it.keyFile()));
     KeyPair key = key(settings, state, genesis.isPresent());
     state.filter(_ -> isUnstarted).ifPresent(Identity::clearQueryDatabase);
-    return new Identity(key, genesis, isGenerated);
+    return new Identity(key, genesis, generatedIn);
   }
 
   /** Deletes a query database that has no block yet, but may be bound to an earlier genesis. */
@@ -117,11 +117,11 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean isGenerated) {
   }
 
   /**
-   * Returns whether this process has generated the key of a network's only member. That network
-   * cannot have run, so the node need not ask its peers.
+   * Returns whether this process has generated the key of a network's only member, and has not run
+   * with it. That network cannot have run, so the node need not ask its peers.
    */
   boolean isSoleFounderOf(Genesis network) {
-    return isGenerated
+    return generatedIn.filter(it -> it.isNewKey(key.publicKey())).isPresent()
         && network.committee().size() == 1
         && network.committee().indexOf(key.publicKey()).isPresent();
   }

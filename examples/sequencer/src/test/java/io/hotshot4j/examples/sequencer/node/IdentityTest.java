@@ -50,6 +50,15 @@ class IdentityTest {
   }
 
   @Test
+  void aSoleFounderFoundsOnceEvenIfItsProcessOutlivesItsStorage() throws IOException {
+    Identity identity = identity();
+    Genesis own = Genesis.of(Committee.ofEqualStake(List.of(identity.key().publicKey())));
+    assertTrue(identity.isSoleFounderOf(own));
+    Files.delete(directory.resolve("new-key")); // As the first safety record does.
+    assertFalse(identity.isSoleFounderOf(own));
+  }
+
+  @Test
   void anImportedChainGetsAKey() throws IOException {
     store(Optional.empty());
     assertEquals(0, warningsOfAStart());
@@ -126,6 +135,10 @@ class IdentityTest {
   }
 
   private PublicKey start() {
+    return identity().key().publicKey();
+  }
+
+  private Identity identity() {
     SequencerSettings settings =
         SampleSettings.of(
             0,
@@ -136,7 +149,7 @@ class IdentityTest {
             Retention.ALL,
             Optional.empty());
     try (NodeHome state = NodeHome.of(directory).lock()) {
-      return Identity.of(settings, Optional.of(state), false).key().publicKey();
+      return Identity.of(settings, Optional.of(state), false);
     }
   }
 }

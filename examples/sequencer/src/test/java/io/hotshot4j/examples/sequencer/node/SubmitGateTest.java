@@ -26,7 +26,7 @@ class SubmitGateTest {
   @TempDir private Path directory;
 
   private SubmitGate gate(int key, boolean hasRelay) {
-    Identity identity = new Identity(KEYS.get(key), Optional.of(GENESIS), false);
+    Identity identity = new Identity(KEYS.get(key), Optional.of(GENESIS), Optional.empty());
     return new SubmitGate(
         identity, Optional.of(NodeHome.of(directory)), hasRelay, present::contains);
   }
