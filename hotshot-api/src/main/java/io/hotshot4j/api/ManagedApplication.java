@@ -3,6 +3,7 @@ package io.hotshot4j.api;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Transport;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.NullUnmarked;
 
@@ -26,6 +27,14 @@ public interface ManagedApplication extends Application, AutoCloseable {
    */
   default Transport wrapTransport(PeerId self, Transport transport) {
     return transport;
+  }
+
+  /**
+   * Returns what to correct in the genesis before this member may bootstrap a network on it, or
+   * empty. A network that exists is joined anyway. See {@code NodeBuilder.checkBootstrap}.
+   */
+  default Optional<String> objectionToBootstrap() {
+    return Optional.empty();
   }
 
   /** Receives the engine right after its start. Must not block. */

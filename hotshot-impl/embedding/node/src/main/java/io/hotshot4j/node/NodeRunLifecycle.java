@@ -237,6 +237,9 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
     NodeOptions options = options(managed);
     NodeBuilder builder = HotShot.node(network).hold(new RecoveryWithoutL1SigningHold(this));
     plan.engine().accept(builder.onStartStep(outcome::starting));
+    managed.ifPresent(it ->
+        builder.checkBootstrap(
+            () -> CallbackFailureTagger.call("objectionToBootstrap", it::objectionToBootstrap)));
     engineOptions = options;
     builder.crypto(crypto()).application(application).options(options);
     builder.transport(plan.platform().forEngine(frames));

@@ -344,6 +344,19 @@ public sealed class EngineApplication implements ManagedApplication, PositionWri
   }
 
   /**
+   * Objects to a genesis that does not {@linkplain FeeRecipients#allowFeeAddresses allow fee
+   * addresses}.
+   */
+  @Override
+  public Optional<String> objectionToBootstrap() {
+    return fees.allowsAddressesAfter(Optional.empty())
+        ? Optional.empty()
+        : Optional.of(
+            "the genesis has state rules version 1: put \"stateRules\": %d into its file, or create it with FeeRecipients.allowFeeAddresses"
+                .formatted(Fees.SECOND_RULES.rules()));
+  }
+
+  /**
    * Wraps the node's transport so that it also carries the messages in which members announce their
    * fork schedules and whether they approve {@linkplain Builder#feeAddress fee addresses}.
    */

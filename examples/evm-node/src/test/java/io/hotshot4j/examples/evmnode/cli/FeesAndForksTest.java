@@ -56,6 +56,8 @@ class FeesAndForksTest {
           edited, old.replace("\"cancunTime\"", "\"bpo1Time\":9000000000,\"cancunTime\""));
       Node first = chain.node(0);
       Node second = chain.node(1);
+      first.foundAsEarlierRelease();
+      second.foundAsEarlierRelease();
       Sequencer running = first.start("--fee-address=" + COLD, APPROVE);
       second.start("--evm-genesis=" + edited);
 

@@ -21,6 +21,7 @@ import io.hotshot4j.ethereum.internal.types.MemberAddress;
 import io.hotshot4j.examples.sequencer.demo.NodeClient;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.Founders;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.chain.ChainTools;
 import io.hotshot4j.program.internal.members.GenesisFile;
@@ -174,6 +175,11 @@ public final class LocalChain implements AutoCloseable {
 
     public void markNewKey(Path storage) {
       NodeHome.of(storage).nextStart().markNewKey(key.publicKey());
+    }
+
+    /** Gives this founder the state of a first start on a genesis that may have older versions. */
+    public void foundAsEarlierRelease() {
+      Founders.ofOldNetwork(storage(), genesis(), key.publicKey());
     }
 
     public Bytes address() {

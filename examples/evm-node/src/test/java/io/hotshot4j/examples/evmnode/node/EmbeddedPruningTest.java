@@ -11,6 +11,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.engine.EngineApplication;
 import io.hotshot4j.engine.EngineClient;
+import io.hotshot4j.engine.FeeRecipients;
 import io.hotshot4j.engine.ForkSchedule;
 import io.hotshot4j.engine.JwtSecret;
 import io.hotshot4j.engine.scripted.ScriptedClient;
@@ -40,9 +41,7 @@ class EmbeddedPruningTest {
   @Test
   void anObserverJoinsAnIdleChain(@TempDir Path directory) throws Exception {
     NodeHome home = NodeHome.of(directory.resolve("member"));
-    Genesis genesis =
-        Genesis.of(Committee.ofEqualStake(List.of(home.publicKey())))
-            .withInitialState(old.genesisHash());
+    Genesis genesis = FeeRecipients.allowFeeAddresses(withoutFeeAddresses(home));
     try (EngineClient first = connect(old);
         EngineClient second = connect(fresh);
         Node member = start(home, genesis, first)) {
@@ -73,9 +72,7 @@ class EmbeddedPruningTest {
   void followingL1IsRefusedIfTheMembersDataComesFirstInHeaders(@TempDir Path directory)
       throws Exception {
     NodeHome home = NodeHome.of(directory);
-    Genesis genesis =
-        Genesis.of(Committee.ofEqualStake(List.of(home.publicKey())))
-            .withInitialState(old.genesisHash());
+    Genesis genesis = FeeRecipients.allowFeeAddresses(withoutFeeAddresses(home));
     try (EngineClient client = connect(old)) {
       Node.Builder node =
           Node.builder(home)
@@ -89,6 +86,23 @@ class EmbeddedPruningTest {
       Exception refusal = assertThrows(RuntimeException.class, () -> node.start().close());
       assertTrue(refusal.toString().contains("ChainFormat.EXECUTED"), refusal::toString);
     }
+  }
+
+  @Test
+  void noChainIsBootstrappedWithoutFeeAddresses(@TempDir Path directory) {
+    NodeHome home = NodeHome.of(directory);
+    Genesis genesis = withoutFeeAddresses(home);
+    try (EngineClient client = connect(old)) {
+      Exception refusal =
+          assertThrows(RuntimeException.class, () -> start(home, genesis, client).close());
+      assertTrue(refusal.toString().contains("\"stateRules\": 2"), refusal::toString);
+      start(home, FeeRecipients.allowFeeAddresses(genesis), client).close();
+    }
+  }
+
+  private Genesis withoutFeeAddresses(NodeHome home) {
+    return Genesis.of(Committee.ofEqualStake(List.of(home.publicKey())))
+        .withInitialState(old.genesisHash());
   }
 
   private static EngineClient connect(ScriptedClient client) {

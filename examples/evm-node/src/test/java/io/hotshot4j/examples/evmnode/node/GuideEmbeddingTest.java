@@ -87,7 +87,9 @@ class GuideEmbeddingTest {
         try (Node node =
             Node.builder(NodeHome.of(Founders.home(directory.resolve("home"), key.publicKey())))
                 .key(key)
-                .genesis(Genesis.of(committee).withInitialState(client.genesisHash()))
+                .genesis(
+                    FeeRecipients.allowFeeAddresses(
+                        Genesis.of(committee).withInitialState(client.genesisHash())))
                 .transport(run -> MemoryNetwork.create().endpoint(run.id()))
                 .application(run -> EngineApplication.builder(client, run.genesis(), forks).build())
                 .with(members)
