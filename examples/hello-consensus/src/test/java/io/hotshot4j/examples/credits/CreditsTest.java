@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.harness.Founders;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
@@ -16,6 +15,7 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.FakeL1;
 import io.hotshot4j.harness.FakeL1Provider;
+import io.hotshot4j.harness.Founders;
 import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.runtimesim.app.ApplicationSimulation;

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.harness.Founders;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.NodeReadiness.Reason;
 import io.hotshot4j.api.app.DispersedApplication;
@@ -28,6 +27,7 @@ import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.FakeL1;
 import io.hotshot4j.harness.FakeL1Provider;
+import io.hotshot4j.harness.Founders;
 import io.hotshot4j.l1.L1Block;
 import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.l1.L1Position;
