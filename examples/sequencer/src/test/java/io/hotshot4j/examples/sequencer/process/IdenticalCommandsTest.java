@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.sequencer.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.harness.NodeApi;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class IdenticalCommandsTest {
   private static final Pattern URL = Pattern.compile("http://localhost:(\\d+) ");
   private static final String FIRST_LEAF = "/v0/availability/leaf/1";
+  private static final String REMINDER = "has no safety record and is not signing yet";
 
   @Test
   void theyFormANetworkAndAKilledNodeResumes(@TempDir Path directory) {
@@ -61,7 +63,7 @@ class IdenticalCommandsTest {
       nodes.forEach(Program::kill);
       lost.forEach(home -> ProcessNetwork.wipe(home.resolve("consensus")));
       nodes = start(network, "without-log", 3);
-      nodes.forEach(node -> awaitDetail(node, "members without a record: 2; no peer has shown"));
+      nodes.forEach(IdenticalCommandsTest::requireToKeepWaiting);
 
       nodes.forEach(Program::kill);
       network.cdn().kill();
@@ -100,9 +102,17 @@ class IdenticalCommandsTest {
     }
   }
 
-  private static void awaitDetail(Program node, String detail) {
-    NodeApi api = api(node);
-    node.await(detail, () -> api.get("/readyz").toString().contains(detail));
+  /** Requires that a node still waits for a chain, three reminders after it has met the others. */
+  private static void requireToKeepWaiting(Program node) {
+    node.await("two peers", () -> count(node, "connected directly to member") >= 2);
+    long reminders = count(node, REMINDER);
+    node.await("three more reminders", () -> count(node, REMINDER) >= reminders + 3);
+    String readiness = api(node).get("/readyz").toString();
+    assertTrue(readiness.contains("0 of 3 reports; no peer has shown a chain"), readiness);
+  }
+
+  private static long count(Program node, String text) {
+    return node.output().lines().filter(line -> line.contains(text)).count();
   }
 
   private static NodeApi api(Program node) {
