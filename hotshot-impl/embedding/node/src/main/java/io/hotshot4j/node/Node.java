@@ -535,21 +535,20 @@ public final class Node implements AutoCloseable {
           && genesis.flatMap(it -> MemberKeyParser.problem(it, scheme)).isPresent()) {
         genesis = genesisFile.map(file -> NodeHome.readGenesis(file, new EthereumFields(scheme)));
       }
-      locked
-          .filter(
-              home -> genesis.isPresent() && !home.genesis().equals(genesis) && home.isUnstarted())
-          .ifPresent(NodeHome::removeUnusedGenesis);
       Optional<Genesis> stored = locked.flatMap(NodeHome::genesis);
       if (stored.isPresent() && genesis.isPresent() && !stored.equals(genesis)) {
         throw new NodeException(
             ("The home %s belongs to the network with genesis %s, not %s. A genesis never changes,"
                     + " not even with the members or the release: load the stored %s instead of"
-                    + " computing one, or use a new home for another network")
+                    + " computing one, or %s")
                 .formatted(
                     locked.get().path(),
                     stored.get().hash(),
                     genesis.get().hash(),
-                    locked.get().genesisFile()));
+                    locked.get().genesisFile(),
+                    locked.get().isUnstarted()
+                        ? "delete that file if it is wrong, since no node has run here"
+                        : "use a new home for another network"));
       }
       locked.map(NodeHome::path).ifPresent(WarmUp::removeFiles);
       boolean hadKey = locked.filter(it -> Files.notExists(it.keyFile())).isEmpty();

@@ -270,7 +270,7 @@ public final class NodeHome implements AutoCloseable {
 
   /**
    * Returns whether the key here is new, and no start has got far enough to store anything. Such a
-   * home belongs to no network yet, so a start may give it a corrected genesis.
+   * home belongs to no network yet, so its genesis may be corrected.
    */
   public boolean isUnstarted() {
     return (newKeyFile().exists()

@@ -144,6 +144,18 @@ class NewKeyTest implements Application {
   }
 
   @Test
+  void aStartNeverReplacesAGenesisThatWasPutIntoTheHome() {
+    Genesis copied = genesis.withProtocolVersion(1);
+    home.store(copied);
+
+    String refusal = "" + assertThrows(NodeException.class, builder()::start).getMessage();
+
+    assertTrue(refusal.contains("load the stored " + home.genesisFile()), refusal);
+    assertTrue(refusal.contains("delete that file if it is wrong"), refusal);
+    assertEquals(Optional.of(copied), home.genesis());
+  }
+
+  @Test
   void aCallOnTheUnusedStorageOfAHomeIsNotLostSilently() throws IOException {
     MemoryStorage own = MemoryStorage.create();
     assertDecides(builder().storage(() -> own));

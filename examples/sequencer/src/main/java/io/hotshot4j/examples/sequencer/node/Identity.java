@@ -45,10 +45,7 @@ record Identity(KeyPair key, Optional<Genesis> genesis, Optional<NodeHome> gener
    */
   static Identity of(SequencerSettings settings, Optional<NodeHome> state, boolean executes) {
     Optional<Genesis> given = settings.genesis().map(GenesisFile::read);
-    // A refused or interrupted first start may have left a genesis that has been corrected since.
-    boolean isUnstarted = state.filter(NodeHome::isUnstarted).isPresent();
-    Optional<Genesis> stored =
-        state.filter(_ -> !isUnstarted || given.isEmpty()).flatMap(NodeHome::genesis);
+    Optional<Genesis> stored = state.flatMap(NodeHome::genesis);
     stored.ifPresent(
         it -> ExecutedChain.require(executes, it, "the data directory " + state.get().path()));
     given.ifPresent(
@@ -56,13 +53,15 @@ record Identity(KeyPair key, Optional<Genesis> genesis, Optional<NodeHome> gener
     if (stored.isPresent() && given.isPresent() && !stored.equals(given)) {
       throw new SequencerException(
           ("the data directory %s belongs to the network with genesis %s, but %s"
-                  + " describes %s: pass the matching genesis file, omit --genesis, or use another"
-                  + " --storage directory")
+                  + " describes %s: pass the matching genesis file, omit --genesis, or %s")
               .formatted(
                   state.get().path(),
                   stored.get().hash(),
                   settings.genesis().get(),
-                  given.get().hash()));
+                  given.get().hash(),
+                  state.get().isUnstarted()
+                      ? "delete the directory's genesis.json, since no node has run there"
+                      : "use another --storage directory"));
     }
     Optional<Genesis> genesis = stored.or(() -> given);
     boolean hasRun = state.filter(NodeHome::hasRun).isPresent();
@@ -98,7 +97,7 @@ record Identity(KeyPair key, Optional<Genesis> genesis, Optional<NodeHome> gener
     Optional<NodeHome> generatedIn =
         state.filter(it -> settings.key().isEmpty() && Files.notExists(it.keyFile()));
     KeyPair key = key(settings, state, genesis.isPresent());
-    state.filter(_ -> isUnstarted).ifPresent(Identity::clearQueryDatabase);
+    state.filter(NodeHome::isUnstarted).ifPresent(Identity::clearQueryDatabase);
     return new Identity(key, genesis, generatedIn);
   }
 
