@@ -4,7 +4,6 @@ import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DispersedApplication;
-import io.hotshot4j.api.app.DurableApplication;
 import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.app.StreamingSnapshotApplication;
 import io.hotshot4j.api.crypto.CryptoSuite;
@@ -16,7 +15,6 @@ import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.core.internal.BlockPacing;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
-import io.hotshot4j.runtime.internal.health.WatchedApplication;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.payload.PayloadAssignment;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
@@ -184,37 +182,8 @@ public record NodeComponents(
         : application instanceof SnapshotApplication;
   }
 
-  /**
-   * Returns the options, with automatic snapshots if the node could not prune without them.
-   *
-   * @throws HotShotException if the node is to prune, but could not restart afterwards
-   */
-  public NodeOptions optionsForPruning() {
-    if (options.retainedBlocks() == NodeOptions.RETAIN_ALL
-        || options.snapshotEvery() > 0
-        || hasDurableState()) {
-      return options;
-    }
-    Optional<String> objection = objectionToSnapshotFormat();
-    if (objection.isPresent()) {
-      throw new HotShotException(
-          ("%s is set, but the node could not restart after pruning: %s, and the application reports"
-                  + " no durable state. Remove the setting, implement snapshots, or implement"
-                  + " DurableApplication or durableHeight if a database has the state. Wrappers must"
-                  + " forward these, and Members always needs snapshots")
-              .formatted(SettingName.RETENTION, objection.get()));
-    }
-    return options.withSnapshotEvery(NodeOptions.AUTOMATIC);
-  }
-
-  private boolean hasDurableState() {
-    // Avoids the default method of a DurableApplication, which may hash the whole state.
-    return application instanceof DurableApplication
-            && !WatchedApplication.overrides(application, "durableHeight")
-        || application.durableHeight().isPresent();
-  }
-
-  private Optional<String> objectionToSnapshotFormat() {
+  /** Returns why the node can take no snapshots, if so. */
+  public Optional<String> objectionToSnapshotFormat() {
     if (!supportsSnapshots()) {
       return Optional.of(
           application instanceof StreamingSnapshotApplication

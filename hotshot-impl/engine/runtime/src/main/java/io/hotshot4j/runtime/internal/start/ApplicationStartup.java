@@ -96,9 +96,41 @@ public final class ApplicationStartup {
     this.restorer = new Restorer(snapshots, payloads(), applicationLane, node.reporter()::warn);
   }
 
+  /**
+   * Returns the options, with automatic snapshots if the node could not prune without them.
+   *
+   * @throws HotShotException if the node is to prune, but could not restart afterwards
+   */
+  private NodeOptions optionsForPruning() {
+    NodeOptions options = components.options();
+    if (options.retainedBlocks() == NodeOptions.RETAIN_ALL
+        || options.snapshotEvery() > 0
+        || hasDurableState()) {
+      return options;
+    }
+    Optional<String> objection = components.objectionToSnapshotFormat();
+    if (objection.isPresent()) {
+      throw new HotShotException(
+          ("%s is set, but the node could not restart after pruning: %s, and the application reports"
+                  + " no durable state. Remove the setting, implement snapshots, or implement"
+                  + " DurableApplication or durableHeight if a database has the state. Wrappers must"
+                  + " forward these, and Members always needs snapshots")
+              .formatted(SettingName.RETENTION, objection.get()));
+    }
+    return options.withSnapshotEvery(NodeOptions.AUTOMATIC);
+  }
+
+  private boolean hasDurableState() {
+    Application application = components.application();
+    // Avoids the default method of a DurableApplication, which may hash the whole state.
+    return application instanceof DurableApplication
+            && !WatchedApplication.overrides(application, "durableHeight")
+        || application.durableHeight().isPresent();
+  }
+
   private SnapshotManager newSnapshots(Lane io) {
     ConsensusStorage storage = components.storage();
-    NodeOptions options = components.optionsForPruning();
+    NodeOptions options = optionsForPruning();
     int chunkBytes = node.net().codec().limits().chunkBytes();
     Optional<SnapshotStore> store = storage.snapshotStore();
     if (components.application() instanceof StreamingSnapshotApplication able
