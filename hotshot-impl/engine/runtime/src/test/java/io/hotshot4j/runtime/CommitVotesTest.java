@@ -169,8 +169,9 @@ class CommitVotesTest {
   private Tally startTally(int index) {
     Tally tally = new Tally();
     network.ledgers.put(index, new Ledger());
-    network.nodes.put(
-        index, network.builder(index).application(tally).storage(MemoryStorage.create()).start());
+    MemoryStorage storage =
+        index == OBSERVER ? MemoryStorage.create() : network.marked(index, MemoryStorage.create());
+    network.nodes.put(index, network.builder(index).application(tally).storage(storage).start());
     return tally;
   }
 }

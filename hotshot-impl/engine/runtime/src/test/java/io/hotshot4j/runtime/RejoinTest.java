@@ -42,7 +42,12 @@ class RejoinTest {
   }
 
   private TestNetwork four() {
+    return four(true);
+  }
+
+  private TestNetwork four(boolean commitVotes) {
     TestNetwork network = TestNetwork.of(4);
+    network.commitVotes = commitVotes;
     for (int i = 0; i < 4; i++) {
       nextStart(i).markNewKey(network.keys.get(i).publicKey());
       network.start(i, new Ledger(), storage(i, 0));
@@ -277,11 +282,14 @@ class RejoinTest {
     }
   }
 
-  /** A storage of another kind that gives an old record: the log holds own votes beyond it. */
+  /**
+   * A storage of another kind that gives an old record: the log holds own votes beyond it. {@link
+   * CommitVotesTest} has the same for a log whose proofs hold commit votes instead.
+   */
   @Test
   @Tag("slow")
   void c11ARecordOlderThanAnOwnVoteInTheLogIsRefused() {
-    try (TestNetwork network = four()) {
+    try (TestNetwork network = four(false)) {
       MemoryStorage real = MemoryStorage.create();
       network.stop(2);
       network.start(2, new Ledger(), real);

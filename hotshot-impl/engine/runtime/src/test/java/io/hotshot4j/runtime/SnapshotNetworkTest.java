@@ -155,7 +155,7 @@ class SnapshotNetworkTest {
     try (TestNetwork network = TestNetwork.of(4)) {
       network.with(TestNetwork.OPTIONS.withSnapshotEvery(50).withRetainedBlocks(10));
       for (int member = 0; member < 4; member++) {
-        start(network, member, newTally());
+        found(network, member);
       }
       driveTo(network, 3, 20);
       network.stop(3);
@@ -190,7 +190,7 @@ class SnapshotNetworkTest {
     try (TestNetwork network = TestNetwork.of(4)) {
       network.with(TestNetwork.OPTIONS.withSnapshotEvery(50).withRetainedBlocks(10));
       for (int member = 0; member < 4; member++) {
-        start(network, member, newTally());
+        found(network, member);
       }
       driveTo(network, 3, HEIGHT);
       assertTrue(network.node(3).decided(new BlockHeight(1)).isEmpty(), "it has pruned");
