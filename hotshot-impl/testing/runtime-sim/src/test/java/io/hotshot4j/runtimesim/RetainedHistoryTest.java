@@ -200,6 +200,7 @@ class RetainedHistoryTest extends HistoryFixture {
   @Test
   void aMemberWithTheRetentionOfTheOthersTakesASnapshotThatLagsBehindThem() {
     snapshotEvery = 140;
+    blocks = 230; // The chain goes on while the member searches, and must not reach 280.
     fallBehind(150);
     network.submit(0);
     network.require("the chain", () -> network.node(NEW).status().appliedHeight().value() > height);
