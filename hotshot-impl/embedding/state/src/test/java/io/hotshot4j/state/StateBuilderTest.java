@@ -133,6 +133,7 @@ class StateBuilderTest {
       assertEquals(key, Home.of(home).publicKey());
       assertEquals(1, first.execute(TICK).join().result());
     }
+    NodeHome.of(home).nextStart().markNewKey(key); // It has signed only in the discarded storage.
     assertEquals(1, tick(builder()), "the home's own storage was not used");
   }
 

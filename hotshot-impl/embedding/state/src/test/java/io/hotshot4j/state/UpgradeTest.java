@@ -1,5 +1,7 @@
 package io.hotshot4j.state;
 
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.node.NodeHome;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -149,7 +151,7 @@ class UpgradeTest {
                 .start();
     Genesis unnamed =
         new GenesisRulesAndMachineVersion(3, GenesisRulesAndMachineVersion.UNNAMED)
-            .applyTo(Driver.GENESIS);
+            .applyTo(Genesis.of(Committee.ofEqualStake(List.of(NodeHome.of(home).publicKey()))));
     Driver.mentions(
         assertThrows(HotShotException.class, () -> found.apply(unnamed)), "cannot begin");
     found.apply(GenesisRulesAndMachineVersion.newest(1).applyTo(unnamed)).close();
