@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.message.CommitVote;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.Timeout;
@@ -87,6 +88,10 @@ final class BoundaryGate {
       }
       int order = orderOf(proposal.block().leaf().epoch(), proposal.view());
       return order < 0 || (order == 0 && delivers(at.step()));
+    }
+    if (message instanceof CommitVote commit) {
+      // They would decide the next epoch's first block as soon as it is certified.
+      return at.step() != BoundaryStep.FIRST_CERTIFIED || commit.epoch().value() <= at.epoch();
     }
     // A timeout can carry a vote, and a quorum of timeouts would end the view.
     int order = -1;
