@@ -129,9 +129,7 @@ public final class ProcessNetwork implements AutoCloseable {
   public void useProtocolVersion(int version, int daCommittee) {
     StringJoiner entries = new StringJoiner(",");
     for (int node : members()) {
-      String key = state(node).resolve("key.pem").toString();
-      entries.add(
-          Program.run(new ProcessBuilder(bin.resolve("keygen").toString(), "--member", key)));
+      entries.add(createKey(node));
     }
     String committee = daCommittee == 0 ? "" : "\"daCommittee\": " + daCommittee + ", ";
     String text =
@@ -139,12 +137,26 @@ public final class ProcessNetwork implements AutoCloseable {
     try {
       Path file = Files.writeString(directory.resolve("genesis.json"), text);
       cdnOptions.add("--genesis=" + file);
-      Genesis genesis = GenesisFile.read(file);
+      Genesis genesis = GenesisFile.read(file, new AddressFields());
       for (int node : members()) {
         Founders.ofOldNetwork(state(node), genesis, genesis.committee().member(node - 1).key());
       }
     } catch (IOException e) {
       throw new ScenarioException("cannot write a genesis in " + directory + ": " + e, e);
+    }
+  }
+
+  /** Creates a node's key, and returns its entry for a genesis file. */
+  private String createKey(int node) {
+    String name = "keygen-" + node;
+    String key = state(node).resolve("key.pem").toString();
+    List<String> command = List.of(bin.resolve("keygen").toString(), "--member", key);
+    // The log is kept apart, because a JVM reports the options that it takes from the environment.
+    Path log = directory.resolve(name + ".log");
+    Path entry = directory.resolve(name + ".json");
+    try (Program keygen = new Program(name, log, entry, () -> command)) {
+      keygen.start();
+      return keygen.awaitSuccess().output();
     }
   }
 
