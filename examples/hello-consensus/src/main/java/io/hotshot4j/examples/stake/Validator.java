@@ -2,11 +2,8 @@ package io.hotshot4j.examples.stake;
 
 import io.hotshot4j.api.*;
 import io.hotshot4j.api.types.*;
-import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.*;
-import io.hotshot4j.crypto.KeyFileException;
 import io.hotshot4j.node.*;
-import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.storage.GenesisFile;
 import io.hotshot4j.transport.cdn.*;
 import java.nio.file.Path;
@@ -40,11 +37,10 @@ final class Validator {
 
   /** The arguments are: run HOME KEY_FILE GENESIS URL. */
   static Node.Builder builder(String... args) throws Exception {
-    Timing timing = Timing.defaults().withBlockPeriod(Duration.ofSeconds(1));
     return Node.builder(NodeHome.of(Path.of(args[1])))
         .crypto(Secp256k1.suite(key(args[2])))
         .genesis(Path.of(args[3]))
-        .options(options -> options.withTiming(timing))
+        .options(it -> it.withTiming(Timing.defaults().withBlockPeriod(Duration.ofSeconds(1))))
         .transport(run -> CdnClient.connect(run, args[4]));
   }
 
