@@ -1,5 +1,6 @@
 package io.hotshot4j.program.internal.recovery;
 
+import java.nio.file.Files;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.program.internal.ProgramException;
@@ -30,6 +31,13 @@ final class RejoinProgram extends PrepareProgram {
   String prepare(NodeHome home) {
     home.requireReadable();
     if (!force) {
+      // Checks this first, because opening the storage would create it in a mistyped directory.
+      if (Files.notExists(home.consensus()) && !home.isUnstarted()) {
+        throw new ProgramException(
+            home.path()
+                + " has no safety record to discard. Check the path. On an empty directory, a member"
+                + " rejoins by itself");
+      }
       home.nextStart().rejoin();
       return "discarded the safety record";
     }

@@ -178,6 +178,8 @@ class CommandsTest {
           case "MEMBER_ENTRY" -> "keys";
           case "BACKUP_WITH_KEY" -> "backup";
           case "NODE_URLS" -> "stakes register";
+          case "FORCE_REJOIN" -> "rejoin";
+          case "RECOVER_FROM_BACKUPS", "RECOVER_WITHOUT" -> "recover-from";
           default -> "run";
         };
     List<String> offered = List.of(succeed(command + " --help").split("[^\\w-]+"));
