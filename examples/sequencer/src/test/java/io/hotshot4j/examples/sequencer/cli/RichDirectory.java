@@ -108,7 +108,8 @@ final class RichDirectory implements AutoCloseable {
     long keptFrom = last + 5;
     beginSegment();
     try (Sequencer node = ready()) {
-      for (int block = 0; block < 15; block++) {
+      // The questions reach 15 blocks back, and must stay above keptFrom.
+      for (int block = 0; block < 30; block++) {
         decide(node, 10);
       }
       ask(node, decideBatch(node));

@@ -66,6 +66,8 @@ class MessagesTest {
           "implement DurableApplication",
           "Secp256k1.publicKey",
           "ConsensusStorage.snapshotStore",
+          "implement ConsensusStorage.keepSnapshot",
+          "this node is given another storage",
           "openSnapshot returned null",
           "objectionToPending for",
           "unreadyReason failed",
