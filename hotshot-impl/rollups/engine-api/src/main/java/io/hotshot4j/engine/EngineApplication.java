@@ -352,7 +352,7 @@ public sealed class EngineApplication implements ManagedApplication, PositionWri
     return fees.allowsAddressesAfter(Optional.empty())
         ? Optional.empty()
         : Optional.of(
-            "the genesis has state rules version 1: put \"stateRules\": %d into its file, or create it with FeeRecipients.allowFeeAddresses"
+            "the genesis has state rules version 1: put \"stateRules\": %d into its file"
                 .formatted(Fees.SECOND_RULES.rules()));
   }
 

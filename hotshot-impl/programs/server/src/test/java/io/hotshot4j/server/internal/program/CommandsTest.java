@@ -177,8 +177,6 @@ class CommandsTest {
         switch (setting.id()) {
           case "MEMBER_ENTRY" -> "keys";
           case "BACKUP_WITH_KEY" -> "backup";
-          case "FORCE_REJOIN" -> "rejoin";
-          case "RECOVER_FROM_BACKUPS" -> "recover-from";
           case "NODE_URLS" -> "stakes register";
           case "FORCE_REJOIN" -> "rejoin";
           case "RECOVER_FROM_BACKUPS", "RECOVER_WITHOUT" -> "recover-from";
