@@ -166,8 +166,7 @@ public final class AcceptedLog implements AutoCloseable {
   /**
    * Tells the log which blocks the query database can search. Call it before consensus starts.
    *
-   * @param height the database's height. It is the checked height of a file that has none, because
-   *     earlier releases marked every decided transaction before its block left the database
+   * @param height the checked height of a file that has none, as those of earlier releases
    * @param completeUpTo returns the height up to which the database has every transaction above a
    *     given height, or that height itself. Throws a {@link QueryException} if it cannot tell now
    */

@@ -44,6 +44,12 @@ final class Submissions {
   private static final long NONE = -1;
 
   /**
+   * How far back a missing payload counts as still awaited at a shutdown. Older gaps do not,
+   * because a node without retrieval has them everywhere.
+   */
+  private static final long LATE_PAYLOADS = 256;
+
+  /**
    * How many calls of {@link #offerAgain}, about a second apart, wait for the same missing payload
    * before the transactions from before a restart go to the mempool. That holds them back until it
    * has the payload, or drops them as in doubt.
@@ -133,7 +139,7 @@ final class Submissions {
    */
   AcceptedLog keepIn(Path file, QueryStore database) {
     AcceptedLog log = AcceptedLog.open(file, limits, hash -> isDecided(database, hash));
-    log.searchIn(heightOf(database), above -> completeUpTo(database.chain(), above));
+    log.searchIn(checkedByEarlierRelease(database.chain()), above -> completeUpTo(database.chain(), above));
     database.pruner().guardWith(log::letGo);
     keepIn(log, height -> stored(database, log.unfinishedChecked(), height));
     return log;
@@ -171,9 +177,15 @@ final class Submissions {
     return database.chain().transaction(transaction).isPresent();
   }
 
-  private static long heightOf(QueryStore database) {
+  /**
+   * Returns the checked height for a log that has none. The node that wrote it had marked the
+   * transactions of every payload that it had, but the latest payloads may not have arrived.
+   */
+  static long checkedByEarlierRelease(ChainReader chain) {
     try {
-      return database.chain().height();
+      long height = chain.height();
+      long from = Math.max(1, Math.max(chain.oldest(), height - LATE_PAYLOADS));
+      return from > height ? height : chain.firstMissing(from, height + 1).orElse(height + 1) - 1;
     } catch (QueryException e) {
       return 0; // Nothing counts as checked, which is safe.
     }
@@ -366,7 +378,7 @@ final class Submissions {
 
   boolean isInDoubt(Hash transaction) {
     HotShotNode node = engine;
-    return node != null && node.isInDoubt(transaction);
+    return node != null && node.isInDoubt(transaction) && !isPending(transaction);
   }
 
   /**
@@ -421,12 +433,13 @@ final class Submissions {
   }
 
   private void resume(AcceptedLog log, HotShotNode node) {
-    if (!knowsWhatIsDecided(node)) {
+    long height = awaited == NONE ? node.status().decidedHeight().value() : awaited;
+    if (!knowsWhatIsDecided(height)) {
       log.postpone();
       return;
     }
     try {
-      log.resume(transaction -> resubmit(node, transaction, log.unfinishedChecked()));
+      log.resume(transaction -> resubmit(node, transaction, log.unfinishedChecked(), height));
     } catch (NotAdmittedException e) {
       if (!isStranded) {
         LOG.warn(
@@ -444,14 +457,18 @@ final class Submissions {
   /**
    * Resubmits a transaction from before a restart. One that is refused or in doubt is reported as a
    * duplicate, so that it leaves the {@link AcceptedLog} and blocks no other.
+   *
+   * @param reached a height that the query database has reached. If the transaction is checked up
+   *     to it, the database has no gap and will settle a doubt once it has stored later blocks
    */
-  private static SubmitResult resubmit(HotShotNode node, Transaction transaction, long checked) {
+  private static SubmitResult resubmit(
+      HotShotNode node, Transaction transaction, long checked, long reached) {
     try {
       return resultOf(node.resubmit(transaction, new BlockHeight(checked)));
     } catch (IllegalStateException e) {
       Throwable cause = e.getCause();
       if (!(cause instanceof TransactionRefusedException
-          || cause instanceof TransactionInDoubtException)) {
+          || (cause instanceof TransactionInDoubtException && checked < reached))) {
         throw e;
       }
       LOG.warn(
@@ -463,15 +480,14 @@ final class Submissions {
   }
 
   /**
-   * Returns whether the query database has caught up to the height {@code awaited}, so that the
-   * mempool needs to remember only the blocks above it.
+   * Returns whether the query database has caught up to a height, so that the mempool needs to
+   * remember only the blocks above it. If not, that height stays {@code awaited}.
    */
-  private boolean knowsWhatIsDecided(HotShotNode node) {
+  private boolean knowsWhatIsDecided(long height) {
     if (!state.readiness().ready()) {
       awaited = NONE;
       return false;
     }
-    long height = awaited == NONE ? node.status().decidedHeight().value() : awaited;
     boolean knows =
         switch (stored.apply(height)) {
           case NOT_YET -> false;

@@ -2,6 +2,7 @@ package io.hotshot4j.examples.sequencer.node;
 
 import static io.hotshot4j.query.SampleChain.transaction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.Timing;
@@ -9,6 +10,7 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
+import io.hotshot4j.examples.sequencer.node.Submissions.Stored;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.query.internal.db.QueryDatabase;
@@ -20,6 +22,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,7 +39,11 @@ class ResubmissionTest {
   @TempDir private Path directory = Path.of(".");
 
   private final SampleChain chain = new SampleChain();
-  private final List<DecidedBlock> blocks = Stream.generate(chain::next).limit(LAST).toList();
+  private final List<DecidedBlock> blocks = Stream.generate(() -> chain.next(transaction(2, "other"))).limit(LAST).toList();
+
+  // The parts of the current run.
+  private FakeNode node = new FakeNode();
+  private IntConsumer storeUpTo = height -> {};
 
   private Path file() {
     return directory.resolve("accepted.log");
@@ -55,14 +62,14 @@ class ResubmissionTest {
   }
 
   /** Opens the accepted log beside a database of 5 blocks, and runs an engine at this height. */
-  private FakeNode run(int height, Consumer<QueryDatabase> catchUp, Consumer<Submissions> then) {
+  private void run(int height, Consumer<QueryDatabase> catchUp, Consumer<Submissions> then) {
     var gateway =
         new SequencerGateway(
             new RunState("waiting", () -> 0),
             PoolLimits.defaults(),
             true,
             EthereumKey.ofMember(Ed25519.insecureKeyPair(0)::deriveSecret));
-    FakeNode node = new FakeNode();
+    node = new FakeNode();
     node.decided = height;
     node.applied = height;
     node.horizon = height;
@@ -71,14 +78,14 @@ class ResubmissionTest {
       store(database, 1, 5);
       try (AcceptedLog log = AcceptedLog.open(file(), PoolLimits.defaults(), hash -> false)) {
         log.searchIn(5, above -> Submissions.completeUpTo(database.reader(), above));
-        gateway.submissions().keepIn(log, any -> Submissions.Stored.WHOLE);
+        gateway.submissions().keepIn(log, at -> at > database.reader().height() ? Stored.NOT_YET : Stored.WHOLE);
+        storeUpTo = last -> store(database, (int) database.reader().height() + 1, last);
         catchUp.accept(database);
         gateway.state().connected("connected");
         gateway.started(node, Timing.defaults());
         then.accept(gateway.submissions());
       }
     }
-    return node;
   }
 
   private void accept() {
@@ -100,10 +107,45 @@ class ResubmissionTest {
       Path summary = directory.resolve("accepted.size");
       Files.write(summary, Arrays.copyOf(Files.readAllBytes(summary), 16));
     }
-    FakeNode node = run(LAST, database -> store(database, first, LAST), Submissions::offerAgain);
+    run(LAST, database -> store(database, first, LAST), Submissions::offerAgain);
     List<Transaction> expected = isResubmitted ? List.of(PENDING) : List.of();
     assertEquals(expected, node.submitted);
     assertEquals(expected, stored());
+  }
+
+  @Test
+  void itWaitsForADatabaseThatIsFurtherBehindThanThePoolRemembers() {
+    accept();
+    run(
+        10,
+        database -> {},
+        submissions -> {
+          submissions.offerAgain();
+          storeUpTo.accept(10);
+          node.decided = LAST;
+          node.applied = LAST;
+          node.horizon = LAST;
+          submissions.offerAgain();
+          assertTrue(submissions.isPending(PENDING.hash()));
+
+          storeUpTo.accept(LAST);
+          submissions.offerAgain();
+        });
+    assertEquals(List.of(PENDING), node.submitted);
+  }
+
+  @Test
+  void aFileOfRelease8IsNotCheckedBeyondAPayloadThatHadNotArrived() {
+    try (QueryDatabase database = QueryDatabase.inMemory()) {
+      database.bind(SampleChain.GENESIS);
+      store(database, 1, 3);
+      assertEquals(3, Submissions.checkedByEarlierRelease(database.reader()));
+
+      DecidedBlock late = blocks.get(3);
+      database.addHeader(late.block(), late.proof()).toCompletableFuture().join();
+      store(database, 5, 6);
+      assertEquals(3, Submissions.checkedByEarlierRelease(database.reader()));
+    }
   }
 
   @Test
