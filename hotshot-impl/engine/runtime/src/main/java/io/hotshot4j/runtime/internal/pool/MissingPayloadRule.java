@@ -19,6 +19,7 @@ final class MissingPayloadRule {
 
   private long highestMissing;
   private boolean storesPayloads;
+  private boolean knowsOwnBlocks;
   private int turnsUntilWait;
 
   /** The first transaction of the last turn that has been withheld for too long. */
@@ -31,17 +32,21 @@ final class MissingPayloadRule {
    *     or {@code Long.MAX_VALUE} if that of an undecided ancestor is missing
    * @param storesPayloads whether this leader is in the DA committee. Any other relies on that
    *     committee, except for overdue transactions of its own clients
+   * @param knowsOwnBlocks whether the pool knows what this leader's blocks in the chain contain
    */
-  void onTurn(long highestMissing, boolean storesPayloads) {
+  void onTurn(long highestMissing, boolean storesPayloads, boolean knowsOwnBlocks) {
     this.highestMissing = highestMissing;
     this.storesPayloads = storesPayloads;
+    this.knowsOwnBlocks = knowsOwnBlocks;
     turnsUntilWait = Math.max(0, turnsUntilWait - 1);
     delayed = null;
   }
 
   /** Returns whether a transaction may be proposed in this turn, and counts the turn if not. */
   boolean admit(PendingTransaction pending) {
-    if (highestMissing == 0 || pending.forwards == 0) {
+    if (highestMissing == 0
+        || pending.checked == PendingTransaction.UNSENT
+        || pending.forwards == 0 && knowsOwnBlocks) {
       return true;
     }
     if (!storesPayloads && !pending.overdue) {

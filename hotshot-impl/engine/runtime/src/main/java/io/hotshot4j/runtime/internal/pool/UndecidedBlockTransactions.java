@@ -133,9 +133,12 @@ final class UndecidedBlockTransactions {
    * decided height.
    */
   boolean areSeen(Block leaf, long decided) {
-    List<Node> chain = chain(leaf, decided);
-    return chain.size() >= leaf.height().value() - decided
-        && chain.stream().allMatch(node -> node.seen);
+    return areTracked(leaf, decided) && unseen(leaf, decided).isEmpty();
+  }
+
+  /** Returns whether a block and all its ancestors above the decided height are tracked. */
+  boolean areTracked(Block leaf, long decided) {
+    return chain(leaf, decided).size() >= leaf.height().value() - decided;
   }
 
   /** Returns the undecided blocks of a leaf's chain whose payloads are missing. */

@@ -145,6 +145,24 @@ class NoRepeatsTest {
     assertEquals(List.of(), select(parent));
   }
 
+  @Test
+  void aLeaderDoesNotRepeatItsOwnBlockThatThePoolHasNoRoomToTrack() {
+    Block parent = GENESIS.block();
+    for (int view = 1; view <= 70; view++) {
+      parent = Block.extending(parent.leaf(), new View(view), Epoch.FIRST, GENESIS.header());
+      pool.onAccepted(parent, Payload.EMPTY);
+    }
+    pool.submit(tx(1));
+    assertEquals(List.of(tx(1)), select(parent));
+    Block own = Block.extending(parent.leaf(), new View(71), Epoch.FIRST, GENESIS.header());
+    pool.onAccepted(own, Payload.of(List.of(tx(1))));
+
+    pool.submit(tx(2));
+
+    assertEquals(List.of(tx(2)), select(own));
+    assertEquals(List.of(tx(1), tx(2)), select(GENESIS.block()));
+  }
+
   @ParameterizedTest(name = "capacity {0}")
   @ValueSource(ints = {1, 50, 1_500})
   void theFilterHasEveryPayloadAboveItsHorizon(int capacity) {
