@@ -1,17 +1,17 @@
 package io.hotshot4j.state;
 
-import io.hotshot4j.api.types.Committee;
-import io.hotshot4j.node.NodeHome;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.storage.StateBackend;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.harness.Founders;
+import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Outcome;

@@ -139,7 +139,8 @@ final class Submissions {
    */
   AcceptedLog keepIn(Path file, QueryStore database) {
     AcceptedLog log = AcceptedLog.open(file, limits, hash -> isDecided(database, hash));
-    log.searchIn(checkedByEarlierRelease(database.chain()), above -> completeUpTo(database.chain(), above));
+    log.searchIn(
+        checkedByEarlierRelease(database.chain()), above -> completeUpTo(database.chain(), above));
     database.pruner().guardWith(log::letGo);
     keepIn(log, height -> stored(database, log.unfinishedChecked(), height));
     return log;

@@ -39,7 +39,8 @@ class ResubmissionTest {
   @TempDir private Path directory = Path.of(".");
 
   private final SampleChain chain = new SampleChain();
-  private final List<DecidedBlock> blocks = Stream.generate(() -> chain.next(transaction(2, "other"))).limit(LAST).toList();
+  private final List<DecidedBlock> blocks =
+      Stream.generate(() -> chain.next(transaction(2, "other"))).limit(LAST).toList();
 
   // The parts of the current run.
   private FakeNode node = new FakeNode();
@@ -78,7 +79,9 @@ class ResubmissionTest {
       store(database, 1, 5);
       try (AcceptedLog log = AcceptedLog.open(file(), PoolLimits.defaults(), hash -> false)) {
         log.searchIn(5, above -> Submissions.completeUpTo(database.reader(), above));
-        gateway.submissions().keepIn(log, at -> at > database.reader().height() ? Stored.NOT_YET : Stored.WHOLE);
+        gateway
+            .submissions()
+            .keepIn(log, at -> at > database.reader().height() ? Stored.NOT_YET : Stored.WHOLE);
         storeUpTo = last -> store(database, (int) database.reader().height() + 1, last);
         catchUp.accept(database);
         gateway.state().connected("connected");

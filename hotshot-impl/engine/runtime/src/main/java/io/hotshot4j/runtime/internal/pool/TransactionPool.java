@@ -517,7 +517,8 @@ public final class TransactionPool {
       View view, Block parent, int maxCount, int maxPayloadBytes) {
     List<UndecidedBlockTransactions.Node> ancestors = undecided.ancestors(parent, decidedHeight);
     long highestMissing = highestMissing(parent);
-    missingPayloads.onTurn(highestMissing, seesPayloads, undecided.areTracked(parent, decidedHeight));
+    missingPayloads.onTurn(
+        highestMissing, seesPayloads, undecided.areTracked(parent, decidedHeight));
     if (highestMissing > 0 && !seesPayloads && !unseen.isRetrieving()) {
       // This node would never find out whether the forwarded transactions are decided.
       pending.values().stream().filter(each -> each.quota != own).toList().forEach(this::remove);

@@ -1,9 +1,9 @@
 package io.hotshot4j.program.internal.recovery;
 
-import java.nio.file.Files;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.program.internal.ProgramException;
+import java.nio.file.Files;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
