@@ -27,6 +27,7 @@ import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.SignerSet;
+import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
@@ -87,12 +88,15 @@ final class Scenario implements AutoCloseable {
     Optional<Setup> setup = Optional.of(Setup.cancun()).filter(any -> kind == Kind.EVM);
     leadersClient = setup.map(ScriptedClient::start);
     votersClient = setup.map(ScriptedClient::start);
-    Genesis plain = Genesis.of(new Roster(SEATS.subList(0, 4)).committee());
+    // The recorded chains have these versions, on which all their hashes depend.
+    Genesis plain =
+        Genesis.of(new Roster(SEATS.subList(0, 4)).committee())
+            .withProtocolVersion(SigningDomain.FIRST_VERSION);
     Genesis genesis =
         switch (kind) {
           case SEQUENCER -> plain;
           case EVM -> plain.withInitialState(leadersClient.orElseThrow().genesisHash());
-          case STATE -> GenesisRulesAndMachineVersion.newest(1).applyTo(plain);
+          case STATE -> new GenesisRulesAndMachineVersion(2, 1).applyTo(plain);
         };
     chain =
         new Replica.Shared(
