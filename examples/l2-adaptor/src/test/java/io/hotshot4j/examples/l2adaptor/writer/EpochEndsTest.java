@@ -115,7 +115,9 @@ class EpochEndsTest {
             .map(Optional::of)
             .toList();
     genesis =
-        Genesis.of(founders).withApplication(EthereumCommittee.genesisOf(founders, addresses));
+        Genesis.of(founders)
+            .withProtocolVersion(1)
+            .withApplication(EthereumCommittee.genesisOf(founders, addresses));
     epochs.add(Membership.of(genesis));
     for (int next = 1; next < MEMBERS.size(); next++) {
       Membership last = epochs.get(next - 1);

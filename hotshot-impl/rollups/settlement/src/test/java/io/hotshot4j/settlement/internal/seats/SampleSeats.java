@@ -160,7 +160,8 @@ final class SampleSeats {
 
   void end(Committee next) {
     Block root = membership.root();
-    BlockHeader header = membership.genesis().header().ending(NextEpoch.of(1, next));
+    BlockHeader header =
+        membership.genesis().header().ending(NextEpoch.of(membership.protocolVersion(), next));
     membership =
         membership.next(
             Block.extending(root.leaf(), root.view().next(), membership.epoch(), header));
