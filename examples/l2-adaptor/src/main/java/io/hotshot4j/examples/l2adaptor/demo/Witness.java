@@ -52,8 +52,6 @@ record Witness(Contract contract, Contract lightClient, HotShotClient hotshot) {
    * hash. That one must be below the light client's newest state.
    */
   boolean accepts(Http http, URI node, Hash hash, Bytes payload) throws IOException {
-    // Nodes refuse binary proofs of later epochs to the JDK's default user agent, as release 2 has
-    // it.
     HttpRequest.Builder request =
         Http.request(node, "/v0/availability/transaction/hash/" + hash)
             .header("Accept", "application/octet-stream");
