@@ -96,6 +96,7 @@ public final class AcceptedLog implements AutoCloseable {
     this.isDecided = isDecided;
     this.summary = new AcceptedSummary(file);
     this.records = new AcceptedRecords(file, opener, this::forget);
+    summary.reportDamage();
     pooledChecked = summary.checkedHeight().orElse(0);
     unfinishedChecked = pooledChecked;
     records.entries().forEach(this::addUnfinished);

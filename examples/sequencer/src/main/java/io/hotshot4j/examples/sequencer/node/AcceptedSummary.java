@@ -28,7 +28,7 @@ record AcceptedSummary(Path log) {
 
   /** Returns a lower bound of the log's size, which shows when whole segments are missing. */
   long size() {
-    return read(SIZE).orElse(0);
+    return read(SIZE, 0).orElse(0);
   }
 
   /** Records the size. Call it after growing the log, and before shrinking it. */
@@ -38,7 +38,17 @@ record AcceptedSummary(Path log) {
 
   /** Returns the height up to which no block contains a transaction that the log has as pending. */
   OptionalLong checkedHeight() {
-    return read(HEIGHT);
+    return read(HEIGHT, 0);
+  }
+
+  /** Logs a damaged checked height, which can put pending transactions in doubt. */
+  void reportDamage() {
+    if (read(HEIGHT, -1).equals(OptionalLong.of(-1))) {
+      LOG.warn(
+          "{} is damaged, so pending transactions that pruned blocks may contain are dropped as in"
+              + " doubt. Have clients resubmit those that are not decided",
+          file());
+    }
   }
 
   /** Records the checked height. Call it after marking the transactions that are decided. */
@@ -59,8 +69,8 @@ record AcceptedSummary(Path log) {
     return log.resolveSibling("accepted.size");
   }
 
-  /** Returns a field, 0 if it is damaged, or empty if the file does not have it. */
-  private OptionalLong read(int offset) {
+  /** Returns a field, {@code ifDamaged}, or empty if the file does not have it. */
+  private OptionalLong read(int offset, long ifDamaged) {
     try (InputStream in = Files.newInputStream(file())) {
       ByteBuffer content = ByteBuffer.wrap(in.readNBytes(offset + FIELD_BYTES));
       if (content.limit() < offset + FIELD_BYTES) {
@@ -68,7 +78,7 @@ record AcceptedSummary(Path log) {
       }
       long value = content.getLong(offset);
       boolean isIntact = value >= 0 && value == ~content.getLong(offset + Long.BYTES);
-      return OptionalLong.of(isIntact ? value : 0);
+      return OptionalLong.of(isIntact ? value : ifDamaged);
     } catch (IOException e) {
       return OptionalLong.empty();
     }
