@@ -10,7 +10,7 @@ import io.hotshot4j.harness.Founders;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.program.internal.cli.LogLevel;
 import io.hotshot4j.program.internal.commands.KeyProgram;
-import io.hotshot4j.storage.GenesisFile;
+import io.hotshot4j.program.internal.members.GenesisFile;
 import io.hotshot4j.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
