@@ -31,6 +31,7 @@ final class Repairs {
 
   private static final long MILLI = VirtualTime.MILLI;
   private static final long LONG_RETENTION = 1_000;
+  private static final long LONGEST_GAP = 80;
   private static final int REPAIRS = 3;
   private static final Pattern RETENTION =
       Pattern.compile("once with a retention below (\\d+) blocks");
@@ -66,6 +67,51 @@ final class Repairs {
     }
   }
 
+  /**
+   * Plays two cases that random repairs reach in only about one run of a hundred. A member with a
+   * long retention is away until the others have pruned its next block. Then it gets an old
+   * database just after its log has begun at a newer one.
+   */
+  void playRareCases() {
+    Host host = dice.pick(network.mayBeAway());
+    network.members().forEach(each -> each.retain(world.options().retainedBlocks()));
+    host.retain(LONG_RETENTION);
+    network.awaitReadiness();
+    host.adviseBy((refusal, message) -> follow(host, refusal, message));
+    isIntact = true;
+    keepAway(host);
+    startAndAwait(host);
+
+    host.retain(world.options().retainedBlocks());
+    network.awaitReadiness();
+    keepAway(host);
+    install(host, world.watch().height());
+    host.startAfterRepair();
+    replaceOnceStarted(host);
+    long height = world.watch().height() + LONGEST_GAP;
+    network.runUntil(
+        () -> host.node() != null && host.databaseHeight() >= height && host.isBack(),
+        "the repair of node " + host.index());
+    network.awaitReadiness();
+  }
+
+  private void keepAway(Host host) {
+    host.stopForRepair();
+    long height = world.watch().height() + LONGEST_GAP;
+    network.runUntil(() -> world.watch().height() >= height, "blocks without " + host.index());
+  }
+
+  /** Gives a node an empty database as soon as it has started, before it takes a snapshot. */
+  private void replaceOnceStarted(Host host) {
+    if (host.node() == null) {
+      universe.time.after(MILLI, () -> replaceOnceStarted(host));
+    } else {
+      host.stopForRepair();
+      install(host, 0);
+      host.startAfterRepair();
+    }
+  }
+
   private boolean isRunning() {
     return universe.violation().isEmpty();
   }
@@ -87,6 +133,10 @@ final class Repairs {
     } else {
       rollBack(host);
     }
+    startAndAwait(host);
+  }
+
+  private void startAndAwait(Host host) {
     host.startAfterRepair();
     if (dice.chance(0.4)) {
       boolean power = dice.chance(0.5);
@@ -139,7 +189,7 @@ final class Repairs {
   }
 
   private long gap() {
-    return dice.between(1, dice.pick(List.of(3L, 12L, 80L)));
+    return dice.between(1, dice.pick(List.of(3L, 12L, LONGEST_GAP)));
   }
 
   /**

@@ -71,6 +71,10 @@ public final class RuntimeSimulation {
   private final List<Host> hosts = new ArrayList<>();
   private final LateMembers late;
   private final Dice dice;
+
+  /** The repairs that end a run. */
+  Consumer<Repairs> repairs = Repairs::play;
+
   private final long meanSubmitNanos;
   private boolean submitting = true;
   private boolean tooManyLost;
@@ -285,7 +289,7 @@ public final class RuntimeSimulation {
       awaitDelivery();
     }
     if (!tooManyLost && universe.violation().isEmpty()) {
-      new Repairs(world, hosts, dice.split(), this::run).play();
+      repairs.accept(new Repairs(world, hosts, dice.split(), this::run));
       awaitDelivery();
     }
   }

@@ -36,6 +36,19 @@ record ChangingRun(RunReport report, long epochs, Map<String, Long> notes) {
   /** Runs a simulation to its end or to the first violation, optionally with a log. */
   static ChangingRun of(RunConfig config, @Nullable Consumer<String> log) {
     var simulation = new RuntimeSimulation(config, true, UnaryOperator.identity(), log);
+    return of(simulation);
+  }
+
+  /** Runs a seed with snapshots, whose repairs are the rare ones. */
+  static ChangingRun withRareRepairs(long seed) {
+    var simulation =
+        new RuntimeSimulation(
+            config(seed).withVersionOfSeed(), true, UnaryOperator.identity(), null);
+    simulation.repairs = Repairs::playRareCases;
+    return of(simulation);
+  }
+
+  private static ChangingRun of(RuntimeSimulation simulation) {
     RunReport report = simulation.run();
     return new ChangingRun(report, simulation.epochsEnded(), simulation.universe().notes());
   }
