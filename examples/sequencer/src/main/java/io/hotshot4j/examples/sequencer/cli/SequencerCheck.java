@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.cli;
 
+import java.util.Optional;
 import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.examples.sequencer.node.AcceptedDamage;
 import io.hotshot4j.examples.sequencer.node.AcceptedLog;
@@ -74,6 +75,12 @@ final class SequencerCheck extends CheckProgram {
         throw new ProgramException(
             "the chain is valid (%s), but %s is damaged: %s. The next start repairs the file"
                 .formatted(chain, file, damage.describe()));
+      }
+      Optional<Path> summary = AcceptedLog.damagedSummary(file);
+      if (summary.isPresent() && !home.isInUse()) {
+        throw new ProgramException(
+            "the chain is valid (%s), but %s is damaged. The next start repairs the file, and clients may have to resubmit their pending transactions"
+                .formatted(chain, summary.get()));
       }
     } catch (IOException e) {
       throw new ProgramException("cannot read " + file + ": " + e.getMessage(), e);

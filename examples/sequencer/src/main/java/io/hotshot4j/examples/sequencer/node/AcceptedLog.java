@@ -144,6 +144,13 @@ public final class AcceptedLog implements AutoCloseable {
         });
   }
 
+  /** Returns the file beside a log that has its checked height, if that height is damaged. */
+  public static Optional<Path> damagedSummary(Path file) {
+    return Optional.of(new AcceptedSummary(file))
+        .filter(AcceptedSummary::hasDamagedHeight)
+        .map(AcceptedSummary::file);
+  }
+
   /** Returns how many times the file was found corrupted. */
   long damages() {
     return records.damages();

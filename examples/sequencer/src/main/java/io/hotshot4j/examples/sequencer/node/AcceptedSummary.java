@@ -41,9 +41,13 @@ record AcceptedSummary(Path log) {
     return read(HEIGHT, 0);
   }
 
+  boolean hasDamagedHeight() {
+    return read(HEIGHT, -1).equals(OptionalLong.of(-1));
+  }
+
   /** Logs a damaged checked height, which can put pending transactions in doubt. */
   void reportDamage() {
-    if (read(HEIGHT, -1).equals(OptionalLong.of(-1))) {
+    if (hasDamagedHeight()) {
       LOG.warn(
           "{} is damaged, so pending transactions that pruned blocks may contain are dropped as in"
               + " doubt. Have clients resubmit those that are not decided",
@@ -65,7 +69,7 @@ record AcceptedSummary(Path log) {
     }
   }
 
-  private Path file() {
+  Path file() {
     return log.resolveSibling("accepted.size");
   }
 
