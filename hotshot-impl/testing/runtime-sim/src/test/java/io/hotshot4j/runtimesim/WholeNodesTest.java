@@ -1,6 +1,5 @@
 package io.hotshot4j.runtimesim;
 
-import java.util.ArrayList;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
@@ -8,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 import io.hotshot4j.runtimesim.node.Incarnation;
 import io.hotshot4j.runtimesim.node.Refusal;
 import io.hotshot4j.sim.kit.FreshSeeds;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.LongStream;
@@ -174,13 +174,15 @@ class WholeNodesTest {
 
   /**
    * In seed 7 a database ahead of the log erased it, and in seed 208 a peer's snapshot did. In the
-   * third, an older database met a log that began at a newer one. Seeds shift with the code, so a last run is steered into the rare cases.
+   * third, an older database met a log that began at a newer one. Seeds shift with the code, so a
+   * last run is steered into the rare cases.
    */
   @Test
   @Tag("slow")
   void repairsLoseNoRetainedBlock() throws InterruptedException {
     List<ChangingRun> runs =
-        new ArrayList<>(change(List.of(7L, 208L, 1_799_124_531_000_118L), ChangingRun::ofEitherVersion));
+        new ArrayList<>(
+            change(List.of(7L, 208L, 1_799_124_531_000_118L), ChangingRun::ofEitherVersion));
     runs.addAll(change(List.of(208L), ChangingRun::withRareRepairs));
     for (String note :
         List.of(

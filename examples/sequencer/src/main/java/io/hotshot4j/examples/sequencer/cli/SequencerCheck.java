@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.sequencer.cli;
 
-import java.util.Optional;
 import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.examples.sequencer.node.AcceptedDamage;
 import io.hotshot4j.examples.sequencer.node.AcceptedLog;
@@ -13,6 +12,7 @@ import io.hotshot4j.query.store.QueryStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 
 /**
