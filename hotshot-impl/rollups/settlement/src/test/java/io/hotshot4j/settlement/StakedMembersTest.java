@@ -234,6 +234,8 @@ class StakedMembersTest {
     table.seal = Optional.of(new Seal(1, 10, Instant.now(), seats));
     IntStream.range(0, 7).forEach(index -> start(index, false));
     Running founder = nodes.get(1);
+    // A member that has run but has no block refuses transactions until it has reached the others.
+    await("a founder is ready", () -> founder.node().readiness().isReady());
     founder
         .node()
         .engine()
