@@ -1,5 +1,7 @@
 package io.hotshot4j.state;
 
+import java.nio.file.Files;
+import java.io.IOException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -73,7 +75,7 @@ class NetworkVersionsTest {
   @ParameterizedTest
   @CsvSource({"1, 1, false", "3, 2, false", "2, 3, true"})
   void olderVersionsAreRefusedUntilTheGenesisIsCorrected(
-      int protocol, int rules, boolean isMarked, @TempDir Path home) {
+      int protocol, int rules, boolean isMarked, @TempDir Path home) throws IOException {
     PublicKey key = NodeHome.of(home).publicKey();
     if (isMarked) {
       NodeHome.of(home).nextStart().markNewKey(key);
@@ -86,7 +88,12 @@ class NetworkVersionsTest {
     assertEquals(protocol < 3, refusal.contains("\"protocolVersion\": 3"), refusal);
     assertEquals(
         rules < 3, refusal.contains("\"stateRules\": 3 and \"machineVersion\": 1"), refusal);
+    assertEquals(Optional.empty(), NodeHome.of(home).genesis());
     NodeHome.of(home).store(old); // As after a start that was killed before its refusal.
+    String advice =
+        assertThrows(HotShotException.class, builder(home).genesis(newest)::start).toString();
+    assertTrue(advice.contains("delete that file if it is wrong"), advice);
+    Files.delete(NodeHome.of(home).genesisFile());
     try (var node = builder(home).genesis(newest).start()) {
       assertEquals(1, node.execute(CALL).join().result());
     }
