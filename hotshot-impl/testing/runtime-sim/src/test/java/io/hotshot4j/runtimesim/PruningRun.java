@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * must have pruned if its application allows that.
  */
 final class PruningRun implements AutoCloseable {
-  /** The number of transactions of a round, which make over 100 blocks. */
+  /** The number of transactions of a round, each of which makes at least one block. */
   private static final int TRANSACTIONS = 60;
 
   /** A transaction size at which a round has enough bytes for an automatic snapshot. */
@@ -96,7 +96,8 @@ final class PruningRun implements AutoCloseable {
     List<Long> retentions = List.of(nodes.size() == 1 ? 0L : 8L, 8L, 30L);
     boolean isRetaining = start(dice.pick(retentions));
     decide(interval() == 0 && kind.hasSnapshots() ? LARGE_BYTES : Long.BYTES, TRANSACTIONS);
-    decide(Long.BYTES, TRANSACTIONS / 2);
+    // The slowest database stores every 70 blocks, and a node prunes only every 32.
+    decide(Long.BYTES, TRANSACTIONS);
     List<Boolean> pruned = nodes.stream().map(this::hasPruned).distinct().toList();
     for (int round = 0; round < 3; round++) {
       stop();
