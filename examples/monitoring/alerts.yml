@@ -121,6 +121,14 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has {{ $value | humanize1024 }}B left on its disk"
           description: "When free space falls below the reserve (5% of the disk, from 16 MiB to 1 GiB), the node leaves the network until space is freed."
+  - name: hotshot-state
+    rules:
+      - alert: HotShotHookFails
+        expr: increase(hotshot_state_hook_failures_total[10m]) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "beginBlock or endBlock of the state machine fails on {{ $labels.instance }}"
+          description: "Blocks continue without the hook's writes. The log names the cause. Correct it in a new version of the machine."
   - name: hotshot-settlement
     rules:
       - alert: HotShotWriterFails

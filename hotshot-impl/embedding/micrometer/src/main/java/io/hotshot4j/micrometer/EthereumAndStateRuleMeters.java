@@ -16,7 +16,11 @@ import java.util.function.Supplier;
 record EthereumAndStateRuleMeters(Supplier<Map<String, Double>> metrics) implements MeterBinder {
   private static final String PROBLEM = "hotshot.l1.problem";
   private static final Set<String> COUNTERS =
-      Set.of("hotshot.l1.dropped", "hotshot.settlement.writer.states", "hotshot.state.tolerated");
+      Set.of(
+          "hotshot.l1.dropped",
+          "hotshot.settlement.writer.states",
+          "hotshot.state.hook.failures",
+          "hotshot.state.tolerated");
 
   @Override
   public void bindTo(MeterRegistry registry) {
@@ -68,6 +72,7 @@ record EthereumAndStateRuleMeters(Supplier<Map<String, Double>> metrics) impleme
       case "settlement.writer.failing" -> "1 while states cannot be posted to L1.";
       case "settlement.writer.balance.ether" -> "Balance of this node's payer on L1.";
       case "state.rules" -> "Version of the state rules in force.";
+      case "state.hook.failures" -> "Failures of beginBlock and endBlock in applied blocks.";
       case "state.tolerated" -> "Applied operations that later state rules would refuse.";
       default -> "";
     };

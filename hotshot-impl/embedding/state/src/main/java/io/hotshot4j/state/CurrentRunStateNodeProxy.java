@@ -12,7 +12,6 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.l1.L1Status;
 import io.hotshot4j.light.CertifiedStateProof;
 import io.hotshot4j.node.Node;
-import io.hotshot4j.state.internal.app.InitialStatePeerCheck;
 import io.hotshot4j.state.internal.backend.BackendOutageRetrier;
 import io.hotshot4j.state.internal.exec.ExecutionVersions;
 import io.hotshot4j.state.internal.exec.UnsupportedVersionFailure;
@@ -190,7 +189,7 @@ final class CurrentRunStateNodeProxy<R> implements ReplicatedState<R>, Consisten
               : failure.get() instanceof UnsupportedVersionFailure
                   ? NodeReadiness.Reason.VERSION_UNKNOWN
                   : NodeReadiness.Reason.NOT_RUNNING,
-          describe(failure.get()));
+          String.valueOf(failure.get().getMessage()));
     }
     Optional<String> migration = migrationFailure();
     if (migration.isPresent()) {
@@ -202,6 +201,11 @@ final class CurrentRunStateNodeProxy<R> implements ReplicatedState<R>, Consisten
         .or(runs.latest().application()::objectionToReads)
         .filter(why -> !isClosed.get())
         .map(why -> NodeReadiness.of(NodeReadiness.Reason.STATE_UNCONFIRMED, why))
+        .or(() ->
+            frontend()
+                .stall()
+                .filter(why -> !isClosed.get())
+                .map(why -> NodeReadiness.of(NodeReadiness.Reason.STALLED, why)))
         .orElseGet(this::readinessOfEngine);
   }
 
@@ -226,14 +230,6 @@ final class CurrentRunStateNodeProxy<R> implements ReplicatedState<R>, Consisten
             NodeReadiness.Reason.CATCHING_UP,
             "catching up: at height %s of %s".formatted(height, needed))
         : engine;
-  }
-
-  private String describe(Throwable failure) {
-    boolean isAtGenesis = runs.latest().application().decided().height().value() == 0;
-    return failure.getMessage()
-        + (failure instanceof DivergenceException && isAtGenesis
-            ? ". " + InitialStatePeerCheck.REMEDY
-            : "");
   }
 
   @Override
@@ -276,6 +272,8 @@ final class CurrentRunStateNodeProxy<R> implements ReplicatedState<R>, Consisten
         Map.of(
             "hotshot.state.rules",
             (double) application.regime().rules(),
+            "hotshot.state.hook.failures",
+            (double) application.hookFailures().count(),
             "hotshot.state.tolerated",
             (double) application.switches().tolerated()));
   }

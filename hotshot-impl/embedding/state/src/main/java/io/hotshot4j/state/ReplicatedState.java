@@ -269,8 +269,8 @@ public interface ReplicatedState<R> extends AutoCloseable {
 
   /**
    * Returns metrics by name, for {@code HotShotMeters.ofState} or another metrics library: the
-   * version of the state rules, and the number of operations applied since the engine last started
-   * that later rules would refuse.
+   * version of the state rules and, since the engine last started, the numbers of failed hooks and
+   * of applied operations that later rules would refuse.
    */
   default Map<String, Double> metrics() {
     return Map.of();

@@ -72,7 +72,8 @@ class DifferentGenesisTest {
           CompletionException.class, node.read(Consistency.LOCAL, StateView::height)::join);
     }
     if (different == 1) {
-      assertThrows(CompletionException.class, nodes.get(0).ended().toCompletableFuture()::join);
+      var ended = nodes.get(0).ended().toCompletableFuture();
+      mentions(assertThrows(CompletionException.class, ended::join), "genesis()", "#repair-one");
       mentions(nodes.get(0).readiness().detail(), "diverged", "genesis()");
       nodes.get(1).execute(Transaction.ofUtf8("")).join();
       nodes.get(1).read(Consistency.LOCAL, StateView::height).join();

@@ -251,7 +251,7 @@ class StateReplayTest {
         text);
     assertContains(
         StateReplay.compare(reports.get(0), reports.get(1)).orElseThrow(),
-        "put \"\\x1b[2J\\x22\\x0aend: \\xc3\\xa9\" = ",
+        "put \"\\x1b[2J\"\\x0aend: \\xc3\\xa9\" = ",
         "100000 bytes");
   }
 

@@ -94,7 +94,8 @@ class DivergenceAtStartTest {
     assertEquals(expected, refusal.expected());
     assertEquals(Optional.of(wrong.state.commitment()), refusal.actual());
     String message = String.valueOf(refusal.getMessage());
-    for (Object part : List.of("height " + height, expected, wrong.state.commitment(), "aside")) {
+    for (Object part :
+        List.of("height " + height, expected, wrong.state.commitment(), "#repair-one")) {
       assertTrue(message.contains(part.toString()), message);
     }
     assertEquals(height, wrong.height);

@@ -15,6 +15,7 @@ import io.hotshot4j.micrometer.HotShotMeters;
 import io.hotshot4j.query.SampleChain;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -51,6 +52,8 @@ class MonitoringTest {
 
   private String scrape() {
     gateway.registry().watchDisk(directory);
+    HotShotMeters.ofState(() -> Map.of("hotshot.state.hook.failures", 0.0))
+        .bindTo(gateway.registry().registry());
     // Those that exist once something has happened.
     HotShotMeters events = new HotShotMeters(Optional::empty);
     events.bindTo(gateway.registry().registry());

@@ -37,7 +37,7 @@ public interface StateMachine<R> {
    * transaction waits. It should be cheap, and has the work limit of a call. {@link #execute} must
    * still check everything, because the state changes and a faulty leader may ignore the answer.
    *
-   * @throws Exception to refuse the transaction
+   * @throws Exception to refuse the transaction. An error, such as a stack overflow, refuses it too
    */
   default Admission check(StateView state, Transaction transaction, PublicKey client)
       throws Exception {
@@ -50,7 +50,8 @@ public interface StateMachine<R> {
    * that exceeds its work limit is undone, and one that overflows the stack or the heap stops the
    * network.
    *
-   * @throws Exception to discard the writes. The node logs it, and the block continues
+   * @throws Exception to discard the writes. The block continues, and the node logs the failure and
+   *     counts it in {@code hotshot.state.hook.failures}
    */
   default void beginBlock(Store state, BlockInfo block) throws Exception {}
 

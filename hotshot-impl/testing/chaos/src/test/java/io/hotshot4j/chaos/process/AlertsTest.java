@@ -286,8 +286,10 @@ class AlertsTest {
   @Order(12)
   void eachRuleHasHadItsFault() {
     assertEquals(prometheus.names().get("hotshot"), fired);
-    // The other group needs contracts and a payer. SettlementAlertsTest of evm-node has its faults.
-    assertEquals(Set.of("hotshot", "hotshot-settlement"), prometheus.names().keySet());
+    // Settlement needs contracts and a payer; SettlementAlertsTest of evm-node has its faults. A
+    // sequencer has no state machine, whose rule ScrapeIntervalTest fires.
+    assertEquals(
+        Set.of("hotshot", "hotshot-state", "hotshot-settlement"), prometheus.names().keySet());
   }
 
   private void await(String name, Predicate<Alert> isMeant) {

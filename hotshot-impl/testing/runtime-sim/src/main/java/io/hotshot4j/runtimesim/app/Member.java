@@ -316,6 +316,9 @@ final class Member<A extends Application> {
   void applied(DecidedBlock block) {
     reached(block.height().value());
     run.history.height = Math.max(run.history.height, height);
+    Optional.ofNullable(machine)
+        .flatMap(it -> it.hookFailures().latest())
+        .ifPresent(failure -> broke(Rule.NO_FAILURE, height, failure));
     universe.trace.add(block.block().commitment().prefix());
     universe.log(() -> "node " + index + ": applies " + block.block());
   }

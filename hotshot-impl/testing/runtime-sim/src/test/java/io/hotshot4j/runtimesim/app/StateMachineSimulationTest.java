@@ -168,6 +168,25 @@ class StateMachineSimulationTest {
   }
 
   @Test
+  void aHookThatThrowsIsFound() {
+    class Expiring implements StateMachine<Long> {
+      @Override
+      public void beginBlock(Store state, BlockInfo block) throws IOException {
+        throw new IOException("a bad row");
+      }
+
+      @Override
+      public Outcome<Long> execute(Store state, Transaction transaction, BlockInfo block) {
+        return Outcome.done(0L);
+      }
+    }
+    assertBreaks(
+        Rule.NO_FAILURE,
+        "beginBlock has failed at height 1: java.io.IOException: a bad row",
+        ApplicationSimulation.ofStateMachine(Expiring::new));
+  }
+
+  @Test
   void settingsForApplicationsAreRefused() {
     ApplicationSimulation<?> simulation = ApplicationSimulation.ofStateMachine(Votes::new);
     assertThrows(IllegalStateException.class, () -> simulation.initialState(Hash.ZERO));

@@ -37,9 +37,12 @@ final class DivergenceDetector {
   private static DivergenceException diverged(Block block, String how, Optional<Hash> computed) {
     Hash expected = block.header().stateCommitment();
     return new DivergenceException(
-        ("The state has diverged at height %s: the network has decided %s, but this node %s. Check"
-                + " that the state machine is deterministic and the same on all nodes. %s")
-            .formatted(block.height(), expected, how, FailureText.COPY_A_STATE),
+        "The state has diverged at height %s: the network has decided %s, but this node %s. %s"
+            .formatted(
+                block.height(),
+                expected,
+                how,
+                FailureText.divergenceAdvice(block.height().value())),
         block.height(),
         expected,
         computed);

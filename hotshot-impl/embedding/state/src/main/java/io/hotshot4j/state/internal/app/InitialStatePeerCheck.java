@@ -12,7 +12,7 @@ import java.util.Optional;
 /** Finds out whether this node's initial state is that of the other members. Any thread. */
 public final class InitialStatePeerCheck {
   /** The advice to the operator for a disagreement at height 0 or 1. */
-  public static final String REMEDY =
+  private static final String REMEDY =
       "Check that the state machine's genesis() writes the same entries on all nodes";
 
   private final boolean isDeclared;

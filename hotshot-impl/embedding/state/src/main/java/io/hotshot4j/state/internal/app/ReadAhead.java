@@ -55,7 +55,7 @@ final class ReadAhead {
         AtomicInteger polls = new AtomicInteger();
         simulator.run(request, call, () -> polls.incrementAndGet() >= MAX_POLLS);
       }
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
       // Failure policy: the budget is used up, or the block's execution will report the failure.
       LOG.get().debug("Stopped reading ahead for {}", request, e);
     }

@@ -105,6 +105,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   private final L1EntrySelector l1;
   private final RulesUpgradeProposer upgradeProposer = new RulesUpgradeProposer();
   private final BlockReporter reporter = new BlockReporter();
+  private final HookFailures hookFailures = new HookFailures();
   private final FailureStackLog stacks = new FailureStackLog();
   private final StateMachine<R> machine;
   private final Verifier verifier;
@@ -291,6 +292,10 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
    */
   public boolean implementsNext(ExecutionVersions current) {
     return current.next().machineVersion() <= machine.machineVersion();
+  }
+
+  public HookFailures hookFailures() {
+    return hookFailures;
   }
 
   public BlockReporter reporter() {
@@ -603,6 +608,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     SpeculativeState<R> layer =
         DivergenceDetector.check(block, () -> execute(block, decision.payload(), Optional.empty()));
     upgradeProposer.onDecided(layer);
+    hookFailures.add(layer.failedHooks());
     decided.remember(layer.executed());
     ExecutionVersions before = regime();
     regime.expect(block.height(), layer.regime());

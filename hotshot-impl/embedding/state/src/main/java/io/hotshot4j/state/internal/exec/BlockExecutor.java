@@ -73,6 +73,7 @@ public final class BlockExecutor<R> {
   private final WorkMeter meter;
   private final WritableStore store;
   private final List<ExecutedRequest<R>> executed = new ArrayList<>();
+  private final List<String> failedHooks = new ArrayList<>(0);
   private int callsLeft;
   private long work;
   private long bytesBeforeCalls;
@@ -409,7 +410,12 @@ public final class BlockExecutor<R> {
       NodeLocalFailure.throwIfCauseOf(e, what, blockContext.height());
       result = CallResult.threw(e);
     }
-    state.requireHealthy();
+    try {
+      state.requireHealthy();
+    } catch (VirtualMachineError | LinkageError e) {
+      // Failure policy: the same as if the machine had not caught this error of a read.
+      NodeLocalFailure.throwIfCauseOf(e, what, blockContext.height());
+    }
     if (meter.hasAbandoned()) {
       throw new ExecutionAbandoned(
           "%s at height %s has taken too long".formatted(what, blockContext.height()));
@@ -432,6 +438,8 @@ public final class BlockExecutor<R> {
   private List<Event> hook(String name, Step<Boolean> hook) {
     CallResult<Boolean> result = run(name, info(Optional.empty()), limits.perBlock(), hook);
     if (result.thrown() != null) {
+      failedHooks.add(
+          name + " has failed at height " + blockContext.height() + ": " + result.reason());
       LOG.get()
           .warn(
               "the state machine's {} has failed at height {}, and its writes are"
@@ -520,6 +528,7 @@ public final class BlockExecutor<R> {
         first,
         deliveredBatch,
         last,
+        failedHooks,
         nextRegime,
         store.tolerated);
   }

@@ -98,7 +98,7 @@ public final class BlockReport {
     StringBuilder text = new StringBuilder("\"");
     for (int i = 0; i < Math.min(data.length(), SHOWN_BYTES); i++) {
       byte each = data.get(i);
-      boolean isPlain = each >= ' ' && each <= '~' && each != '"' && each != '\\';
+      boolean isPlain = each >= ' ' && each <= '~' && each != '\\';
       text.append(isPlain ? Character.toString(each) : "\\x" + HexFormat.of().toHexDigits(each));
     }
     return data.length() <= SHOWN_BYTES
@@ -162,6 +162,6 @@ public final class BlockReport {
     if ((next == '\r' ? in.read() : next) != '\n' || !line.toString().startsWith(start)) {
       throw new HotShotException(file + " is not a complete report of a block");
     }
-    return line.toString();
+    return line.toString().replace("\\x22", "\""); // Earlier releases escape quotes.
   }
 }

@@ -44,10 +44,6 @@ public class ReadOnlyStateView implements StateView {
 
   /** Runs a query on a trie. */
   public static <T> T run(Trie trie, BlockHeight height, Function<StateView, T> query) {
-    return open(trie, height, query::apply);
-  }
-
-  private static <T> T open(Trie trie, BlockHeight height, Function<ReadOnlyStateView, T> query) {
     WriteOverlay overlay = new WriteOverlay(trie);
     try {
       T result = query.apply(new ReadOnlyStateView(overlay, height, new WorkMeter(() -> false)));
@@ -59,7 +55,7 @@ public class ReadOnlyStateView implements StateView {
   }
 
   /**
-   * Asks a machine whether to admit a transaction, with the work limit of a call. An exception from
+   * Asks a machine whether to admit a transaction, with the work limit of a call. Any failure of
    * the machine is a refusal, but a failure of the backend is thrown.
    */
   public static Admission check(
@@ -70,23 +66,24 @@ public class ReadOnlyStateView implements StateView {
       PublicKey client,
       StateKeyChangeTracker.ReadSet reads,
       Recipients recipients) {
-    return open(
-        trie,
-        height,
-        state -> {
-          state.reads = reads;
-          state.recipients = recipients;
-          try {
-            state.meter.begin(machine.workLimits(state.machineVersion()).perCall());
-            Admission answer = machine.check(state, transaction, client);
-            state.meter.requireNotStopped();
-            return Objects.requireNonNull(answer, "check returned null");
-          } catch (Throwable e) {
-            // Failure policy: an admission check is local to this node, so any failure may be
-            // treated as a refusal.
-            return Admission.refuse(e.toString());
-          }
-        });
+    WriteOverlay overlay = new WriteOverlay(trie);
+    try {
+      var state = new ReadOnlyStateView(overlay, height, new WorkMeter(() -> false));
+      state.reads = reads;
+      state.recipients = recipients;
+      state.meter.begin(machine.workLimits(state.machineVersion()).perCall());
+      Admission answer = machine.check(state, transaction, client);
+      state.meter.requireNotStopped();
+      overlay.requireHealthy();
+      return Objects.requireNonNull(answer, "check returned null");
+    } catch (Throwable e) {
+      // Failure policy: an admission check is local to this node, so any failure may be treated as
+      // a refusal.
+      overlay.requireReadable();
+      return Admission.refuse(e.toString());
+    } finally {
+      overlay.close();
+    }
   }
 
   /** Answers a query with the work limit of a call. A failure of the backend is thrown as it is. */
@@ -96,11 +93,12 @@ public class ReadOnlyStateView implements StateView {
     try {
       A answer = query.answer(this);
       meter.requireNotStopped();
+      overlay.requireHealthy();
       return Objects.requireNonNull(answer, "the answer is null; use Optional for a missing value");
     } catch (Throwable e) {
       // Failure policy: an untrusted client chooses the query's arguments, and is told why the
       // query failed.
-      overlay.requireHealthy();
+      overlay.requireReadable();
       var failure =
           new RequestException(RequestException.Reason.THREW, false, "the query has failed: " + e);
       failure.initCause(e);

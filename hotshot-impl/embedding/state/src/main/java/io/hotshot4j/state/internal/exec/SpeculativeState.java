@@ -14,6 +14,7 @@ import java.util.SortedMap;
  *
  * @param replaced the nodes of the parent's trie that are not in this one
  * @param beginEvents the events of {@code beginBlock}, or of a migration step
+ * @param failedHooks a description of each failure of {@code beginBlock} or {@code endBlock}
  * @param regime the state rules and machine version for the next block
  * @param tolerated the number of the block's operations that later rules would refuse, by kind
  */
@@ -26,5 +27,6 @@ public record SpeculativeState<R>(
     List<Event> beginEvents,
     Optional<DeliveredL1Batch> delivery,
     List<Event> endEvents,
+    List<String> failedHooks,
     ExecutionVersions regime,
     Map<OperationRefusedByRules3, Integer> tolerated) {}

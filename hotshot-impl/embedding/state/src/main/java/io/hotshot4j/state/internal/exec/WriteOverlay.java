@@ -187,11 +187,19 @@ final class WriteOverlay {
 
   /** Throws again what the trie has thrown, in case the application has swallowed it. */
   void requireHealthy() {
-    if (fault instanceof RuntimeException exception) {
-      throw exception;
-    }
+    requireReadable();
     if (fault instanceof Error error) {
       throw error;
+    }
+  }
+
+  /**
+   * Throws again an exception of the storage, but no error of the JVM. A stack overflow within a
+   * read is caused by the reader's recursion.
+   */
+  void requireReadable() {
+    if (fault instanceof RuntimeException exception) {
+      throw exception;
     }
   }
 

@@ -14,6 +14,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -23,6 +25,7 @@ import java.util.function.Supplier;
  */
 final class RequestCheckRunner<R> {
   private static final int JOBS_PER_TASK = 32;
+  private static final long STALL_SECONDS = 10;
 
   /** Receives the result of each check. The request may have been closed meanwhile. */
   interface Listener<R> {
@@ -45,7 +48,7 @@ final class RequestCheckRunner<R> {
     void onRejected(PendingRequest<R> pending, RequestException reason);
 
     /** Reports that the check has no result, for example because the backend has failed. */
-    void onCheckFailed(PendingRequest<R> pending, RuntimeException failure);
+    void onCheckFailed(PendingRequest<R> pending, Throwable failure);
   }
 
   private final FrontendContext<R> node;
@@ -59,6 +62,9 @@ final class RequestCheckRunner<R> {
   private final Backlog rechecks;
 
   private BlockHeight rechecked = BlockHeight.GENESIS;
+
+  /** Since when all checking threads have been busy without ending a task, if they are. */
+  private volatile OptionalLong busySinceNanos = OptionalLong.empty();
 
   /**
    * A check in two steps. {@code begin} may add a request to the list whose signatures are then
@@ -108,8 +114,10 @@ final class RequestCheckRunner<R> {
         return () -> {
           try {
             return rest.get();
-          } catch (RuntimeException e) {
-            // Failure policy: a backend that cannot be read fails only this caller.
+          } catch (RuntimeException | Error e) {
+            // Failure policy: a backend that cannot be read, or an error of the JVM, fails only
+            // this
+            // caller. The task must end normally, or its slot would stay in use.
             return () -> listener.onCheckFailed(pending, e);
           } finally {
             onEnd.run();
@@ -121,7 +129,7 @@ final class RequestCheckRunner<R> {
     private Supplier<Runnable> begin(Job job, List<SignedRequest> toVerify) {
       try {
         return job.begin(toVerify);
-      } catch (RuntimeException e) {
+      } catch (RuntimeException | Error e) {
         // Failure policy: the job's second step rethrows the exception, which is then reported.
         return () -> {
           throw e;
@@ -134,7 +142,7 @@ final class RequestCheckRunner<R> {
       List<Supplier<Runnable>> begun = some.stream().map(job -> job.begin(toVerify)).toList();
       try {
         node.application().signatures().verifyAll(toVerify);
-      } catch (RuntimeException e) {
+      } catch (RuntimeException | Error e) {
         // Failure policy: ignore a failed batch verification. Each job verifies its request again,
         // and reports its own failure.
       }
@@ -151,6 +159,7 @@ final class RequestCheckRunner<R> {
           some.add(jobs.remove());
         }
         tasks++;
+        noteBusyThreads();
         node.scheduler().check(() -> finish(run(some)));
       }
     }
@@ -159,6 +168,8 @@ final class RequestCheckRunner<R> {
       node.scheduler()
           .execute(() -> {
             tasks--;
+            busySinceNanos = OptionalLong.empty();
+            noteBusyThreads();
             start();
             results.forEach(Runnable::run);
           });
@@ -176,6 +187,27 @@ final class RequestCheckRunner<R> {
     this.calls = new Backlog(1);
     this.requests = new Backlog(JOBS_PER_TASK);
     this.rechecks = new Backlog(JOBS_PER_TASK);
+  }
+
+  private void noteBusyThreads() {
+    if (busySinceNanos.isEmpty()
+        && calls.tasks + requests.tasks + rechecks.tasks >= node.scheduler().checkingThreads()) {
+      busySinceNanos = OptionalLong.of(node.scheduler().nanoTime());
+    }
+  }
+
+  /** Returns why no call can be admitted, if all checking threads hang. Any thread. */
+  Optional<String> stall() {
+    OptionalLong since = busySinceNanos;
+    return since.isPresent()
+            && node.scheduler().nanoTime() - since.getAsLong()
+                > TimeUnit.SECONDS.toNanos(STALL_SECONDS)
+        ? Optional.of(
+            "stalled: no call is admitted, because the state machine's check has not returned on any"
+                + " thread for "
+                + STALL_SECONDS
+                + " s. Take a thread dump, and restart the node")
+        : Optional.empty();
   }
 
   /**

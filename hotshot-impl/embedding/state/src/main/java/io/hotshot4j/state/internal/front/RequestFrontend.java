@@ -196,6 +196,11 @@ public final class RequestFrontend<R> implements StateApplication.Host<R> {
     return stopped != null ? Optional.of(stopped) : node.application().doubt().or(obstacle);
   }
 
+  /** Returns why no call can be admitted, if the state machine's checks hang. */
+  public Optional<String> stall() {
+    return tracker.stall();
+  }
+
   /** Refuses new calls and reads whenever the supplier returns a reason. */
   public synchronized void refuseWhile(Supplier<Optional<String>> reason) {
     obstacle = reason;

@@ -15,6 +15,7 @@ import io.hotshot4j.state.internal.wire.SignedRequest;
 import io.hotshot4j.state.machine.Admission;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.state.request.RequestException.Reason;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.thread.FutureFailures;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -303,9 +304,9 @@ final class RequestSubmitter<R> implements RequestCheckRunner.Listener<R> {
    * stays pending.
    */
   @Override
-  public void onCheckFailed(PendingRequest<R> pending, RuntimeException failure) {
+  public void onCheckFailed(PendingRequest<R> pending, Throwable failure) {
     if (pending.request() == null) {
-      String message = "cannot check the transaction: " + failure.getMessage();
+      String message = "cannot check the transaction: " + FailureText.message(failure);
       fail(pending, Reason.UNAVAILABLE, pending.isShared(), message);
     }
   }
@@ -620,5 +621,10 @@ final class RequestSubmitter<R> implements RequestCheckRunner.Listener<R> {
           pending.request().id(), (id, all) -> all.remove(pending) && all.isEmpty() ? null : all);
     }
     return open.remove(pending);
+  }
+
+  /** Returns why no call can be admitted, if so. Any thread. */
+  Optional<String> stall() {
+    return checker.stall();
   }
 }

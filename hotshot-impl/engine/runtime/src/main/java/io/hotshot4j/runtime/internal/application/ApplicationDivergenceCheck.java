@@ -26,13 +26,6 @@ import org.jspecify.annotations.Nullable;
  * lookup. On the application lane.
  */
 public final class ApplicationDivergenceCheck implements BlockExecutionStrategy {
-  /** The advice to the operator of a node whose state has diverged. */
-  public static final String REMEDY =
-      "Check that this node runs the same application version as the other members and that"
-          + " validation is deterministic. Then move the application's state aside, restore it from a"
-          + " backup if you have one, keep the consensus storage, and restart the node. "
-          + FailureText.COPY_A_STATE;
-
   private final BlockExecutionStrategy execution;
   private final ApplicationStatesByBlock states;
   private final Lane lane;
@@ -256,7 +249,11 @@ public final class ApplicationDivergenceCheck implements BlockExecutionStrategy 
       doubt = Optional.of(what);
       return Optional.empty();
     }
-    String message = "The application's state has diverged: " + what + ". " + REMEDY;
+    String message =
+        "The application's state has diverged: "
+            + what
+            + ". "
+            + FailureText.divergenceAdvice(block.height().value());
     return Optional.of(new DivergenceException(message, block.height(), expected, actual));
   }
 

@@ -117,7 +117,7 @@ public final class StepTimer {
     for (StepListener listener : listeners) {
       try {
         call.accept(listener);
-      } catch (Exception e) {
+      } catch (Exception | StackOverflowError | LinkageError | AssertionError e) {
         // Failure policy: a measurement must not stop the node.
         if (listeners.remove(listener)) {
           LOG.get()

@@ -12,6 +12,7 @@ import io.hotshot4j.runtime.internal.application.TimeLimitedDecidedBlockValidato
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -114,7 +115,8 @@ public record StartupAppStateChainCheck(NodeContext node, BlockLogReader log) {
     throw new DivergenceException(
         ("The application's state does not belong to this chain: it resumes at height %s with"
                 + " state commitment %s, but the chain has %s at that height. %s")
-            .formatted(applied, reported, expected.get(), ApplicationDivergenceCheck.REMEDY),
+            .formatted(
+                applied, reported, expected.get(), FailureText.divergenceAdvice(applied.value())),
         applied,
         expected.get(),
         Optional.of(reported));

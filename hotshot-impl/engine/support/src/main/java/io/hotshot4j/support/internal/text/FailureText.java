@@ -21,15 +21,27 @@ import org.jspecify.annotations.Nullable;
 
 /** Formats failures for the log and for status pages. */
 public final class FailureText {
-  /** The advice to a diverged node whose blocks no code can replay. */
-  public static final String COPY_A_STATE =
-      "If the blocks cannot be replayed, restart no other member: make one take a snapshot now, with"
-          + " takeSnapshot() or a rollup's snapshot command, and follow"
-          + " doc/embedding/bugs.md#copy-a-state-that-cannot-be-replayed";
-
   private static final int MAX_LENGTH = 1000;
 
   private FailureText() {}
+
+  /** Returns the likely causes of a state that first differs after the block at this height. */
+  public static String divergenceCauses(long height) {
+    return (height > 1
+            ? "Check"
+            : "The initial state may differ: check that it is the same on all nodes. A state machine"
+                + " writes it in genesis(). Also check")
+        + " that the code is deterministic, and the same as on the other nodes";
+  }
+
+  /** Returns the advice to the operator of a node that has diverged at this height. */
+  public static String divergenceAdvice(long height) {
+    return divergenceCauses(height)
+        + ". Then follow doc/embedding/bugs.md#repair-one-diverged-member. If the blocks cannot be"
+        + " replayed, restart no other member: make one take a snapshot now, with takeSnapshot() or"
+        + " a rollup's snapshot command, and follow"
+        + " doc/embedding/bugs.md#copy-a-state-that-cannot-be-replayed";
+  }
 
   /**
    * Describes a failure for a message. A checked exception or one of this library's own is
