@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /**
  * Fetches missing blocks and payloads from the members that proposed or certified them, or uses
@@ -59,8 +58,6 @@ final class BlockSynchronizer {
   /** The peer that has supplied a block in this step. It probably has the parent too. */
   private Optional<PeerId> supplier = Optional.empty();
 
-  private Predicate<Block> needsPayload = block -> false;
-
   /** The latest proposal whose whole payload has been fetched for a vote. */
   private Hash fetchedWhole = Hash.ZERO;
 
@@ -74,10 +71,6 @@ final class BlockSynchronizer {
     this.suppliers = suppliers;
     this.catchUp = catchUp;
     this.belowGap = state.membership.root();
-  }
-
-  void requirePayloads(Predicate<Block> needed) {
-    needsPayload = needed;
   }
 
   /**
@@ -136,7 +129,9 @@ final class BlockSynchronizer {
    * stops the view's clock: a leader could then prolong its view by withholding the payload.
    */
   private boolean awaitsWholePayload(Entry entry) {
-    return !holdsWholePayload(entry) && !isCertified(entry) && needsPayload.test(entry.block());
+    return !holdsWholePayload(entry)
+        && !isCertified(entry)
+        && state.config.tuning().needsPayload().test(entry.block());
   }
 
   /**
@@ -144,7 +139,7 @@ final class BlockSynchronizer {
    * member holds that payload. It has then checked the payload as a DA committee member does.
    */
   boolean hasCheckedPayload(Entry entry) {
-    return holdsWholePayload(entry) && needsPayload.test(entry.block());
+    return holdsWholePayload(entry) && state.config.tuning().needsPayload().test(entry.block());
   }
 
   private boolean holdsWholePayload(Entry entry) {

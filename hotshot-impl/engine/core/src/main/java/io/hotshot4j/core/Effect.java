@@ -3,6 +3,7 @@ package io.hotshot4j.core;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.View;
@@ -18,45 +19,6 @@ import java.util.Optional;
  * in which {@link Replica#step} returns them.
  */
 public sealed interface Effect {
-  /** Calls the visitor's method for this effect. */
-  void accept(Visitor visitor);
-
-  /** Executes effects, with one method for each public effect. */
-  interface Visitor {
-    void onAttest(Attest effect);
-
-    void onReturn(Return effect);
-
-    void onSend(Send effect);
-
-    void onDisseminate(Disseminate effect);
-
-    void onStoreBlock(StoreBlock effect);
-
-    void onBuild(Build effect);
-
-    void onValidate(Validate effect);
-
-    void onDecide(Decide effect);
-
-    /** Looks for a peer's snapshot. The default does nothing, so no snapshot is found. */
-    default void onSeekSnapshot(SeekSnapshot effect) {}
-
-    /**
-     * Passes a buffered range of blocks to the replica again. The default drops it, which only
-     * slows catch-up.
-     */
-    default void onRedeliver(Redeliver effect) {}
-
-    void onSetTimer(SetTimer effect);
-
-    void onCancelTimer(CancelTimer effect);
-
-    void onNextProposer(NextProposer effect);
-
-    void onTrace(Trace effect);
-  }
-
   /**
    * Signs a proposal, vote of any kind, timeout or report; no other effect signs. The caller
    * consults the safety guard, persists the record (except for a report), signs, sends, and returns
@@ -66,12 +28,7 @@ public sealed interface Effect {
    * @param statement the statement to sign
    * @param to the recipients
    */
-  record Attest(SafetyRecord after, Unsigned statement, Recipients to) implements Effect {
-    @Override
-    public void accept(Visitor visitor) {
-      visitor.onAttest(this);
-    }
-  }
+  record Attest(SafetyRecord after, Unsigned statement, Recipients to) implements Effect {}
 
   /**
    * Lets a member that has no safety record (the durable record of what it has signed) start
@@ -89,20 +46,10 @@ public sealed interface Effect {
     public Return {
       reports = List.copyOf(reports);
     }
-
-    @Override
-    public void accept(Visitor visitor) {
-      visitor.onReturn(this);
-    }
   }
 
   /** Sends a message that needs no new signature: a certificate, request or retransmission. */
-  record Send(Recipients to, Message message) implements Effect {
-    @Override
-    public void accept(Visitor visitor) {
-      visitor.onSend(this);
-    }
-  }
+  record Send(Recipients to, Message message) implements Effect {}
 
   /**
    * Sends the payload of a block that this node built to all nodes. If payloads are dispersed,
@@ -111,12 +58,7 @@ public sealed interface Effect {
    * @param view the block's view
    * @param payload the payload's commitment
    */
-  record Disseminate(View view, Hash payload) implements Effect {
-    @Override
-    public void accept(Visitor visitor) {
-      visitor.onDisseminate(this);
-    }
-  }
+  record Disseminate(View view, Hash payload) implements Effect {}
 
   /**
    * Appends a block and its payload to the log. The caller holds the payload, and keeps it at least
@@ -133,12 +75,7 @@ public sealed interface Effect {
    * @param complete whether the payload or share is included; always true without dispersal
    */
   record StoreBlock(Block block, Optional<QuorumCertificate> justify, boolean complete)
-      implements Effect {
-    @Override
-    public void accept(Visitor visitor) {
-      visitor.onStoreBlock(this);
-    }
-  }
+      implements Effect {}
 
   /**
    * Asks the application to build a block. The caller replies with exactly one {@link Input.Built},
@@ -148,12 +85,7 @@ public sealed interface Effect {
    * @param parent the block to extend
    * @param budgetNanos the time allowed
    */
-  record Build(View view, Block parent, long budgetNanos) implements Effect {
-    @Override
-    public void accept(Visitor visitor) {
-      visitor.onBuild(this);
-    }
-  }
+  record Build(View view, Block parent, long budgetNanos) implements Effect {}
 
   /**
    * Asks the application to validate a block whose parent it has accepted or decided. The caller
@@ -164,12 +96,7 @@ public sealed interface Effect {
    * @param checkClock whether to check the timestamp against the clock too; true only for a block
    *     of the current view that is about to be voted for
    */
-  record Validate(Block block, boolean checkClock) implements Effect {
-    @Override
-    public void accept(Visitor visitor) {
-      visitor.onValidate(this);
-    }
-  }
+  record Validate(Block block, boolean checkClock) implements Effect {}
 
   /**
    * Decides blocks, each of which is already stored or held by the caller.
@@ -180,11 +107,6 @@ public sealed interface Effect {
     /** Copies the list. */
     public Decide {
       blocks = List.copyOf(blocks);
-    }
-
-    @Override
-    public void accept(Visitor visitor) {
-      visitor.onDecide(this);
     }
   }
 
@@ -203,23 +125,13 @@ public sealed interface Effect {
    *
    * @param decided the height of this node's last decided block
    */
-  record SeekSnapshot(BlockHeight decided) implements Effect {
-    @Override
-    public void accept(Visitor visitor) {
-      visitor.onSeekSnapshot(this);
-    }
-  }
+  record SeekSnapshot(BlockHeight decided) implements Effect {}
 
   /**
    * Asks the caller to deliver again a range of blocks that arrived too early and can now be used.
    * The range includes its payloads. If the input is lost, the replica requests the range again.
    */
-  record Redeliver(Input.Received input) implements Effect {
-    @Override
-    public void accept(Visitor visitor) {
-      visitor.onRedeliver(this);
-    }
-  }
+  record Redeliver(Input.Received input) implements Effect {}
 
   /**
    * Sets a timer, replacing its earlier setting.
@@ -227,34 +139,44 @@ public sealed interface Effect {
    * @param timer the timer
    * @param atNanos the expiry time, on the clock passed to {@code step}
    */
-  record SetTimer(TimerKind timer, long atNanos) implements Effect {
-    @Override
-    public void accept(Visitor visitor) {
-      visitor.onSetTimer(this);
-    }
-  }
+  record SetTimer(TimerKind timer, long atNanos) implements Effect {}
 
   /** Cancels a timer. */
-  record CancelTimer(TimerKind timer) implements Effect {
-    @Override
-    public void accept(Visitor visitor) {
-      visitor.onCancelTimer(this);
-    }
-  }
+  record CancelTimer(TimerKind timer) implements Effect {}
 
   /** Gives the index of the member that proposes next, to which transactions are forwarded. */
-  record NextProposer(View view, int member) implements Effect {
-    @Override
-    public void accept(Visitor visitor) {
-      visitor.onNextProposer(this);
-    }
-  }
+  record NextProposer(View view, int member) implements Effect {}
 
   /** Reports an event for logs, metrics and subscribers. */
-  record Trace(TraceEvent event) implements Effect {
-    @Override
-    public void accept(Visitor visitor) {
-      visitor.onTrace(this);
-    }
-  }
+  record Trace(TraceEvent event) implements Effect {}
+
+  /** Marks a quorum certificate as verified, because the replica formed it from verified votes. */
+  record TrustQc(QuorumCertificate qc) implements Effect {}
+
+  /**
+   * The replica entered a view. Unless a quorum certificate led there, the views that it left count
+   * as failed, and their transactions must be forwarded again.
+   */
+  record EnterView(View view, boolean byQc) implements Effect {}
+
+  /** Reports that this member skips its turn as leader, because it is far slower than a quorum. */
+  record StandBack() implements Effect {}
+
+  /** A view of a large committee takes longer than expected, so the network may be congested. */
+  record Overdue() implements Effect {}
+
+  /** A view has ended without transactions after its leader has built for too long. */
+  record Overrun() implements Effect {}
+
+  /**
+   * The node must stop and execute no later effect: this member signed a {@code statement} in
+   * {@code view}, but its safety record ends at view {@code recorded}.
+   */
+  record Halt(String statement, View view, View recorded) implements Effect {}
+
+  /**
+   * Asks the runtime to store the proven end of the epoch, which must be durable before the epoch's
+   * last block is decided.
+   */
+  record EndEpoch(EpochEnd end) implements Effect {}
 }

@@ -7,7 +7,6 @@ import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.QuorumCertificate;
-import io.hotshot4j.core.internal.InternalEffect;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.tree.Entry;
 import java.util.List;
@@ -144,7 +143,7 @@ final class EpochEndTracker {
     end = Optional.of(learnt);
     state.own.onRetired();
     state.self = OptionalInt.empty();
-    state.emit(new InternalEffect.EndEpoch(learnt));
+    state.emit(new Effect.EndEpoch(learnt));
   }
 
   /**

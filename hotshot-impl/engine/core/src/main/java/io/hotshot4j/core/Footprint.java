@@ -28,29 +28,4 @@ public record Footprint(
     int daCertificates,
     int fetches,
     int laggards,
-    long earlyBytes) {
-  /** Sets {@code earlyBytes} to 0. Kept for compatibility. */
-  @Deprecated
-  public Footprint(
-      int blocks,
-      int payloads,
-      int proposals,
-      int votes,
-      int timeouts,
-      int daVotes,
-      int daCertificates,
-      int fetches,
-      int laggards) {
-    this(
-        blocks,
-        payloads,
-        proposals,
-        votes,
-        timeouts,
-        daVotes,
-        daCertificates,
-        fetches,
-        laggards,
-        0);
-  }
-}
+    long earlyBytes) {}

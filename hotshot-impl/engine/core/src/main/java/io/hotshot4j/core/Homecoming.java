@@ -29,14 +29,4 @@ public record Homecoming(
     reported = List.copyOf(reported);
     unaware = List.copyOf(unaware);
   }
-
-  /**
-   * Creates a rejoin status with an empty {@code unaware}, the list of members that have not seen
-   * the network start. Kept for compatibility.
-   */
-  @Deprecated
-  public Homecoming(
-      List<Integer> reported, long weight, long quorum, long reachable, Optional<View> floor) {
-    this(reported, List.of(), weight, quorum, reachable, floor);
-  }
 }

@@ -5,7 +5,6 @@ import io.hotshot4j.api.types.DaCertificate;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.core.internal.InternalEffect;
 import io.hotshot4j.core.message.CommitVote;
 import io.hotshot4j.core.message.DaVote;
 import io.hotshot4j.core.message.Timeout;
@@ -89,7 +88,7 @@ final class OwnDoubleSignDetector {
     if (!told && view.isAfter(known) && view.isAfter(state.record.floor())) {
       told = true;
       state.trace(new TraceEvent.Forgotten(what, view, known));
-      state.emit(new InternalEffect.Halt(what, view, known));
+      state.emit(new Effect.Halt(what, view, known));
     }
   }
 }

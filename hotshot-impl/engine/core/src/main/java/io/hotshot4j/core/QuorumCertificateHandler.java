@@ -5,7 +5,6 @@ import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.MisbehaviourReporter.Kind;
 import io.hotshot4j.core.TraceEvent.EntryReason;
-import io.hotshot4j.core.internal.InternalEffect;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.votes.VoteCollector;
@@ -59,7 +58,7 @@ final class QuorumCertificateHandler {
             first -> misbehaviour.equivocation(Kind.VOTE, vote.signer(), vote.view(), first, vote));
     Optional<QuorumCertificate> formed = votes.certificate(vote.view(), vote.leaf());
     if (formed.isPresent()) {
-      state.emit(new InternalEffect.TrustQc(formed.get()));
+      state.emit(new Effect.TrustQc(formed.get()));
       state.trace(new TraceEvent.QcFormed(formed.get()));
       collected = mustBroadcast(formed.get());
       learn(formed.get());

@@ -31,10 +31,6 @@ public record Recovered(
     Optional<CommitProof> proof,
     List<Undecided> undecided,
     Optional<Hash> wayBack) {
-  /** Creates the state of a node that has decided nothing and does not need to rejoin. */
-  public Recovered(SafetyRecord record, Block genesis, List<Undecided> undecided) {
-    this(record, genesis, Optional.empty(), undecided, Optional.empty());
-  }
 
   /**
    * A stored block that may still be decided.
@@ -70,7 +66,11 @@ public record Recovered(
   /** Returns the state of a node in a network that has not started. */
   public static Recovered fresh(Genesis genesis) {
     return new Recovered(
-        SafetyRecord.initial(genesis.quorumCertificate()), genesis.block(), List.of());
+        SafetyRecord.initial(genesis.quorumCertificate()),
+        genesis.block(),
+        Optional.empty(),
+        List.of(),
+        Optional.empty());
   }
 
   /**

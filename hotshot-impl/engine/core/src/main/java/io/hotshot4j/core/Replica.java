@@ -2,14 +2,12 @@ package io.hotshot4j.core;
 
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Block;
-import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.TraceEvent.EntryReason;
 import io.hotshot4j.core.internal.BlockPacing;
-import io.hotshot4j.core.internal.InternalEffect;
 import io.hotshot4j.core.internal.MessageEpochLookup;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Certificates;
@@ -24,14 +22,9 @@ import io.hotshot4j.core.message.ReportRequest;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.pacemaker.Presence;
-import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.transport.PeerId;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.Set;
-import java.util.function.Predicate;
 
 /**
  * The HotShot protocol as a pure state machine: propose ({@link Leader}), vote ({@link Voter}),
@@ -41,29 +34,7 @@ import java.util.function.Predicate;
  *
  * <p>Not thread-safe.
  */
-public final class Replica implements Input.Visitor {
-  /**
-   * Any input of a step. {@link Input} is sealed and released, so it cannot get more subtypes. See
-   * doc/design/packaging.md#internal-effects.
-   */
-  private sealed interface StepInput {}
-
-  private record PublicInput(Input input) implements StepInput {}
-
-  private record EndReceived(EpochEnd end, Committee latest, Set<PeerId> present)
-      implements StepInput {}
-
-  private record MembersNamed(Set<PeerId> peers) implements StepInput {}
-
-  private record EpochBegun(ViewTimeoutSchedule previous) implements StepInput {}
-
-  private record HoldReleased() implements StepInput {}
-
-  private record RoundTrip(long nanos) implements StepInput {}
-
-  private record RecordAdopted(SafetyRecord record) implements StepInput {}
-
-  private record SkippedTo(View view) implements StepInput {}
+public final class Replica {
 
   private final ReplicaState state;
   private final CatchUp catchUp;
@@ -88,43 +59,20 @@ public final class Replica implements Input.Visitor {
   private final DataAvailability availability;
   private final SafetyRecordRecovery recordRecovery;
 
-  /** Creates a replica for the first epoch that resumes from stored state. */
-  public Replica(ReplicaConfig config, Recovered recovered) {
-    this(config, recovered, Limits.VOTE_TO_EVERYONE_MEMBERS);
-  }
-
-  /** Creates a replica that also broadcasts its votes in larger committees, up to this size. */
-  public Replica(ReplicaConfig config, Recovered recovered, int voteBroadcastLimit) {
-    this(config, Membership.of(config.genesis()), recovered, voteBroadcastLimit);
-  }
-
-  /** Creates a replica for any epoch, from the stored state {@linkplain Recovered#in in} it. */
-  public Replica(
-      ReplicaConfig config, Membership membership, Recovered recovered, int voteBroadcastLimit) {
-    this(config, membership, recovered, voteBroadcastLimit, Duration.ZERO, false);
-  }
-
   /**
-   * Creates a replica that also paces the blocks that it proposes.
-   *
-   * @param blockSpacing the average time between blocks that are not large; zero for no limit
-   * @param trailingBlock whether another block is decided after each one with transactions
+   * Creates a replica that resumes from the stored state {@linkplain Recovered#in in} its epoch.
    */
-  public Replica(
-      ReplicaConfig config,
-      Membership membership,
-      Recovered recovered,
-      int voteBroadcastLimit,
-      Duration blockSpacing,
-      boolean trailingBlock) {
-    state = new ReplicaState(config, membership, recovered, voteBroadcastLimit);
+  public Replica(ReplicaConfig config, Recovered recovered) {
+    state = new ReplicaState(config, recovered);
     presence = new Presence(state.committee, state.memberIndex, config.rules());
     PeersToAskForBlocks suppliers = new PeersToAskForBlocks(state, presence);
     catchUp = new CatchUp(state, suppliers);
     long maximumNanos = config.timing().viewTimeout().toNanos() * Timing.MAX_BACKOFF;
     AdaptiveTimeoutRule rule =
         new AdaptiveTimeoutRule(state.committee, state.leaders, maximumNanos);
-    proposalTime = new ProposalDueTime(state, rule, new BlockPacing(blockSpacing, trailingBlock));
+    BlockPacing pacing =
+        new BlockPacing(config.tuning().blockSpacing(), config.tuning().trailingBlock());
+    proposalTime = new ProposalDueTime(state, rule, pacing);
     routing = new VoteCollectorSelector(state, presence, rule);
     schedule = new ViewTimeoutSchedule(state, presence, rule, proposalTime);
     synchronizer = new BlockSynchronizer(state, suppliers, catchUp, schedule);
@@ -164,161 +112,52 @@ public final class Replica implements Input.Visitor {
   }
 
   /**
-   * Limits how long a view waits for members that validate more slowly than this one. The limit
-   * doubles with each failed view. Call this before the first step.
-   *
-   * @throws IllegalArgumentException unless the limit is from 0 to 1 hour
-   */
-  public void limitValidationSpread(Duration limit) {
-    if (limit.isNegative() || limit.compareTo(Duration.ofHours(1)) > 0) {
-      throw new IllegalArgumentException("the validation spread must be from 0 to 1 h: " + limit);
-    }
-    schedule.limitSpread(limit.toNanos());
-  }
-
-  /**
-   * Sets how long this member's disk or signer delays each message that it signs, whatever the
-   * block contains. A member that is far slower than a quorum gives up its turns as leader.
-   *
-   * @param canBuild false while the application lacks the parent's state, or messages are stuck
-   *     waiting to be signed
-   * @param needsTurn whether transactions wait that only this member can propose
-   */
-  public void setOwnDelay(long delayNanos, boolean canBuild, boolean needsTurn) {
-    reminders.setCanBuild(canBuild, needsTurn);
-    turns.setDelay(delayNanos);
-    if (needsTurn) {
-      turns.requestTurn();
-    }
-  }
-
-  /**
-   * Updates the recently measured round-trip time to honest members, and returns the effects as
-   * {@link #step} does. The view's timeouts allow for this time, so faulty members must be unable
-   * to raise it.
-   */
-  public List<Effect> onRoundTrip(long nowNanos, long nanos) {
-    return step(nowNanos, new RoundTrip(nanos));
-  }
-
-  /**
-   * Sets which proposals, if payloads are dispersed as shares, need their whole payload and not
-   * only their header to be validated (rule W2).
-   */
-  public void requirePayloads(Predicate<Block> needed) {
-    synchronizer.requirePayloads(needed);
-  }
-
-  /**
-   * Processes one input and returns the effects to execute, in order.
+   * The single entry point: handles an input, takes every protocol step that it allows, and returns
+   * the effects to execute, in order.
    *
    * @param nowNanos the time on a monotonic clock; only differences matter
    */
   public List<Effect> step(long nowNanos, Input input) {
-    return step(nowNanos, new PublicInput(input));
-  }
-
-  /**
-   * Processes the verified end of this epoch, like {@link #step}, even before the start.
-   *
-   * @param latest the committee of the latest known epoch, which is asked for missing blocks too
-   * @param present the peers that are reachable now
-   */
-  public List<Effect> onEnd(long nowNanos, EpochEnd end, Committee latest, Set<PeerId> present) {
-    return step(nowNanos, new EndReceived(end, latest, present));
-  }
-
-  /**
-   * Sets the members that the application has named for the next committee, or an empty set if no
-   * change is due. Returns the effects as {@link #step} does.
-   */
-  public List<Effect> onNamed(long nowNanos, Set<PeerId> named) {
-    return step(nowNanos, new MembersNamed(named));
-  }
-
-  /**
-   * Copies the timing measurements of the members from the previous epoch's replica, and returns
-   * the effects as {@link #step} does.
-   */
-  public List<Effect> inherit(long nowNanos, Replica previous) {
-    return step(nowNanos, new EpochBegun(previous.schedule));
-  }
-
-  /** Makes the replica sign nothing until {@link #release}. Call this before the first step. */
-  public void hold() {
-    state.signingHold = Optional.of(state.self);
-    state.self = OptionalInt.empty();
-  }
-
-  /**
-   * Ends a {@link #hold}, so that the replica may sign, and returns the effects as {@link #step}
-   * does.
-   */
-  public List<Effect> release(long nowNanos) {
-    return step(nowNanos, new HoldReleased());
-  }
-
-  /** Returns the undecided blocks from the highest certificate down, or none if one is missing. */
-  public List<Block> lockedBlocks() {
-    return state.lockedBlocks();
-  }
-
-  /**
-   * Replaces the safety record with one derived from it by a joint recovery, the procedure that
-   * continues the chain when the members that still have records are not a quorum. Returns the
-   * effects as {@link #step} does. The caller stores the record, and then passes {@link
-   * Input.Returned} if the member had none.
-   */
-  public List<Effect> adopt(long nowNanos, SafetyRecord record) {
-    return step(nowNanos, new RecordAdopted(record));
-  }
-
-  /**
-   * Enters a later view and times out in it, and returns the effects as {@link #step} does. This is
-   * safe only during a joint recovery, in which the members agree on a view to continue from after
-   * too many have lost their safety records (rule R6).
-   */
-  public List<Effect> skipTo(long nowNanos, View view) {
-    return step(nowNanos, new SkippedTo(view));
-  }
-
-  /**
-   * Returns the epoch's last block with its proof, once known. Even if the replica has found it by
-   * itself, the caller must then call {@link #onEnd}, which tells the replica the later committee
-   * that it can ask for missing blocks.
-   */
-  public Optional<EpochEnd> end() {
-    return state.ending.end();
-  }
-
-  /**
-   * The single entry point: handles an input, and then takes every protocol step that it allows.
-   */
-  private List<Effect> step(long nowNanos, StepInput input) {
     if (state.ending.isComplete()) {
       return state.takeEffects();
     }
     state.now = nowNanos;
-    if (input instanceof PublicInput wrapped) {
-      wrapped.input().accept(this);
-    } else if (input instanceof EndReceived received) {
-      state.ending.learn(received.end());
-      catchUp.alsoAsk(received.latest(), received.present());
-    } else if (input instanceof MembersNamed named) {
-      recordRecovery.onNamed(named.peers());
-    } else if (input instanceof HoldReleased) {
-      if (state.endHold()) {
-        onReturned(new Input.Returned());
-        timeouts.afterHold();
+    switch (input) {
+      case Input.Started _ -> onStarted();
+      case Input.Received received -> onReceived(received);
+      case Input.Stale(var from, var view) -> onStale(from, view);
+      case Input.Attested(var message) -> onAttested(message);
+      case Input.TimerFired(var timer) -> onTimerFired(timer);
+      case Input.Built(var view, var parent, var header) -> leader.onBuilt(view, parent, header);
+      case Input.Validated(var leaf, var accepted) ->
+          state.tree.find(leaf).ifPresent(entry -> entry.judged(accepted));
+      case Input.PayloadAvailable payload -> state.markAvailable(payload);
+      case Input.ShareAvailable share -> state.markAvailable(share);
+      case Input.PayloadDropped(var header) -> state.tree.payloadDropped(header);
+      case Input.PayloadLost(var leaf) -> state.tree.payloadLost(leaf);
+      case Input.PoolChanged(var transactions) -> schedule.onPoolChanged(transactions);
+      case Input.PeerChanged(var peer, var present) -> onPeerChanged(peer, present);
+      case Input.RoundTrip(var nanos) -> schedule.onRoundTrip(nanos);
+      case Input.SnapshotRestored(var block, var proof) -> onSnapshotRestored(block, proof);
+      case Input.MembersNamed(var peers) -> recordRecovery.onNamed(peers);
+      case Input.EndReceived(var end, var latest, var present) -> {
+        state.ending.learn(end);
+        catchUp.alsoAsk(latest, present);
       }
-    } else if (input instanceof RoundTrip measured) {
-      schedule.onRoundTrip(measured.nanos());
-    } else if (input instanceof RecordAdopted adopted) {
-      recordRecovery.adopt(adopted.record());
-    } else if (input instanceof SkippedTo skipped) {
-      timeouts.join(skipped.view());
-    } else {
-      schedule.inherit(((EpochBegun) input).previous());
+      case Input.EpochBegun(var previous) -> schedule.inherit(previous.schedule);
+      case Input.Returned _ -> onReturned();
+      case Input.RecordAdopted(var record) -> recordRecovery.adopt(record);
+      case Input.SkippedTo(var view) -> timeouts.join(view);
+      case Input.HoldReleased _ -> onHoldReleased();
+      // These two may come before the start, and allow no step.
+      case Input.Held _ -> {
+        state.beginHold();
+        return List.of();
+      }
+      case Input.OwnDelay delay -> {
+        onOwnDelay(delay);
+        return List.of();
+      }
     }
     commitVotes.consider();
     committer.decideWhatCanBe();
@@ -344,6 +183,20 @@ public final class Replica implements Input.Visitor {
   /** Returns the current status. */
   public ReplicaStatus status() {
     return state.status(recordRecovery.progress());
+  }
+
+  /**
+   * Returns the epoch's last block with its proof, once known. Even if the replica has found it by
+   * itself, the caller must then pass {@link Input.EndReceived}, which tells the replica the later
+   * committee that it can ask for missing blocks.
+   */
+  public Optional<EpochEnd> end() {
+    return state.ending.end();
+  }
+
+  /** Returns the undecided blocks from the highest certificate down, or none if one is missing. */
+  public List<Block> lockedBlocks() {
+    return state.lockedBlocks();
   }
 
   /** Returns whether the replica has the block of its highest quorum certificate. */
@@ -397,10 +250,10 @@ public final class Replica implements Input.Visitor {
     timeoutRouting.onViewEntered();
     peerUpdater.onViewEntered();
     retransmitter.onViewEntered();
-    state.emit(new InternalEffect.EnterView(view, reason == EntryReason.QC));
+    state.emit(new Effect.EnterView(view, reason == EntryReason.QC));
     state.trace(new TraceEvent.ViewEntered(view, state.leader(), reason));
     if (turns.onViewEntered()) {
-      state.emit(new InternalEffect.StandBack());
+      state.emit(new Effect.StandBack());
       timeouts.giveUp();
     }
     leader.onViewEntered(reason);
@@ -421,8 +274,7 @@ public final class Replica implements Input.Visitor {
 
   // ---------------------------------------------------------------- inputs
 
-  @Override
-  public void onStarted(Input.Started input) {
+  private void onStarted() {
     presence.start(state.now);
     observerBlockFetcher.onStarted();
     enter(state.config.rules().restart().resume(state.record), EntryReason.RESTART);
@@ -431,8 +283,7 @@ public final class Replica implements Input.Visitor {
     catchUp.begin();
   }
 
-  @Override
-  public void onReceived(Input.Received input) {
+  private void onReceived(Input.Received input) {
     Message message = input.message().message();
     if (!MessageEpochLookup.of(message, state.epoch()).equals(state.epoch())) {
       return; // It was verified for another epoch, whose certificates do not count here.
@@ -479,38 +330,34 @@ public final class Replica implements Input.Visitor {
     }
   }
 
-  @Override
-  public void onSnapshotRestored(Input.SnapshotRestored input) {
-    committer.goOnFrom(input.block(), input.proof());
-    input.proof().quorumCertificate().ifPresent(certifier::learn);
+  private void onSnapshotRestored(Block block, CommitProof proof) {
+    committer.goOnFrom(block, proof);
+    proof.quorumCertificate().ifPresent(certifier::learn);
     catchUp.begin();
   }
 
-  @Override
-  public void onStale(Input.Stale input) {
-    if (input.view().equals(View.GENESIS)) {
-      state.member(input.from()).ifPresent(schedule::onCertificates);
+  private void onStale(PeerId from, View view) {
+    if (view.equals(View.GENESIS)) {
+      state.member(from).ifPresent(schedule::onCertificates);
     } else {
-      peerUpdater.answerIfOld(input.from(), input.view());
+      peerUpdater.answerIfOld(from, view);
     }
   }
 
-  @Override
-  public void onAttested(Input.Attested input) {
-    retransmitter.remember(input.message());
-    if (input.message() instanceof Vote vote) {
+  private void onAttested(Message message) {
+    retransmitter.remember(message);
+    if (message instanceof Vote vote) {
       routing.onVoted(vote);
       peerUpdater.onVoted(vote);
     }
-    hear(state.config.self().toPeerId(), input.message());
+    hear(state.config.self().toPeerId(), message);
   }
 
   /**
    * Resumes signing once a rejoining member's new safety record is durable, starting above the
    * highest view in which it may have signed before.
    */
-  @Override
-  public void onReturned(Input.Returned input) {
+  private void onReturned() {
     if (state.ending.isKnown() || state.memberIndex.isEmpty()) {
       return; // The record is for a later epoch.
     }
@@ -526,12 +373,11 @@ public final class Replica implements Input.Visitor {
     recordRecovery.giveUpToFloor();
   }
 
-  @Override
-  public void onTimerFired(Input.TimerFired input) {
-    if (!state.isDue(input.timer())) {
+  private void onTimerFired(TimerKind timer) {
+    if (!state.isDue(timer)) {
       return;
     }
-    switch (input.timer()) {
+    switch (timer) {
       case VIEW -> {
         timeouts.giveUp();
         if (state.self.isEmpty() && proposalTime.pending() > 0) {
@@ -556,49 +402,28 @@ public final class Replica implements Input.Visitor {
     }
   }
 
-  @Override
-  public void onPayloadAvailable(Input.PayloadAvailable input) {
-    state.markAvailable(input);
+  private void onPeerChanged(PeerId peer, boolean present) {
+    state.member(peer).ifPresent(member -> schedule.onPresence(member, present));
+    catchUp.onPeer(peer, present);
+    observerBlockFetcher.onPeer(peer, present);
+    if (present) {
+      retransmitter.greet(peer);
+      recordRecovery.ask(peer);
+    }
   }
 
-  @Override
-  public void onShareAvailable(Input.ShareAvailable input) {
-    state.markAvailable(input);
+  private void onHoldReleased() {
+    if (state.endHold()) {
+      onReturned();
+      timeouts.afterHold();
+    }
   }
 
-  @Override
-  public void onPayloadDropped(Input.PayloadDropped input) {
-    state.tree.payloadDropped(input.header());
-  }
-
-  @Override
-  public void onPayloadLost(Input.PayloadLost input) {
-    state.tree.payloadLost(input.leaf());
-  }
-
-  @Override
-  public void onBuilt(Input.Built input) {
-    leader.onBuilt(input.view(), input.parent(), input.header());
-  }
-
-  @Override
-  public void onValidated(Input.Validated input) {
-    state.tree.find(input.leaf()).ifPresent(entry -> entry.judged(input.accepted()));
-  }
-
-  @Override
-  public void onPoolChanged(Input.PoolChanged input) {
-    schedule.onPoolChanged(input.transactions());
-  }
-
-  @Override
-  public void onPeerChanged(Input.PeerChanged input) {
-    state.member(input.peer()).ifPresent(member -> schedule.onPresence(member, input.present()));
-    catchUp.onPeer(input.peer(), input.present());
-    observerBlockFetcher.onPeer(input.peer(), input.present());
-    if (input.present()) {
-      retransmitter.greet(input.peer());
-      recordRecovery.ask(input.peer());
+  private void onOwnDelay(Input.OwnDelay delay) {
+    reminders.setCanBuild(delay.canBuild(), delay.needsTurn());
+    turns.setDelay(delay.delayNanos());
+    if (delay.needsTurn()) {
+      turns.requestTurn();
     }
   }
 }

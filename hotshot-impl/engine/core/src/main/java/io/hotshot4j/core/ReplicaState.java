@@ -11,8 +11,6 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.core.internal.EffectList;
-import io.hotshot4j.core.internal.InternalEffect;
 import io.hotshot4j.core.internal.ResponderSubsetSelector;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
@@ -86,15 +84,15 @@ final class ReplicaState {
   long now;
   private BlockHeight highest = BlockHeight.GENESIS;
   private final Map<TimerKind, Long> timers = new EnumMap<>(TimerKind.class);
-  private EffectList<Effect> effects = new EffectList<>();
+  private List<Effect> effects = new ArrayList<>();
 
-  ReplicaState(
-      ReplicaConfig config, Membership membership, Recovered recovered, int voteBroadcastLimit) {
+  ReplicaState(ReplicaConfig config, Recovered recovered) {
     this.config = config;
-    this.membership = membership;
+    this.membership = config.membership();
     this.committee = membership.committee();
     this.memberIndex = committee.indexOf(config.self());
-    this.broadcastsVotes = votesGoToEveryone() || committee.size() <= voteBroadcastLimit;
+    this.broadcastsVotes =
+        votesGoToEveryone() || committee.size() <= config.tuning().voteBroadcastLimit();
     this.self = config.votes() ? memberIndex : OptionalInt.empty();
     this.leaders = config.leaders();
     this.pacemaker = new Pacemaker(config.timing());
@@ -167,6 +165,12 @@ final class ReplicaState {
    */
   boolean isRegainingLock() {
     return record.floor().isAfter(record.highQc().view().next()) && isInEveryQuorum();
+  }
+
+  /** Stops signing until {@link #endHold}. */
+  void beginHold() {
+    signingHold = Optional.of(self);
+    self = OptionalInt.empty();
   }
 
   /**
@@ -385,11 +389,11 @@ final class ReplicaState {
         new PayloadKey(
             payload.commitment(), payload.vid(), payload.length(), payload.transactions());
     markAvailable(
-        payload.view(), dispersed() ? key : new PayloadKey(payload.commitment(), Hash.ZERO));
+        payload.view(), dispersed() ? key : PayloadKey.ofAnySize(payload.commitment(), Hash.ZERO));
   }
 
   void markAvailable(Input.ShareAvailable share) {
-    markAvailable(share.view(), new PayloadKey(Hash.ZERO, share.vid()));
+    markAvailable(share.view(), PayloadKey.ofAnySize(Hash.ZERO, share.vid()));
   }
 
   /** Records that a payload or share is held, and stores the blocks that waited for it. */
@@ -455,17 +459,13 @@ final class ReplicaState {
     emit(new Effect.Trace(event));
   }
 
-  void emit(InternalEffect effect) {
-    effects.addInternal(effect);
-  }
-
   void emit(Effect effect) {
     effects.add(effect);
   }
 
   List<Effect> takeEffects() {
     List<Effect> taken = effects;
-    effects = new EffectList<>();
+    effects = new ArrayList<>();
     return taken;
   }
 }

@@ -30,16 +30,4 @@ public record ReplicaStatus(
     int failedViews,
     boolean gaveUp,
     boolean signs,
-    Optional<Homecoming> homecoming) {
-  /** Uses the decided height as {@code certifiedHeight}, and sets {@code gaveUp} to false. */
-  public ReplicaStatus(
-      View view,
-      int leader,
-      SafetyRecord record,
-      Block decided,
-      int failedViews,
-      boolean signs,
-      Optional<Homecoming> homecoming) {
-    this(view, leader, record, decided, decided.height(), failedViews, false, signs, homecoming);
-  }
-}
+    Optional<Homecoming> homecoming) {}

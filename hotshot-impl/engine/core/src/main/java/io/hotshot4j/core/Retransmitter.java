@@ -1,6 +1,5 @@
 package io.hotshot4j.core;
 
-import io.hotshot4j.core.internal.InternalEffect;
 import io.hotshot4j.core.message.DaVote;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
@@ -127,7 +126,7 @@ final class Retransmitter {
       vote.ifPresent(any -> peerUpdater.onVoteRepeated());
     }
     if (!state.votesGoToEveryone() && (vote.isPresent() || timeout.isPresent())) {
-      state.emit(new InternalEffect.Overdue());
+      state.emit(new Effect.Overdue());
     }
     repeatAfter(2 * repeatNanos);
   }

@@ -4,7 +4,6 @@ import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.MisbehaviourReporter.Kind;
 import io.hotshot4j.core.TraceEvent.EntryReason;
-import io.hotshot4j.core.internal.InternalEffect;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.safety.Unsigned.UnsignedTimeout;
 import io.hotshot4j.core.votes.TimeoutCollector;
@@ -69,7 +68,7 @@ final class TimeoutVoteHandler {
     state.trace(new TraceEvent.ViewTimedOut(state.view()));
     Recipients to = routing.first();
     if (!to.equals(Recipients.EVERYONE) && !schedule.isLeaderGone()) {
-      state.emit(new InternalEffect.Overdue());
+      state.emit(new Effect.Overdue());
     }
     state.attest(
         state.record.withTimeout(state.view()),

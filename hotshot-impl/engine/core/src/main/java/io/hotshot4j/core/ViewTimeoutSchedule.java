@@ -4,10 +4,10 @@ import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.core.internal.InternalEffect;
 import io.hotshot4j.core.internal.SlowLinkTransitTime;
 import io.hotshot4j.core.pacemaker.Presence;
 import io.hotshot4j.core.tree.Entry;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -34,9 +34,6 @@ final class ViewTimeoutSchedule {
 
   /** The validation time of the previous view's block, which the leader may still be validating. */
   private long parentValidationNanos;
-
-  /** The longest wait for members that validate more slowly, unless views have failed. */
-  private OptionalLong spreadNanos = OptionalLong.empty();
 
   /** Whether the leader of this view has sent a heartbeat, or a block that was not rejected. */
   private boolean leaderIsActive;
@@ -87,10 +84,6 @@ final class ViewTimeoutSchedule {
     this.presence = presence;
     this.rule = rule;
     this.proposal = proposal;
-  }
-
-  void limitSpread(long nanos) {
-    spreadNanos = OptionalLong.of(nanos);
   }
 
   // ---------------------------------------------------------------- events
@@ -277,7 +270,7 @@ final class ViewTimeoutSchedule {
     boolean builtLong =
         current && isBuilding() && 3 * clock.awaitedNanos(state.now) > state.buildNanos();
     if ((overran || builtLong) && payloadBytes == 0) {
-      state.emit(new InternalEffect.Overrun());
+      state.emit(new Effect.Overrun());
     }
   }
 
@@ -387,8 +380,9 @@ final class ViewTimeoutSchedule {
   private void setClock() {
     long forParent =
         rule.isSilent(state.leader()) ? 0 : AdaptiveTimeoutRule.FACTOR * parentValidationNanos;
-    if (spreadNanos.isPresent()) {
-      long most = spreadNanos.getAsLong() << Math.min(state.pacemaker.failedViews(), MAX_DOUBLINGS);
+    Optional<Duration> spread = state.config.tuning().validationSpread();
+    if (spread.isPresent()) {
+      long most = spread.get().toNanos() << Math.min(state.pacemaker.failedViews(), MAX_DOUBLINGS);
       forParent = Math.min(forParent, most);
       clock.limitSpread(most - forParent);
     }

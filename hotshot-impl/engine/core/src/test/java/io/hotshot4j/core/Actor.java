@@ -3,6 +3,7 @@ package io.hotshot4j.core;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.core.message.BlockRequest;
@@ -23,7 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** One replica of a {@link Stage}; what it does is told in words. */
-final class Actor implements Effect.Visitor {
+final class Actor {
   private static final long HOUR_NANOS = 3_600_000_000_000L;
 
   final int index;
@@ -72,13 +73,14 @@ final class Actor implements Effect.Visitor {
             .map(block -> new Recovered.Undecided(block.block(), block.justify(), true))
             .toList();
     return new Replica(
-        new ReplicaConfig(
-            stage.genesis,
-            key,
-            true,
-            Fixture.fastTiming().withProposeTimes(java.time.Duration.ZERO, java.time.Duration.ZERO),
-            stage.rules,
-            stage.crypto),
+        ReplicaConfig.of(
+                Membership.of(stage.genesis),
+                key,
+                true,
+                Fixture.fastTiming()
+                    .withProposeTimes(java.time.Duration.ZERO, java.time.Duration.ZERO),
+                stage.crypto)
+            .withRules(stage.rules),
         new Recovered(
             safe,
             last,
@@ -164,7 +166,7 @@ final class Actor implements Effect.Visitor {
     inputs.add(first);
     while (!inputs.isEmpty() && alive && !stopped) {
       try {
-        replica.step(now, inputs.remove()).forEach(effect -> effect.accept(this));
+        replica.step(now, inputs.remove()).forEach(this::execute);
       } catch (IllegalStateException fork) { // Failure policy: a node that sees a fork stops.
         stopped = true;
         tell("stops: it has seen a fork");
@@ -176,8 +178,35 @@ final class Actor implements Effect.Visitor {
     stage.tell(Stage.letter(index) + " " + what);
   }
 
-  @Override
-  public void onAttest(Effect.Attest effect) {
+  private void execute(Effect effect) {
+    switch (effect) {
+      case Effect.Attest attest -> onAttest(attest);
+      case Effect.Return _ -> throw new AssertionError("nobody loses its record here");
+      case Effect.Send send -> onSend(send);
+      case Effect.Disseminate _ -> throw new AssertionError("every block is empty here");
+      case Effect.StoreBlock store -> onStoreBlock(store);
+      case Effect.Build build -> onBuild(build);
+      case Effect.Validate validate -> onValidate(validate);
+      case Effect.Decide decide -> onDecide(decide);
+      case Effect.Redeliver again -> inputs.add(again.input());
+      case Effect.Trace trace -> onTrace(trace);
+      // Timers are fired by the script.
+      case Effect.SetTimer _, Effect.CancelTimer _ -> {}
+      // There are no transactions.
+      case Effect.NextProposer _ -> {}
+      // The script tells no story about these.
+      case Effect.SeekSnapshot _,
+          Effect.TrustQc _,
+          Effect.EnterView _,
+          Effect.StandBack _,
+          Effect.Overdue _,
+          Effect.Overrun _,
+          Effect.Halt _,
+          Effect.EndEpoch _ -> {}
+    }
+  }
+
+  private void onAttest(Effect.Attest effect) {
     if (stage.guarded) {
       guard
           .objection(effect.after(), effect.statement())
@@ -195,13 +224,7 @@ final class Actor implements Effect.Visitor {
     inputs.add(new Input.Attested(message));
   }
 
-  @Override
-  public void onReturn(Effect.Return effect) {
-    throw new AssertionError("nobody loses its record here");
-  }
-
-  @Override
-  public void onSend(Effect.Send effect) {
+  private void onSend(Effect.Send effect) {
     String to =
         effect.to() instanceof Recipients.Only only
             ? stage.actors.stream()
@@ -214,32 +237,23 @@ final class Actor implements Effect.Visitor {
     stage.transmit(index, effect.to(), effect.message());
   }
 
-  @Override
-  public void onDisseminate(Effect.Disseminate effect) {
-    throw new AssertionError("every block is empty here");
-  }
-
-  @Override
-  public void onStoreBlock(Effect.StoreBlock effect) {
+  private void onStoreBlock(Effect.StoreBlock effect) {
     QuorumCertificate justify = effect.justify().orElse(stage.genesis.quorumCertificate());
     stored.put(
         effect.block().commitment(), new BlockResponse(effect.block(), justify, Bytes.EMPTY));
   }
 
-  @Override
-  public void onBuild(Effect.Build effect) {
+  private void onBuild(Effect.Build effect) {
     wanted = Optional.of(effect);
     tell("may build on " + stage.name(effect.parent().commitment()));
   }
 
-  @Override
-  public void onValidate(Effect.Validate effect) {
+  private void onValidate(Effect.Validate effect) {
     judgedByClock.put(stage.name(effect.block().commitment()), effect.checkClock());
     inputs.add(new Input.Validated(effect.block().commitment(), true));
   }
 
-  @Override
-  public void onDecide(Effect.Decide effect) {
+  private void onDecide(Effect.Decide effect) {
     decided.addAll(effect.blocks());
     for (Effect.Decided each : effect.blocks()) {
       tell(
@@ -251,28 +265,7 @@ final class Actor implements Effect.Visitor {
     }
   }
 
-  @Override
-  public void onSetTimer(Effect.SetTimer effect) {
-    // Timers are fired by the script.
-  }
-
-  @Override
-  public void onCancelTimer(Effect.CancelTimer effect) {
-    // Timers are fired by the script.
-  }
-
-  @Override
-  public void onRedeliver(Effect.Redeliver effect) {
-    inputs.add(effect.input());
-  }
-
-  @Override
-  public void onNextProposer(Effect.NextProposer effect) {
-    // There are no transactions.
-  }
-
-  @Override
-  public void onTrace(Effect.Trace effect) {
+  private void onTrace(Effect.Trace effect) {
     if (effect.event() instanceof TraceEvent.ViewEntered entered) {
       tell("enters view " + entered.view() + " by " + entered.reason());
     } else if (effect.event() instanceof TraceEvent.QcFormed formed) {

@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.QuorumCertificate;
@@ -17,12 +18,14 @@ import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.ShareRequest;
 import io.hotshot4j.core.message.VidShare;
+import io.hotshot4j.core.rules.LeaderSchedule;
 import io.hotshot4j.core.rules.Ruleset;
 import io.hotshot4j.core.rules.Thresholds;
 import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.core.safety.Unsigned;
 import io.hotshot4j.core.safety.Unsigned.UnsignedReport;
+import io.hotshot4j.core.tree.PayloadKey;
 import io.hotshot4j.core.verify.CertificateVerifier;
 import io.hotshot4j.core.verify.MessageVerifier;
 import io.hotshot4j.core.verify.Verification;
@@ -77,9 +80,11 @@ final class Cluster extends Faults {
     this.timing = timing;
     this.verifier =
         new MessageVerifier(
-            genesis,
+            Membership.of(genesis),
+            LeaderSchedule.of(genesis),
             crypto,
-            new CertificateVerifier(genesis, Thresholds.of(genesis.committee()), crypto),
+            new CertificateVerifier(
+                Membership.of(genesis), Thresholds.of(genesis.committee()), crypto),
             (header, payload) -> true);
     for (PublicKey key : keys) {
       nodes.add(new Node(nodes.size(), key));
@@ -123,7 +128,7 @@ final class Cluster extends Faults {
   }
 
   /** One replica and the world around it. */
-  final class Node extends Foibles implements Effect.Visitor {
+  final class Node extends Foibles {
     final int index;
     final PublicKey key;
     final List<Effect.Decided> decided = new ArrayList<>();
@@ -172,7 +177,9 @@ final class Cluster extends Faults {
       guard = recordLost ? SafetyGuard.withoutRecord(safe) : new SafetyGuard(safe);
       Ruleset rules = Ruleset.of(genesis.committee()).withCommitVotes();
       return replica(
-          new ReplicaConfig(genesis, key, !recordLost, ownTiming.orElse(timing), rules, crypto),
+          ReplicaConfig.of(
+                  Membership.of(genesis), key, !recordLost, ownTiming.orElse(timing), crypto)
+              .withRules(rules),
           new Recovered(
               safe,
               last,
@@ -259,7 +266,7 @@ final class Cluster extends Faults {
     void input(Input input) {
       if (alive) {
         for (Effect effect : replica.step(now(), input)) {
-          effect.accept(this);
+          execute(effect);
         }
       }
     }
@@ -275,8 +282,40 @@ final class Cluster extends Faults {
           });
     }
 
-    @Override
-    public void onAttest(Effect.Attest effect) {
+    private void execute(Effect effect) {
+      switch (effect) {
+        case Effect.Attest attest -> onAttest(attest);
+        case Effect.Return back -> onReturn(back);
+        case Effect.Send send -> transmit(send.to(), send.message());
+        case Effect.Disseminate payload -> onDisseminate(payload);
+        case Effect.StoreBlock store -> onStoreBlock(store);
+        case Effect.Build build -> onBuild(build);
+        case Effect.Validate validate -> onValidate(validate);
+        case Effect.Decide decide -> decided.addAll(decide.blocks());
+        case Effect.SeekSnapshot seek -> seeksAbove.add(seek.decided().value());
+        case Effect.Redeliver again -> later(0, () -> input(again.input()));
+        case Effect.SetTimer set -> onSetTimer(set);
+        case Effect.CancelTimer cancel -> timers.remove(cancel.timer());
+        case Effect.Trace trace -> onTrace(trace);
+        case Effect.Halt _ -> {
+          if (diesForgetful) {
+            alive = false;
+            incarnation++;
+          }
+        }
+        // The pool of this cluster is shared.
+        case Effect.NextProposer _ -> {}
+        // Only the runtime has a use for these.
+        case Effect.TrustQc _,
+            Effect.EnterView _,
+            Effect.StandBack _,
+            Effect.Overdue _,
+            Effect.Overrun _,
+            Effect.EndEpoch _ -> {}
+      }
+    }
+
+    private void onAttest(Effect.Attest effect) {
       Optional<String> objection = guard.objection(effect.after(), effect.statement());
       if (objection.isPresent()) {
         throw new AssertionError("node " + index + ": " + objection.get());
@@ -288,8 +327,7 @@ final class Cluster extends Faults {
       later(0, () -> input(new Input.Attested(message)));
     }
 
-    @Override
-    public void onReturn(Effect.Return effect) {
+    private void onReturn(Effect.Return effect) {
       Optional<String> objection =
           guard.objectionToReturn(effect.after(), effect.reports(), genesis.committee(), index);
       if (objection.isPresent()) {
@@ -302,11 +340,6 @@ final class Cluster extends Faults {
       record = Optional.of(effect.after());
       recordLost = false;
       later(0, () -> input(new Input.Returned()));
-    }
-
-    @Override
-    public void onSend(Effect.Send effect) {
-      transmit(effect.to(), effect.message());
     }
 
     private void transmit(Recipients to, Message message) {
@@ -391,8 +424,7 @@ final class Cluster extends Faults {
       }
     }
 
-    @Override
-    public void onDisseminate(Effect.Disseminate effect) {
+    private void onDisseminate(Effect.Disseminate effect) {
       for (Node other : nodes) {
         if (other != this
             && !lost.test(index, other.index)
@@ -404,15 +436,19 @@ final class Cluster extends Faults {
                   disperse(effect, other);
                 } else {
                   other.input(
-                      new Input.PayloadAvailable(effect.view(), effect.payload(), Hash.ZERO));
+                      new Input.PayloadAvailable(
+                          effect.view(),
+                          effect.payload(),
+                          Hash.ZERO,
+                          PayloadKey.ANY,
+                          PayloadKey.ANY));
                 }
               });
         }
       }
     }
 
-    @Override
-    public void onStoreBlock(Effect.StoreBlock effect) {
+    private void onStoreBlock(Effect.StoreBlock effect) {
       if (losesPayloads && effect.block().header().payloadLength() > 0) {
         later(0, () -> input(new Input.PayloadLost(effect.block().commitment())));
         return;
@@ -422,8 +458,7 @@ final class Cluster extends Faults {
       later(0, this::announcePool);
     }
 
-    @Override
-    public void onBuild(Effect.Build effect) {
+    private void onBuild(Effect.Build effect) {
       Payload payload = Payload.of(pending());
       Hash commitment = payload.merkleRoot();
       payloads.put(commitment, payload);
@@ -434,21 +469,14 @@ final class Cluster extends Faults {
       later(buildMillis.applyAsLong(payload) * MILLI, () -> input(done));
     }
 
-    @Override
-    public void onValidate(Effect.Validate effect) {
+    private void onValidate(Effect.Validate effect) {
       boolean accept = accepted.test(index, effect.block());
       later(
           judgeMillis.applyAsLong(index) * MILLI,
           () -> input(new Input.Validated(effect.block().commitment(), accept)));
     }
 
-    @Override
-    public void onDecide(Effect.Decide effect) {
-      decided.addAll(effect.blocks());
-    }
-
-    @Override
-    public void onSetTimer(Effect.SetTimer effect) {
+    private void onSetTimer(Effect.SetTimer effect) {
       timers.put(effect.timer(), effect.atNanos());
       later(
           Math.max(0, effect.atNanos() - now()),
@@ -461,36 +489,11 @@ final class Cluster extends Faults {
           });
     }
 
-    @Override
-    public void onCancelTimer(Effect.CancelTimer effect) {
-      timers.remove(effect.timer());
-    }
-
-    @Override
-    public void onSeekSnapshot(Effect.SeekSnapshot effect) {
-      seeksAbove.add(effect.decided().value());
-    }
-
-    @Override
-    public void onRedeliver(Effect.Redeliver effect) {
-      later(0, () -> input(effect.input()));
-    }
-
-    @Override
-    public void onNextProposer(Effect.NextProposer effect) {
-      // The pool of this cluster is shared.
-    }
-
-    @Override
-    public void onTrace(Effect.Trace effect) {
+    private void onTrace(Effect.Trace effect) {
       traces.add(effect.event());
       if (effect.event() instanceof TraceEvent.ViewEntered entered
           && entered.reason() != TraceEvent.EntryReason.QC) {
         later(0, this::announcePool);
-      }
-      if (effect.event() instanceof TraceEvent.Forgotten && diesForgetful) {
-        alive = false;
-        incarnation++;
       }
     }
   }

@@ -15,6 +15,7 @@ import io.hotshot4j.core.message.CommitVote;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.core.safety.Unsigned;
 import io.hotshot4j.core.verify.Verification;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -131,9 +132,11 @@ class CommitVoteHandlerTest {
     assertFalse(casts(large, large.start('a')));
     Replica broadcasting =
         new Replica(
-            large.config('a', true).withCommitVotes(),
-            Recovered.fresh(large.membership.genesis()),
-            17);
+            large
+                .config('a', true)
+                .withCommitVotes()
+                .withTuning(new Tuning(17, Duration.ZERO, false, Optional.empty(), _ -> false)),
+            Recovered.fresh(large.membership.genesis()));
     assertTrue(casts(large, large.new Node(broadcasting)));
   }
 

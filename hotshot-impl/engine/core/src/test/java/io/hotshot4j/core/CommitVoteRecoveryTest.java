@@ -29,7 +29,9 @@ class CommitVoteRecoveryTest {
   void aRestartedMemberRepeatsItsCommitVoteButNotBeforeItHasStarted() {
     Recovered stored = withFirst(initial.learning(epoch.qc(first)));
     Replica replica = epoch.replica(epoch.config('a', true).withCommitVotes(), stored);
-    assertFalse(replica.onNamed(0, Set.of()).stream().anyMatch(Effect.Attest.class::isInstance));
+    assertFalse(
+        replica.step(0, new Input.MembersNamed(Set.of())).stream()
+            .anyMatch(Effect.Attest.class::isInstance));
     Node node = epoch.new Node(replica);
     assertEquals(List.of(1L), node.committedViews());
   }
@@ -128,6 +130,10 @@ class CommitVoteRecoveryTest {
 
   private Recovered withFirst(SafetyRecord record) {
     return new Recovered(
-        record, epoch.root(), List.of(new Recovered.Undecided(first, initial.highQc(), true)));
+        record,
+        epoch.root(),
+        Optional.empty(),
+        List.of(new Recovered.Undecided(first, initial.highQc(), true)),
+        Optional.empty());
   }
 }

@@ -245,7 +245,7 @@ final class EpochFixture {
   }
 
   Replica replica(ReplicaConfig config, Recovered stored) {
-    return new Replica(config, membership, stored, Limits.VOTE_TO_EVERYONE_MEMBERS);
+    return new Replica(config, stored);
   }
 
   Node startWithoutRecord(char name) {
@@ -264,7 +264,8 @@ final class EpochFixture {
       replica =
           replica(
               config(name, guard.maySignIn(membership.epoch())).withCommitVotes(),
-              new Recovered(guard.record(), root(), List.of()).in(membership, guard, () -> nonce));
+              new Recovered(guard.record(), root(), Optional.empty(), List.of(), Optional.empty())
+                  .in(membership, guard, () -> nonce));
       step(new Input.Started());
     }
 
@@ -339,7 +340,7 @@ final class EpochFixture {
           next.members().stream()
               .map(member -> member.key().toPeerId())
               .collect(Collectors.toSet());
-      execute(replica.onEnd(now, end, next, present));
+      execute(replica.step(now, new Input.EndReceived(end, next, present)));
     }
 
     /** Lets a view timeout pass. */

@@ -14,6 +14,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.QuorumCertificate;
@@ -29,6 +30,7 @@ import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.Vote;
+import io.hotshot4j.core.rules.LeaderSchedule;
 import io.hotshot4j.core.rules.Ruleset;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.core.verify.CertificateVerifier;
@@ -79,18 +81,24 @@ public final class Fixture {
   /** What checks messages here; any payload fits any header. */
   MessageVerifier verifier() {
     return new MessageVerifier(
-        genesis,
+        Membership.of(genesis),
+        LeaderSchedule.of(genesis),
         crypto,
-        new CertificateVerifier(genesis, Ruleset.of(genesis.committee()).thresholds(), crypto),
+        new CertificateVerifier(
+            Membership.of(genesis), Ruleset.of(genesis.committee()).thresholds(), crypto),
         (header, payload) -> true);
   }
 
   /** A replica at its beginning; one whose key is no member's observes. */
   Replica replica(PublicKey self, Timing timing) {
     return new Replica(
-        new ReplicaConfig(genesis, self, true, timing, Ruleset.of(genesis.committee()), crypto),
+        ReplicaConfig.of(Membership.of(genesis), self, true, timing, crypto),
         new Recovered(
-            SafetyRecord.initial(genesis.quorumCertificate()), genesis.block(), List.of()));
+            SafetyRecord.initial(genesis.quorumCertificate()),
+            genesis.block(),
+            Optional.empty(),
+            List.of(),
+            Optional.empty()));
   }
 
   public static Hash hash(String name) {

@@ -1,8 +1,8 @@
 package io.hotshot4j.core;
 
 import io.hotshot4j.api.Timing;
-import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.core.internal.BlockPacing;
+import java.time.Duration;
 import java.util.Optional;
 
 /** What goes wrong with one node of a cluster, as a test sets it. */
@@ -25,13 +25,17 @@ abstract class Foibles {
   /** The timing that it has instead of the cluster's, from its next restart on. */
   Optional<Timing> ownTiming = Optional.empty();
 
+  /** The limit of its validation spread, from its next restart on. */
+  Optional<Duration> validationSpread = Optional.empty();
+
   Replica replica(ReplicaConfig config, Recovered recovered) {
-    return new Replica(
-        config,
-        Membership.of(config.genesis()),
-        recovered,
-        voteBroadcastLimit,
-        pacing.spacing(),
-        pacing.trailingBlock());
+    Tuning tuning =
+        new Tuning(
+            voteBroadcastLimit,
+            pacing.spacing(),
+            pacing.trailingBlock(),
+            validationSpread,
+            _ -> false);
+    return new Replica(config.withTuning(tuning), recovered);
   }
 }

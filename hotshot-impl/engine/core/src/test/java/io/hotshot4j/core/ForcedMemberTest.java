@@ -38,12 +38,14 @@ class ForcedMemberTest {
   private final Block second = epoch.ordinary(first, 2);
 
   private Replica replica(char name, SafetyRecord record) {
-    return epoch.replica(epoch.config(name, true), new Recovered(record, epoch.root(), List.of()));
+    return epoch.replica(
+        epoch.config(name, true),
+        new Recovered(record, epoch.root(), Optional.empty(), List.of(), Optional.empty()));
   }
 
   private Node held(char name, SafetyRecord record) {
     Replica replica = replica(name, record);
-    replica.hold();
+    replica.step(0, new Input.Held());
     return epoch.new Node(replica);
   }
 
@@ -56,7 +58,7 @@ class ForcedMemberTest {
   void theEndOfAHoldRepeatsATimeoutInItsView(char name) {
     View view = View.GENESIS.next();
     Node node = held(name, initial.withTimeout(view));
-    node.execute(node.replica.release(0));
+    node.execute(node.replica.step(0, new Input.HoldReleased()));
     assertEquals(List.of(view), views(node, UnsignedTimeout.class));
     assertEquals(view, node.replica.status().view());
   }
@@ -67,8 +69,8 @@ class ForcedMemberTest {
   void theEndOfAHoldRepeatsNothingBelowAPause(char name) {
     SafetyRecord stored = initial.withTimeout(View.GENESIS.next());
     Node node = held(name, stored);
-    node.execute(node.replica.adopt(0, stored.withPause(new View(2))));
-    node.execute(node.replica.release(0));
+    node.execute(node.replica.step(0, new Input.RecordAdopted(stored.withPause(new View(2)))));
+    node.execute(node.replica.step(0, new Input.HoldReleased()));
     assertEquals(List.of(), node.all(Effect.Attest.class));
   }
 

@@ -105,7 +105,12 @@ class NextEpochTest {
             Optional.empty());
 
     assertEquals(
-        new Recovered(SafetyRecord.initial(second.rootCertificate()), ending, List.of(own)),
+        new Recovered(
+            SafetyRecord.initial(second.rootCertificate()),
+            ending,
+            Optional.empty(),
+            List.of(own),
+            Optional.empty()),
         stored.in(second, entering(second, initial), () -> Hash.ZERO));
     assertEquals(
         Optional.of(Hash.ZERO),
@@ -128,10 +133,11 @@ class NextEpochTest {
     Node member = old.start('a');
     member.hearCertificate(first);
     assertEquals(List.of(), requestersAnswered(member, 'w'));
-    member.execute(member.replica.onNamed(0, EpochFixture.peers("bwad")));
+    member.execute(member.replica.step(0, new Input.MembersNamed(EpochFixture.peers("bwad"))));
     assertEquals(List.of(-1), requestersAnswered(member, 'w'));
     assertEquals(List.of(), requestersAnswered(member, 'x'));
-    member.execute(member.replica.onNamed(member.now, EpochFixture.peers("bxad")));
+    member.execute(
+        member.replica.step(member.now, new Input.MembersNamed(EpochFixture.peers("bxad"))));
     assertEquals(List.of(), requestersAnswered(member, 'w'));
     assertEquals(List.of(2), requestersAnswered(member, 'c'));
     member.learn(old.end(ending));
@@ -141,7 +147,7 @@ class NextEpochTest {
   @Test
   void aNewcomerGetsNoBlankReport() {
     Node member = old.start('a');
-    member.execute(member.replica.onNamed(0, EpochFixture.peers("bwad")));
+    member.execute(member.replica.step(0, new Input.MembersNamed(EpochFixture.peers("bwad"))));
 
     assertEquals(List.of(), requestersAnswered(member, 'w'));
     assertEquals(List.of(2), requestersAnswered(member, 'c'));
@@ -160,7 +166,7 @@ class NextEpochTest {
   void aNewcomerAsksOnceItIsNamedAndGetsAFloorFromAQuorum() {
     Node newcomer = old.startWithoutRecord('w');
     assertEquals(List.of(), newcomer.recipients(ReportRequest.class));
-    newcomer.execute(newcomer.replica.onNamed(0, EpochFixture.peers("bwad")));
+    newcomer.execute(newcomer.replica.step(0, new Input.MembersNamed(EpochFixture.peers("bwad"))));
     assertEquals(List.of(Recipients.EVERYONE), newcomer.recipients(ReportRequest.class));
 
     newcomer.hear('b', old.report(1, -1, newcomer.nonce, first));
@@ -203,7 +209,7 @@ class NextEpochTest {
     Node member = next.start('w');
     member.step(new Input.PeerChanged(EpochFixture.peer('a'), true));
     member.step(new Input.PeerChanged(EpochFixture.peer('d'), true));
-    member.execute(member.replica.inherit(0, before.replica));
+    member.execute(member.replica.step(0, new Input.EpochBegun(before.replica)));
     Block block = next.ordinary(ending, 7);
     member.follow(block);
     member.hearCertificate(block);

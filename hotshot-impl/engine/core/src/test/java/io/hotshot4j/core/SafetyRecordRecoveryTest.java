@@ -313,7 +313,8 @@ class SafetyRecordRecoveryTest {
                 good.timeoutView(),
                 good.highQc(),
                 good.highTc(),
-                good.signature())),
+                good.signature(),
+                false)),
         "another view than the signed one");
     QuorumCertificate invented =
         new QuorumCertificate(
@@ -332,7 +333,8 @@ class SafetyRecordRecoveryTest {
             timedOut,
             highQc,
             Optional.empty(),
-            new Signature(Bytes.EMPTY));
+            new Signature(Bytes.EMPTY),
+            false);
     return signed(node, draft, cluster.node(0).nonce(1), 0);
   }
 
@@ -347,7 +349,8 @@ class SafetyRecordRecoveryTest {
             like.timeoutView(),
             like.highQc(),
             like.highTc(),
-            like.signature());
+            like.signature(),
+            false);
     return new UnsignedReport(draft)
         .signed(ToyCrypto.sign(node.key, draft.statement(cluster.genesis.domain())));
   }

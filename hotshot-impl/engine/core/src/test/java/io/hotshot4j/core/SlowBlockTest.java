@@ -3,6 +3,7 @@ package io.hotshot4j.core;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Optional;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.message.Proposal;
@@ -183,7 +184,10 @@ class SlowBlockTest {
   @Test
   void aValidationSpreadLimitsTheWaitForSlowerMembers() {
     start(4, 0, node -> node < 2 ? 2_000 : 3_600_000);
-    cluster.nodes.forEach(node -> node.replica.limitValidationSpread(Duration.ofMillis(200)));
+    for (Cluster.Node node : cluster.nodes) {
+node.validationSpread = Optional.of(Duration.ofMillis(200));
+node.restart();
+}
     client.decide(2);
     slow = true;
     cluster.node(0).submit("slow");

@@ -27,7 +27,7 @@ class SlowLeaderSelfSkipPolicyTest {
   }
 
   private void setDelay(int member, long nanos) {
-    cluster.node(member).replica.setOwnDelay(nanos, true, false);
+    cluster.node(member).replica.step(cluster.now(), new Input.OwnDelay(nanos, true, false));
   }
 
   /** Has member 0 decide transactions one after the other, and returns the milliseconds. */
@@ -98,7 +98,7 @@ class SlowLeaderSelfSkipPolicyTest {
     setDelay(3, SLOW_NANOS);
     decide(20);
 
-    cluster.node(3).replica.setOwnDelay(SLOW_NANOS, true, true);
+    cluster.node(3).replica.step(cluster.now(), new Input.OwnDelay(SLOW_NANOS, true, true));
     assertEquals(1, blocksOf(3, 20));
 
     cluster.run(Timing.defaults().viewTimeout().toMillis());
@@ -121,7 +121,7 @@ class SlowLeaderSelfSkipPolicyTest {
                 ? 2_000
                 : 0;
 
-    cluster.node(3).replica.setOwnDelay(SLOW_NANOS, true, true);
+    cluster.node(3).replica.step(cluster.now(), new Input.OwnDelay(SLOW_NANOS, true, true));
 
     long millis = decide(20);
     assertTrue(millis < 2_500, "two attempts should fail, but the wait was " + millis + " ms");
@@ -259,7 +259,7 @@ class SlowLeaderSelfSkipPolicyTest {
   @Test
   void aMemberThatCannotBuildSendsNoHeartbeats() {
     decide(8);
-    cluster.node(3).replica.setOwnDelay(0, false, false);
+    cluster.node(3).replica.step(cluster.now(), new Input.OwnDelay(0, false, false));
     cluster.buildMillis =
         payload ->
             cluster.node(3).view().value() % 4 == 3 && cluster.node(0).view().value() % 4 != 0

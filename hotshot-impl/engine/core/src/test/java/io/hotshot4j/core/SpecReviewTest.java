@@ -7,9 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Vote;
+import io.hotshot4j.core.rules.AvailabilityRule;
+import io.hotshot4j.core.rules.FreshnessRule;
 import io.hotshot4j.core.rules.RestartRule;
 import io.hotshot4j.core.rules.Ruleset;
 import io.hotshot4j.core.rules.Thresholds;
@@ -38,7 +41,14 @@ class SpecReviewTest {
                     View.max(record.lastVotedView(), record.lastTimeoutView()),
                     View.max(record.highQc().view(), record.highTcView()))
                 .next();
-    return new Ruleset(real.voting(), real.commit(), past, real.thresholds());
+    return new Ruleset(
+        real.voting(),
+        real.commit(),
+        AvailabilityRule.V6,
+        past,
+        real.thresholds(),
+        FreshnessRule.CURRENT_OR_LAST_VIEW,
+        Ruleset.VIEW_WINDOW);
   }
 
   private static Ruleset withLeafViewUnchecked(Committee committee) {
@@ -46,7 +56,14 @@ class SpecReviewTest {
     List<VoteRule> voting = new ArrayList<>(real.voting());
     voting.replaceAll(
         rule -> rule.equals(VoteRule.V3_WELL_FORMED) ? ballot -> Optional.empty() : rule);
-    return new Ruleset(voting, real.commit(), real.restart(), real.thresholds());
+    return new Ruleset(
+        voting,
+        real.commit(),
+        AvailabilityRule.V6,
+        real.restart(),
+        real.thresholds(),
+        FreshnessRule.CURRENT_OR_LAST_VIEW,
+        Ruleset.VIEW_WINDOW);
   }
 
   /** D is dead. All votes of view 1 are lost; A alone restarts. Then the network is perfect. */
@@ -171,7 +188,9 @@ class SpecReviewTest {
     CommitProofVerifier stranger =
         new CommitProofVerifier(
             new CertificateVerifier(
-                stage.genesis, Thresholds.of(stage.genesis.committee()), stage.crypto));
+                Membership.of(stage.genesis),
+                Thresholds.of(stage.genesis.committee()),
+                stage.crypto));
     List<Effect.Decided> decided = stage.actor("A").decided;
     assertEquals(3, decided.size());
     for (Effect.Decided each : decided) {

@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Statement;
@@ -15,6 +16,7 @@ import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.Vote;
+import io.hotshot4j.core.rules.LeaderSchedule;
 import io.hotshot4j.core.rules.Ruleset;
 import io.hotshot4j.core.verify.CertificateVerifier;
 import io.hotshot4j.core.verify.MessageVerifier;
@@ -69,9 +71,10 @@ final class Stage {
     this.guarded = guarded;
     verifier =
         new MessageVerifier(
-            genesis,
+            Membership.of(genesis),
+            LeaderSchedule.of(genesis),
             crypto,
-            new CertificateVerifier(genesis, rules.thresholds(), crypto),
+            new CertificateVerifier(Membership.of(genesis), rules.thresholds(), crypto),
             (header, payload) -> true);
     name("genesis", genesis.block());
     qcs.put(genesis.block().commitment(), genesis.quorumCertificate());
@@ -256,7 +259,8 @@ final class Stage {
 
   /** D makes a certificate of votes that these members have cast; it is the caller who knows. */
   void certifyForD(String leaf, long view, int... signers) {
-    VoteCollector votes = new VoteCollector(genesis, crypto, rules.thresholds().quorum());
+    VoteCollector votes =
+        new VoteCollector(Membership.of(genesis), crypto, rules.thresholds().quorum());
     Hash hash = block(leaf).commitment();
     for (int signer : signers) {
       Statement statement = Statement.vote(genesis.domain(), Epoch.FIRST, new View(view), hash);
@@ -273,7 +277,8 @@ final class Stage {
 
   /** The same of timeouts. */
   void certifyTimeoutsForD(long view, String high, int... signers) {
-    TimeoutCollector timeouts = new TimeoutCollector(genesis, crypto, rules.thresholds());
+    TimeoutCollector timeouts =
+        new TimeoutCollector(Membership.of(genesis), crypto, rules.thresholds());
     for (int signer : signers) {
       timeouts.add(timeout(signer, new View(view), qcOf(high)));
     }

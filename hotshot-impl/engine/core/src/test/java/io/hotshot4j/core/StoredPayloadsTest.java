@@ -9,12 +9,12 @@ import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.RangeResponse;
-import io.hotshot4j.core.rules.Ruleset;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.core.verify.MessageVerifier;
 import io.hotshot4j.core.verify.Verification;
@@ -46,14 +46,18 @@ class StoredPayloadsTest {
 
   private Replica replica(List<Recovered.Undecided> undecided) {
     return new Replica(
-        new ReplicaConfig(
-            genesis,
+        ReplicaConfig.of(
+            Membership.of(genesis),
             genesis.committee().member(0).key(),
             true,
             Fixture.fastTiming(),
-            Ruleset.of(genesis.committee()),
             fixture.crypto),
-        new Recovered(SafetyRecord.initial(root), genesis.block(), undecided));
+        new Recovered(
+            SafetyRecord.initial(root),
+            genesis.block(),
+            Optional.empty(),
+            undecided,
+            Optional.empty()));
   }
 
   private void step(Replica replica, Input input) {

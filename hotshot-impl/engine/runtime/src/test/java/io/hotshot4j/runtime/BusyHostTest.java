@@ -13,6 +13,7 @@ import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Sha256;
 import io.hotshot4j.core.rules.Thresholds;
 import io.hotshot4j.core.verify.CertificateVerifier;
@@ -60,7 +61,7 @@ class BusyHostTest {
       CommitProofVerifier proofs =
           new CommitProofVerifier(
               new CertificateVerifier(
-                  network.genesis,
+                  Membership.of(network.genesis),
                   Thresholds.of(network.genesis.committee()),
                   Ed25519.suite(network.keys.get(0)).quorums()));
       long height = network.node(3).status().appliedHeight().value();

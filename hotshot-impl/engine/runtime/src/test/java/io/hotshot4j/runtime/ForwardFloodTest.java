@@ -40,7 +40,7 @@ class ForwardFloodTest {
             .mapToObj(i -> ByteBuffer.allocate(4).putInt(number * IN_A_FRAME + i).array())
             .map(bytes -> Transaction.of(Bytes.wrap(bytes)))
             .toList();
-    return new TransactionForward(Payload.of(transactions).encoded());
+    return new TransactionForward(Payload.of(transactions).encoded(), Optional.empty());
   }
 
   @Test

@@ -30,7 +30,8 @@ class ObserverShutOutTest {
   void whatAnObserverHasAcceptedIsDecided() {
     TransactionForward hollow =
         new TransactionForward(
-            Bytes.wrap(ByteBuffer.allocate(4).putInt(TransactionPool.MAX_FORWARDED).array()));
+            Bytes.wrap(ByteBuffer.allocate(4).putInt(TransactionPool.MAX_FORWARDED).array()),
+            Optional.empty());
     try (network;
         ScriptedPeer<Certificates> nonMember =
             new ScriptedPeer<>(

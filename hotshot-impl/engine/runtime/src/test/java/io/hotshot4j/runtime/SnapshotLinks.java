@@ -4,6 +4,7 @@ import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Sha256;
 import io.hotshot4j.core.message.SnapshotRequest;
@@ -150,7 +151,7 @@ final class SnapshotLinks {
             (to, request) -> at(time.nanoTime() + oneWayNanos, () -> serve(fetch[0], to, request)),
             new CommitProofVerifier(
                     new CertificateVerifier(
-                        NETWORK.genesis,
+                        Membership.of(NETWORK.genesis),
                         Thresholds.of(NETWORK.genesis.committee()),
                         Ed25519.quorumScheme()))
                 ::isValid,

@@ -12,7 +12,6 @@ import io.hotshot4j.api.types.StatementType;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Input;
-import io.hotshot4j.core.Limits;
 import io.hotshot4j.core.Recovered;
 import io.hotshot4j.core.Replica;
 import io.hotshot4j.core.ReplicaConfig;
@@ -83,17 +82,15 @@ final class Conversation {
     }
     replica =
         new Replica(
-            new ReplicaConfig(
-                evidence.genesis,
-                self,
-                guard.maySignIn(membership.epoch()),
-                Timing.defaults(),
-                rules,
-                any -> Evidence.BYZANTINE,
-                evidence.crypto.quorums),
-            membership,
-            recovered,
-            Limits.VOTE_TO_EVERYONE_MEMBERS);
+            ReplicaConfig.of(
+                    membership,
+                    self,
+                    guard.maySignIn(membership.epoch()),
+                    Timing.defaults(),
+                    evidence.crypto.quorums)
+                .withRules(rules)
+                .withLeaders(any -> Evidence.BYZANTINE),
+            recovered);
   }
 
   /** Delivers what makes a member sign, if its rules allow that. */
@@ -154,8 +151,7 @@ final class Conversation {
 
   /** Tells the replica that the application names this node as a future member. */
   void name(PublicKey node) {
-    begin();
-    replica.onNamed(0, Set.of(node.toPeerId()));
+    input(0, new Input.MembersNamed(Set.of(node.toPeerId())));
   }
 
   /** Returns whether the replica signs something new as soon as it starts. */
@@ -201,12 +197,30 @@ final class Conversation {
     Deque<Input> inputs = new ArrayDeque<>(List.of(first));
     while (!inputs.isEmpty()) {
       for (Effect effect : replica.step(now, inputs.remove())) {
-        if (effect instanceof Effect.Attest attest) {
-          onAttest(attest);
-        } else if (effect instanceof Effect.Return back) {
-          returned = Optional.of(back);
-        } else if (effect instanceof Effect.Validate validate) {
-          inputs.add(new Input.Validated(validate.block().commitment(), true));
+        switch (effect) {
+          case Effect.Attest attest -> onAttest(attest);
+          case Effect.Return back -> returned = Optional.of(back);
+          case Effect.Validate validate ->
+              inputs.add(new Input.Validated(validate.block().commitment(), true));
+          case Effect.Halt halt -> complaints.add("an honest member halts: " + halt);
+          // The model has its own network, disk and time.
+          case Effect.Send _,
+              Effect.Disseminate _,
+              Effect.StoreBlock _,
+              Effect.Build _,
+              Effect.Decide _,
+              Effect.SeekSnapshot _,
+              Effect.Redeliver _,
+              Effect.SetTimer _,
+              Effect.CancelTimer _,
+              Effect.NextProposer _,
+              Effect.Trace _,
+              Effect.TrustQc _,
+              Effect.EnterView _,
+              Effect.StandBack _,
+              Effect.Overdue _,
+              Effect.Overrun _,
+              Effect.EndEpoch _ -> {}
         }
       }
     }

@@ -3,6 +3,8 @@ package io.hotshot4j.explore;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.Report;
+import io.hotshot4j.core.rules.AvailabilityRule;
+import io.hotshot4j.core.rules.FreshnessRule;
 import io.hotshot4j.core.rules.RestartRule;
 import io.hotshot4j.core.rules.Ruleset;
 import io.hotshot4j.core.safety.SafetyRecord;
@@ -71,7 +73,14 @@ final class LocalStep {
   /** The rules, for a member that is in a view and did not come back just now. */
   Ruleset resumingIn(int view) {
     Ruleset rules = evidence.rules;
-    return new Ruleset(rules.voting(), rules.commit(), any -> new View(view), rules.thresholds());
+    return new Ruleset(
+        rules.voting(),
+        rules.commit(),
+        AvailabilityRule.V6,
+        any -> new View(view),
+        rules.thresholds(),
+        FreshnessRule.CURRENT_OR_LAST_VIEW,
+        Ruleset.VIEW_WINDOW);
   }
 
   /** The record that the bits stand for. */

@@ -161,7 +161,7 @@ public enum Mutant {
   /** Returns what a replica resumes from if its node has stored these blocks of any epoch. */
   Recovered recovered(Membership membership, SafetyGuard guard, List<Recovered.Undecided> stored) {
     Recovered real =
-        new Recovered(guard.record(), membership.root(), stored)
+        new Recovered(guard.record(), membership.root(), Optional.empty(), stored, Optional.empty())
             .in(membership, guard, () -> Hash.ZERO);
     return this == OLD_CERTIFICATES_COUNT
         ? new Recovered(real.record(), real.decided(), real.proof(), stored, real.wayBack())

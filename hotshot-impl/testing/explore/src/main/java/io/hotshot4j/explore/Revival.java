@@ -17,7 +17,6 @@ import io.hotshot4j.api.types.Sha256;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Input;
-import io.hotshot4j.core.Limits;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.Recovered;
 import io.hotshot4j.core.Replica;
@@ -139,7 +138,7 @@ final class Revival {
     return keys.map(PublicKey::toPeerId).collect(Collectors.toCollection(TreeSet::new));
   }
 
-  private final class Survivor implements Effect.Visitor {
+  private final class Survivor {
     private final PublicKey key;
     private final SafetyGuard guard;
     private final Map<TimerKind, Long> timers = new EnumMap<>(TimerKind.class);
@@ -173,20 +172,13 @@ final class Revival {
     private Replica newReplica(Ruleset rules, List<Recovered.Undecided> stored) {
       BlockHeight decided = membership.root().height();
       return new Replica(
-          new ReplicaConfig(
-              membership.genesis(),
-              key,
-              guard.maySignIn(membership.epoch()),
-              TIMING,
-              rules,
-              LeaderSchedule.of(membership),
-              crypto.quorums),
-          membership,
+          ReplicaConfig.of(
+                  membership, key, guard.maySignIn(membership.epoch()), TIMING, crypto.quorums)
+              .withRules(rules),
           mutant.recovered(
               membership,
               guard,
-              stored.stream().filter(each -> each.block().height().isAfter(decided)).toList()),
-          Limits.VOTE_TO_EVERYONE_MEMBERS);
+              stored.stream().filter(each -> each.block().height().isAfter(decided)).toList()));
     }
 
     void start() {
@@ -194,7 +186,7 @@ final class Revival {
       others().forEach(other -> input(new Input.PeerChanged(other.key.toPeerId(), true)));
       if (end.isEmpty() && due.isPresent()) {
         Stream<PublicKey> named = due.get().committee().members().stream().map(Member::key);
-        execute(replica.onNamed(time.nowNanos(), peers(named)));
+        execute(replica.step(time.nowNanos(), new Input.MembersNamed(peers(named))));
       }
       if (replica.status().record().highQc().equals(membership.rootCertificate())) {
         others().forEach(this::tellEnd);
@@ -209,7 +201,7 @@ final class Revival {
       guard.enter(membership, epoch -> root.view());
       timers.clear();
       replica = newReplica(mutant.rules(membership.committee()), List.of());
-      execute(replica.inherit(time.nowNanos(), previous));
+      execute(replica.step(time.nowNanos(), new Input.EpochBegun(previous)));
       start();
     }
 
@@ -223,7 +215,10 @@ final class Revival {
     private void receive(EpochEnd received) {
       if (end.isEmpty()) {
         Set<PeerId> present = peers(others().map(other -> other.key));
-        execute(replica.onEnd(time.nowNanos(), received, received.next().committee(), present));
+        execute(
+            replica.step(
+                time.nowNanos(),
+                new Input.EndReceived(received, received.next().committee(), present)));
       }
     }
 
@@ -240,7 +235,7 @@ final class Revival {
     }
 
     private void execute(List<Effect> effects) {
-      effects.forEach(effect -> effect.accept(this));
+      effects.forEach(this::execute);
     }
 
     /** Schedules an action for the current replica; a later one does not get it. */
@@ -289,8 +284,39 @@ final class Revival {
       }
     }
 
-    @Override
-    public void onAttest(Effect.Attest effect) {
+    private void execute(Effect effect) {
+      switch (effect) {
+        case Effect.Attest attest -> onAttest(attest);
+        case Effect.Return back -> onReturn(back);
+        case Effect.Send send -> transmit(send.to(), send.message());
+        case Effect.StoreBlock store ->
+            store.justify().ifPresent(justify -> serve(store.block(), justify));
+        case Effect.Build build -> onBuild(build);
+        case Effect.Validate validate ->
+            later(0, () -> input(new Input.Validated(validate.block().commitment(), true)));
+        case Effect.Decide decide -> onDecide(decide);
+        case Effect.Redeliver again -> later(0, () -> input(again.input()));
+        case Effect.SetTimer set -> onSetTimer(set);
+        case Effect.CancelTimer cancel -> timers.remove(cancel.timer());
+        case Effect.Halt halt -> throw new IllegalStateException("an honest member halts: " + halt);
+        // Every block is empty.
+        case Effect.Disseminate _ -> {}
+        // There are no transactions.
+        case Effect.NextProposer _ -> {}
+        // The decide alone counts.
+        case Effect.Trace _ -> {}
+        // Only the runtime has a use for these.
+        case Effect.SeekSnapshot _,
+            Effect.TrustQc _,
+            Effect.EnterView _,
+            Effect.StandBack _,
+            Effect.Overdue _,
+            Effect.Overrun _,
+            Effect.EndEpoch _ -> {}
+      }
+    }
+
+    private void onAttest(Effect.Attest effect) {
       Unsigned statement = effect.statement();
       require(guard.objection(effect.after(), statement));
       Message message =
@@ -299,44 +325,21 @@ final class Revival {
       later(0, () -> input(new Input.Attested(message)));
     }
 
-    @Override
-    public void onReturn(Effect.Return effect) {
+    private void onReturn(Effect.Return effect) {
       Committee committee = membership.committee();
       int seat = committee.indexOf(key).orElse(-1);
       require(guard.objectionToReturn(effect.after(), effect.reports(), committee, seat));
       later(0, () -> input(new Input.Returned()));
     }
 
-    @Override
-    public void onSend(Effect.Send effect) {
-      transmit(effect.to(), effect.message());
-    }
-
-    @Override
-    public void onDisseminate(Effect.Disseminate effect) {
-      // Every block is empty.
-    }
-
-    @Override
-    public void onStoreBlock(Effect.StoreBlock effect) {
-      effect.justify().ifPresent(justify -> serve(effect.block(), justify));
-    }
-
-    @Override
-    public void onBuild(Effect.Build effect) {
+    private void onBuild(Effect.Build effect) {
       BlockHeader ordinary = membership.genesis().header();
       BlockHeader header =
           due.filter(next -> end.isEmpty() && mayEnd()).map(ordinary::ending).orElse(ordinary);
       later(0, () -> input(new Input.Built(effect.view(), effect.parent().commitment(), header)));
     }
 
-    @Override
-    public void onValidate(Effect.Validate effect) {
-      later(0, () -> input(new Input.Validated(effect.block().commitment(), true)));
-    }
-
-    @Override
-    public void onDecide(Effect.Decide effect) {
+    private void onDecide(Effect.Decide effect) {
       for (Effect.Decided decided : effect.blocks()) {
         Block block = decided.block();
         decidedNew |= block.view().isAfter(oldView) && due.isPresent() == end.isPresent();
@@ -346,8 +349,7 @@ final class Revival {
       }
     }
 
-    @Override
-    public void onSetTimer(Effect.SetTimer effect) {
+    private void onSetTimer(Effect.SetTimer effect) {
       timers.put(effect.timer(), effect.atNanos());
       later(
           Math.max(0, effect.atNanos() - time.nowNanos()),
@@ -356,26 +358,6 @@ final class Revival {
               input(new Input.TimerFired(effect.timer()));
             }
           });
-    }
-
-    @Override
-    public void onCancelTimer(Effect.CancelTimer effect) {
-      timers.remove(effect.timer());
-    }
-
-    @Override
-    public void onRedeliver(Effect.Redeliver effect) {
-      later(0, () -> input(effect.input()));
-    }
-
-    @Override
-    public void onNextProposer(Effect.NextProposer effect) {
-      // There are no transactions.
-    }
-
-    @Override
-    public void onTrace(Effect.Trace effect) {
-      // The decide alone counts.
     }
   }
 }

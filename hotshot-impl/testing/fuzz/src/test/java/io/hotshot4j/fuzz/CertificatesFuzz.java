@@ -14,6 +14,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Sha256;
@@ -103,7 +104,8 @@ public final class CertificatesFuzz {
     }
     Genesis genesis = data[0] == 3 ? VERSION_2 : GENESIS;
     CertificateVerifier verifier =
-        new CertificateVerifier(genesis, Thresholds.of(GENESIS.committee()), Tags.SCHEME);
+        new CertificateVerifier(
+            Membership.of(genesis), Thresholds.of(GENESIS.committee()), Tags.SCHEME);
     Bytes body = Bytes.wrap(Samples.behindSelector(data));
     try {
       switch (data[0] & 0xff) {

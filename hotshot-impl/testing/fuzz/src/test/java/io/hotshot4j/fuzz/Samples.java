@@ -139,12 +139,21 @@ public final class Samples {
                 new RangeResponse.Entry(BLOCK, PAYLOAD.encoded()),
                 new RangeResponse.Entry(block(8, hash(4), Payload.EMPTY), Bytes.EMPTY)),
             Optional.of(PROOF)));
-    all.put("transaction-forward", new TransactionForward(PAYLOAD.encoded()));
+    all.put("transaction-forward", new TransactionForward(PAYLOAD.encoded(), Optional.empty()));
     all.put("report-request", new ReportRequest(hash(7)));
     all.put(
         "report",
         new Report(
-            Epoch.FIRST, hash(7), 1, 3, new View(7), new View(6), QC, Optional.of(TC), SIGNATURE));
+            Epoch.FIRST,
+            hash(7),
+            1,
+            3,
+            new View(7),
+            new View(6),
+            QC,
+            Optional.of(TC),
+            SIGNATURE,
+            false));
     all.put(
         "blank-report",
         new Report(

@@ -26,6 +26,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
@@ -262,7 +263,7 @@ class RemovedMembersTest {
   private void forward(SimTransport from, String... texts) {
     Payload payload = Payload.of(Stream.of(texts).map(Transaction::ofUtf8).toList());
     WireCodec codec = new WireCodec(WireLimits.of(network.genesis, network.crypto));
-    ByteBuffer frame = codec.frame(new TransactionForward(payload.encoded()));
+    ByteBuffer frame = codec.frame(new TransactionForward(payload.encoded(), Optional.empty()));
     IntStream.range(0, 3).forEach(i -> from.send(network.key(i).toPeerId(), frame.duplicate()));
     network.run(Duration.ofSeconds(1));
   }

@@ -45,20 +45,6 @@ public record Report(
     implements Message {
   private static final View FIRST = View.GENESIS.next();
 
-  /** Creates the report of a member that has a safety record. */
-  public Report(
-      Epoch epoch,
-      Hash nonce,
-      int requester,
-      int signer,
-      View votedView,
-      View timeoutView,
-      QuorumCertificate highQc,
-      Optional<TimeoutCertificate> highTc,
-      Signature signature) {
-    this(epoch, nonce, requester, signer, votedView, timeoutView, highQc, highTc, signature, false);
-  }
-
   /** Returns a copy with these verified certificates. */
   public Report with(QuorumCertificate qc, Optional<TimeoutCertificate> tc) {
     return new Report(

@@ -12,9 +12,4 @@ import java.util.Optional;
  *     empty if the sender does not report it
  */
 public record TransactionForward(Bytes transactions, Optional<BlockHeight> checkedHeight)
-    implements Message {
-  /** Creates a forward without a checked height. */
-  public TransactionForward(Bytes transactions) {
-    this(transactions, Optional.empty());
-  }
-}
+    implements Message {}

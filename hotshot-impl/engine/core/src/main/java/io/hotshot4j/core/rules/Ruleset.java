@@ -32,26 +32,16 @@ public record Ruleset(
     voting = List.copyOf(voting);
   }
 
-  /** Uses the standard availability rule, freshness rule and view window. */
-  public Ruleset(
-      List<VoteRule> voting, CommitRule commit, RestartRule restart, Thresholds thresholds) {
-    this(
-        voting,
-        commit,
-        AvailabilityRule.V6,
-        restart,
-        thresholds,
-        FreshnessRule.CURRENT_OR_LAST_VIEW,
-        VIEW_WINDOW);
-  }
-
   /** Returns HotShot's rules in their HotStuff-2 form. */
   public static Ruleset of(Committee committee) {
     return new Ruleset(
         VoteRule.ALL,
         CommitRule.TWO_CHAIN,
+        AvailabilityRule.V6,
         RestartRule.WHERE_THE_OTHERS_ARE,
-        Thresholds.of(committee));
+        Thresholds.of(committee),
+        FreshnessRule.CURRENT_OR_LAST_VIEW,
+        Ruleset.VIEW_WINDOW);
   }
 
   /**

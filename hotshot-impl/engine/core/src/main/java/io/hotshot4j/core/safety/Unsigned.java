@@ -106,7 +106,8 @@ public sealed interface Unsigned
               View.max(record.lastTimeoutView(), record.floor()),
               record.highQc(),
               record.highTc(),
-              new Signature(Bytes.EMPTY)));
+              new Signature(Bytes.EMPTY),
+              false));
     }
 
     /**

@@ -23,9 +23,9 @@ public record PayloadKey(Hash payload, Hash vid, int length, int transactions)
           .thenComparing(PayloadKey::length)
           .thenComparing(PayloadKey::transactions);
 
-  /** Creates a key without sizes. */
-  public PayloadKey(Hash payload, Hash vid) {
-    this(payload, vid, ANY, ANY);
+  /** Returns a key without sizes. */
+  public static PayloadKey ofAnySize(Hash payload, Hash vid) {
+    return new PayloadKey(payload, vid, ANY, ANY);
   }
 
   /** The data that a node stores, which determines the header fields in its key. */
@@ -40,14 +40,14 @@ public record PayloadKey(Hash payload, Hash vid, int length, int transactions)
     /** Returns the key for the block with this header. */
     public PayloadKey of(BlockHeader header) {
       return switch (this) {
-        case PAYLOAD -> new PayloadKey(header.payloadCommitment(), Hash.ZERO);
+        case PAYLOAD -> PayloadKey.ofAnySize(header.payloadCommitment(), Hash.ZERO);
         case DISPERSED_PAYLOAD ->
             new PayloadKey(
                 header.payloadCommitment(),
                 header.vidCommitment(),
                 header.payloadLength(),
                 header.transactionCount());
-        case SHARE -> new PayloadKey(Hash.ZERO, header.vidCommitment());
+        case SHARE -> PayloadKey.ofAnySize(Hash.ZERO, header.vidCommitment());
       };
     }
   }

@@ -6,7 +6,6 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DaCertificate;
 import io.hotshot4j.api.types.DaCommittee;
 import io.hotshot4j.api.types.Epoch;
-import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.SignerSet;
@@ -32,11 +31,6 @@ public final class CertificateVerifier implements CertificateCheck {
   private final Thresholds thresholds;
   private final QuorumScheme quorums;
   private final KnownCertificates known = new KnownCertificates();
-
-  /** Creates a verifier for the first epoch. */
-  public CertificateVerifier(Genesis genesis, Thresholds thresholds, QuorumScheme quorums) {
-    this(Membership.of(genesis), thresholds, quorums);
-  }
 
   /** Creates a verifier for an epoch. */
   public CertificateVerifier(Membership membership, Thresholds thresholds, QuorumScheme quorums) {

@@ -8,7 +8,6 @@ import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DaCommittee;
 import io.hotshot4j.api.types.Epoch;
-import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Signature;
@@ -48,22 +47,6 @@ public final class MessageVerifier {
   private final CertificateCheck certificates;
   private final CommitProofVerifier commitProofs;
   private final PayloadCheck payloads;
-
-  /** Creates a verifier for the first epoch. */
-  public MessageVerifier(
-      Genesis genesis, Verifier signatures, CertificateCheck certificates, PayloadCheck payloads) {
-    this(genesis, LeaderSchedule.of(genesis), signatures, certificates, payloads);
-  }
-
-  /** Creates a verifier for the first epoch with a scripted leader schedule. */
-  public MessageVerifier(
-      Genesis genesis,
-      LeaderSchedule leaders,
-      Verifier signatures,
-      CertificateCheck certificates,
-      PayloadCheck payloads) {
-    this(Membership.of(genesis), leaders, signatures, certificates, payloads);
-  }
 
   /** Creates a verifier for an epoch. It rejects the messages of all other epochs. */
   public MessageVerifier(

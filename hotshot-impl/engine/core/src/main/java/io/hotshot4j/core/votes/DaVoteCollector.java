@@ -3,7 +3,6 @@ package io.hotshot4j.core.votes;
 import io.hotshot4j.api.crypto.QuorumScheme;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DaCertificate;
-import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.View;
@@ -20,11 +19,6 @@ public final class DaVoteCollector {
   private final long quorum;
   private final SigningDomain domain;
   private final VoteTally<DaVote> votes;
-
-  /** Creates a collector for the first epoch. */
-  public DaVoteCollector(Genesis genesis, QuorumScheme quorums) {
-    this(Membership.of(genesis), quorums);
-  }
 
   /** Creates a collector for an epoch. */
   public DaVoteCollector(Membership membership, QuorumScheme quorums) {

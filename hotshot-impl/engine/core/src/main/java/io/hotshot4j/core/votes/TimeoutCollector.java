@@ -2,7 +2,6 @@ package io.hotshot4j.core.votes;
 
 import io.hotshot4j.api.crypto.QuorumScheme;
 import io.hotshot4j.api.types.Committee;
-import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.TimeoutCertificate;
@@ -27,11 +26,6 @@ public final class TimeoutCollector {
   private final Thresholds thresholds;
   private final VoteTally<Timeout> timeouts;
   private final View[] highest;
-
-  /** Creates a collector for the first epoch. */
-  public TimeoutCollector(Genesis genesis, QuorumScheme quorums, Thresholds thresholds) {
-    this(Membership.of(genesis), quorums, thresholds);
-  }
 
   /** Creates a collector for an epoch. */
   public TimeoutCollector(Membership membership, QuorumScheme quorums, Thresholds thresholds) {

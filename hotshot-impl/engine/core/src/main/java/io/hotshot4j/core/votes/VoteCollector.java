@@ -2,7 +2,6 @@ package io.hotshot4j.core.votes;
 
 import io.hotshot4j.api.crypto.QuorumScheme;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
@@ -21,11 +20,6 @@ public final class VoteCollector {
   private final SigningDomain domain;
   private final long quorum;
   private final VoteTally<Vote> votes;
-
-  /** Creates a collector for the first epoch, with the stake that a certificate requires. */
-  public VoteCollector(Genesis genesis, QuorumScheme quorums, long quorum) {
-    this(Membership.of(genesis), quorums, quorum);
-  }
 
   /** Creates a collector for an epoch, with the stake that a certificate requires. */
   public VoteCollector(Membership membership, QuorumScheme quorums, long quorum) {

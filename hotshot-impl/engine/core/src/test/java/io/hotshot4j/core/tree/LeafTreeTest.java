@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class LeafTreeTest {
   private static final int CAPACITY = 16;
   private static final Hash PAYLOAD = Fixture.hash("payload");
-  private static final PayloadKey KEY = new PayloadKey(PAYLOAD, Hash.ZERO);
+  private static final PayloadKey KEY = PayloadKey.ofAnySize(PAYLOAD, Hash.ZERO);
 
   private final Fixture fixture = new Fixture(1, 1, 1, 1);
   private final Genesis genesis = fixture.genesis;

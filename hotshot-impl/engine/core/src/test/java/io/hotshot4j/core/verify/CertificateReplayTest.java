@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.SigningDomain;
@@ -40,7 +41,8 @@ class CertificateReplayTest {
 
   /** A new one each time: nothing is known already. */
   private CertificateVerifier verifier() {
-    return new CertificateVerifier(genesis, Thresholds.of(genesis.committee()), fixture.crypto);
+    return new CertificateVerifier(
+        Membership.of(genesis), Thresholds.of(genesis.committee()), fixture.crypto);
   }
 
   private boolean acceptsAsQc(Bytes proof) {

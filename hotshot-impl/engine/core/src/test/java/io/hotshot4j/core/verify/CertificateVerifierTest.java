@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.TimeoutCertificate;
@@ -23,7 +24,9 @@ class CertificateVerifierTest {
   private final Fixture fixture = new Fixture(1, 2, 3, 1);
   private final CertificateVerifier verifier =
       new CertificateVerifier(
-          fixture.genesis, Thresholds.of(fixture.genesis.committee()), fixture.crypto);
+          Membership.of(fixture.genesis),
+          Thresholds.of(fixture.genesis.committee()),
+          fixture.crypto);
 
   private boolean accepts(QuorumCertificate qc) {
     return verifier.verified(qc).isPresent();

@@ -12,11 +12,13 @@ import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Fixture;
 import io.hotshot4j.core.message.RangeResponse;
+import io.hotshot4j.core.rules.LeaderSchedule;
 import io.hotshot4j.core.rules.Thresholds;
 import io.hotshot4j.transport.PeerId;
 import java.util.List;
@@ -27,7 +29,9 @@ class CommitProofVerifierTest {
   private final Fixture fixture = new Fixture(1, 1, 1, 1);
   private final CertificateVerifier certificates =
       new CertificateVerifier(
-          fixture.genesis, Thresholds.of(fixture.genesis.committee()), fixture.crypto);
+          Membership.of(fixture.genesis),
+          Thresholds.of(fixture.genesis.committee()),
+          fixture.crypto);
   private final CommitProofVerifier verifier = new CommitProofVerifier(certificates);
 
   // A gap before the second, so that only the second is decided directly.
@@ -67,7 +71,11 @@ class CommitProofVerifierTest {
             Optional.of(brought));
     MessageVerifier messages =
         new MessageVerifier(
-            fixture.genesis, fixture.crypto, certificates, (header, payload) -> true);
+            Membership.of(fixture.genesis),
+            LeaderSchedule.of(fixture.genesis),
+            fixture.crypto,
+            certificates,
+            (header, payload) -> true);
     PeerId peer = fixture.genesis.committee().member(3).key().toPeerId();
     Verification.Passed passed = (Verification.Passed) messages.check(peer, range);
     RangeResponse checked = (RangeResponse) passed.message().message();

@@ -11,6 +11,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DaCertificate;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.View;
@@ -21,6 +22,7 @@ import io.hotshot4j.core.message.DaVote;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.rules.AvailabilityRule;
 import io.hotshot4j.core.rules.Custody;
+import io.hotshot4j.core.rules.LeaderSchedule;
 import io.hotshot4j.core.rules.Thresholds;
 import io.hotshot4j.core.votes.DaVoteCollector;
 import java.util.Optional;
@@ -38,10 +40,13 @@ class DaCertificateTest {
   private static boolean accepts(Fixture network, Message message) {
     MessageVerifier verifier =
         new MessageVerifier(
-            network.genesis,
+            Membership.of(network.genesis),
+            LeaderSchedule.of(network.genesis),
             network.crypto,
             new CertificateVerifier(
-                network.genesis, Thresholds.of(network.genesis.committee()), network.crypto),
+                Membership.of(network.genesis),
+                Thresholds.of(network.genesis.committee()),
+                network.crypto),
             (header, payload) -> payload.equals(Bytes.ofUtf8("the payload")));
     return verifier.check(network.genesis.committee().member(0).key().toPeerId(), message)
         instanceof Verification.Passed;
@@ -128,7 +133,7 @@ class DaCertificateTest {
 
   @Test
   void b04_theFirstVoteOfAMemberCountsAndTheSecondIsEvidence() {
-    DaVoteCollector collector = new DaVoteCollector(fixture.genesis, fixture.crypto);
+    DaVoteCollector collector = new DaVoteCollector(Membership.of(fixture.genesis), fixture.crypto);
     DaVote first = fixture.daVote(3, 9, PAYLOAD, VID);
     assertEquals(Optional.empty(), collector.add(first));
     assertEquals(Optional.empty(), collector.add(first), "said again");
@@ -148,7 +153,7 @@ class DaCertificateTest {
 
   @Test
   void aCertificateThatIsFormedVerifies() {
-    DaVoteCollector collector = new DaVoteCollector(fixture.genesis, fixture.crypto);
+    DaVoteCollector collector = new DaVoteCollector(Membership.of(fixture.genesis), fixture.crypto);
     collector.add(fixture.daVote(2, 9, PAYLOAD, VID));
     DaVote last = fixture.daVote(3, 9, PAYLOAD, VID);
     collector.add(last);

@@ -14,6 +14,7 @@ import io.hotshot4j.api.types.DaCertificate;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.SignerSet;
@@ -41,7 +42,9 @@ class KnownCertificatesTest {
   private final AtomicInteger looks = new AtomicInteger();
   private final CertificateVerifier verifier =
       new CertificateVerifier(
-          fixture.genesis, Thresholds.of(fixture.genesis.committee()), new Counting());
+          Membership.of(fixture.genesis),
+          Thresholds.of(fixture.genesis.committee()),
+          new Counting());
 
   /** Counts the proofs that are looked at. */
   private final class Counting implements QuorumScheme {

@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.SignerSet;
@@ -54,9 +55,11 @@ class MessageVerifierTest {
   private boolean accepts(Message message) {
     MessageVerifier verifier =
         new MessageVerifier(
-            genesis,
+            Membership.of(genesis),
+            LeaderSchedule.of(genesis),
             fixture.crypto,
-            new CertificateVerifier(genesis, Thresholds.of(genesis.committee()), fixture.crypto),
+            new CertificateVerifier(
+                Membership.of(genesis), Thresholds.of(genesis.committee()), fixture.crypto),
             (header, payload) -> payload.isEmpty());
     return verifier.check(relay, message) instanceof Verification.Passed;
   }
@@ -197,7 +200,8 @@ class MessageVerifierTest {
             View.GENESIS,
             justify,
             Optional.empty(),
-            NOBODYS);
+            NOBODYS,
+            false);
     return new Report(
         draft.epoch(),
         draft.nonce(),
@@ -207,7 +211,8 @@ class MessageVerifierTest {
         draft.timeoutView(),
         draft.highQc(),
         draft.highTc(),
-        fixture.sign(1, draft.statement(genesis.domain())));
+        fixture.sign(1, draft.statement(genesis.domain())),
+        false);
   }
 
   private static Timeout with(

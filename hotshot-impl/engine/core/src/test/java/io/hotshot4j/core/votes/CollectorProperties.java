@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Fixture;
@@ -41,9 +42,9 @@ class CollectorProperties {
     Fixture fixture = committee(dice);
     Thresholds thresholds = Thresholds.of(fixture.genesis.committee());
     VoteCollector collector =
-        new VoteCollector(fixture.genesis, fixture.crypto, thresholds.quorum());
+        new VoteCollector(Membership.of(fixture.genesis), fixture.crypto, thresholds.quorum());
     CertificateVerifier verifier =
-        new CertificateVerifier(fixture.genesis, thresholds, fixture.crypto);
+        new CertificateVerifier(Membership.of(fixture.genesis), thresholds, fixture.crypto);
     Map<String, Hash> firstVotes = new TreeMap<>();
     for (int i = 0; i < 40; i++) {
       int signer = dice.nextInt(fixture.genesis.committee().size());
@@ -77,9 +78,10 @@ class CollectorProperties {
     int members = fixture.genesis.committee().size();
     int[] everybody = java.util.stream.IntStream.range(0, members).toArray();
     Thresholds thresholds = Thresholds.of(fixture.genesis.committee());
-    TimeoutCollector collector = new TimeoutCollector(fixture.genesis, fixture.crypto, thresholds);
+    TimeoutCollector collector =
+        new TimeoutCollector(Membership.of(fixture.genesis), fixture.crypto, thresholds);
     CertificateVerifier verifier =
-        new CertificateVerifier(fixture.genesis, thresholds, fixture.crypto);
+        new CertificateVerifier(Membership.of(fixture.genesis), thresholds, fixture.crypto);
     List<Timeout> all = new ArrayList<>();
     Map<String, View> first = new TreeMap<>();
     for (int i = 0; i < 40; i++) {

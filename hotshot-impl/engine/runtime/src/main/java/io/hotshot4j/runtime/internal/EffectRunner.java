@@ -10,7 +10,6 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.core.Recipients;
-import io.hotshot4j.core.internal.InternalEffect;
 import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.message.ReportRequest;
@@ -40,7 +39,7 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Executes the replica's effects. On the replica thread. */
-final class EffectRunner implements ReplicaLoop.Effects {
+final class EffectRunner {
 
   private static final long FIRST_RETRY_NANOS = 1_000_000_000L;
   private static final long MAX_RETRY_NANOS = 32 * FIRST_RETRY_NANOS;
@@ -125,18 +124,36 @@ final class EffectRunner implements ReplicaLoop.Effects {
     abandonBuild();
   }
 
-  @Override
-  public void onAttest(Effect.Attest effect) {
-    attestationSender.lane().attest(effect);
+  /** Executes one effect. */
+  void execute(Effect effect) {
+    switch (effect) {
+      case Effect.Attest attest -> attestationSender.lane().attest(attest);
+      case Effect.Return back -> attestationSender.lane().rejoin(back);
+      case Effect.Send send -> onSend(send);
+      case Effect.Disseminate payload -> onDisseminate(payload);
+      case Effect.StoreBlock store -> onStoreBlock(store);
+      case Effect.Build wanted -> onBuild(wanted);
+      case Effect.Validate validate -> onValidate(validate);
+      case Effect.Decide decide -> onDecide(decide);
+      case Effect.SeekSnapshot seek -> snapshotSync.seek(seek.decided());
+      case Effect.Redeliver again -> onRedeliver(again);
+      case Effect.SetTimer set -> onSetTimer(set);
+      case Effect.CancelTimer cancel -> loop.timers().cancel(cancel.timer());
+      case Effect.NextProposer next -> onNextProposer(next);
+      case Effect.Trace trace ->
+          node.reporter().trace(trace.event(), node.epochs().current().membership().domain());
+      case Effect.TrustQc trust -> node.epochs().current().certificates().trust(trust.qc());
+      case Effect.EnterView entered -> onEnterView(entered);
+      case Effect.StandBack _ -> slownessMonitor.onStoodBack();
+      case Effect.Overdue _ -> node.net().roundTrips().onOverdue();
+      case Effect.Overrun _ -> application.onOverrun();
+      case Effect.Halt halt ->
+          node.fail(SafetyRollbackDetector.found(halt.statement(), halt.view(), halt.recorded()));
+      case Effect.EndEpoch ending -> node.epochs().addDecided(ending.end());
+    }
   }
 
-  @Override
-  public void onReturn(Effect.Return effect) {
-    attestationSender.lane().rejoin(effect);
-  }
-
-  @Override
-  public void onSend(Effect.Send effect) {
+  private void onSend(Effect.Send effect) {
     if (effect.message() instanceof RangeRequest range
         && effect.to() instanceof Recipients.Only to) {
       logWriter.whenWritten(to, () -> node.net().askForRange(to.peer(), range));
@@ -159,8 +176,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
         .isEmpty();
   }
 
-  @Override
-  public void onDisseminate(Effect.Disseminate effect) {
+  private void onDisseminate(Effect.Disseminate effect) {
     Payload payload =
         memory
             .find(effect.payload())
@@ -191,8 +207,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
     }
   }
 
-  @Override
-  public void onStoreBlock(Effect.StoreBlock effect) {
+  private void onStoreBlock(Effect.StoreBlock effect) {
     node.parents().add(effect.block().leaf());
     node.steps().delays().onStored(effect.block().header().payloadLength());
     logWriter.store(effect);
@@ -205,8 +220,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
     }
   }
 
-  @Override
-  public void onBuild(Effect.Build effect) {
+  private void onBuild(Effect.Build effect) {
     abandonBuild();
     slownessMonitor.clear();
     long now = node.nanoTime();
@@ -254,8 +268,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
     }
   }
 
-  @Override
-  public void onValidate(Effect.Validate effect) {
+  private void onValidate(Effect.Validate effect) {
     if (effect.checkClock() && effect.block().view().equals(currentView)) {
       votes.onProposal(effect.block());
     }
@@ -339,8 +352,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
             known.news(block.view()), () -> memory.keepAnswers(Map.of(block.view(), known))));
   }
 
-  @Override
-  public void onDecide(Effect.Decide effect) {
+  private void onDecide(Effect.Decide effect) {
     Checkpoint checkpoint = node.components().epochSettings().checkpoint().orElse(null);
     if (checkpoint != null) {
       effect.blocks().forEach(each -> checkpoint.require(each.block()));
@@ -363,13 +375,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
             == memory.assignment().self();
   }
 
-  @Override
-  public void onSeekSnapshot(Effect.SeekSnapshot effect) {
-    snapshotSync.seek(effect.decided());
-  }
-
-  @Override
-  public void onSetTimer(Effect.SetTimer effect) {
+  private void onSetTimer(Effect.SetTimer effect) {
     loop.timers()
         .set(
             effect.timer(),
@@ -377,13 +383,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
             () -> loop.step(new Input.TimerFired(effect.timer())));
   }
 
-  @Override
-  public void onCancelTimer(Effect.CancelTimer effect) {
-    loop.timers().cancel(effect.timer());
-  }
-
-  @Override
-  public void onRedeliver(Effect.Redeliver effect) {
+  private void onRedeliver(Effect.Redeliver effect) {
     logWriter.whenWritten(
         Effect.Redeliver.class, () -> loop.execute(() -> loop.take(again(effect.input()))));
   }
@@ -394,20 +394,13 @@ final class EffectRunner implements ReplicaLoop.Effects {
         : new ReplicaWorkItem(input);
   }
 
-  @Override
-  public void onNextProposer(Effect.NextProposer effect) {
+  private void onNextProposer(Effect.NextProposer effect) {
     PublicKey leader =
         node.epochs().current().membership().committee().member(effect.member()).key();
     forwarder.onNextProposer(effect.view(), leader.toPeerId());
   }
 
-  @Override
-  public void onTrustQc(InternalEffect.TrustQc effect) {
-    node.epochs().current().certificates().trust(effect.qc());
-  }
-
-  @Override
-  public void onEnterView(InternalEffect.EnterView effect) {
+  private void onEnterView(Effect.EnterView effect) {
     boolean opensEpoch = effect.view().follows(node.epochs().current().membership().root().view());
     if (!effect.byQc() && !opensEpoch) {
       forwarder.onViewsFailed(currentView, effect.view());
@@ -422,35 +415,5 @@ final class EffectRunner implements ReplicaLoop.Effects {
       dropHeldPayload();
     }
     forwarder.window().onViewEntered(currentView, effect.byQc());
-  }
-
-  @Override
-  public void onStandBack(InternalEffect.StandBack effect) {
-    slownessMonitor.onStoodBack();
-  }
-
-  @Override
-  public void onOverdue(InternalEffect.Overdue effect) {
-    node.net().roundTrips().onOverdue();
-  }
-
-  @Override
-  public void onOverrun(InternalEffect.Overrun effect) {
-    application.onOverrun();
-  }
-
-  @Override
-  public void onHalt(InternalEffect.Halt effect) {
-    node.fail(SafetyRollbackDetector.found(effect.statement(), effect.view(), effect.recorded()));
-  }
-
-  @Override
-  public void onTrace(Effect.Trace effect) {
-    node.reporter().trace(effect.event(), node.epochs().current().membership().domain());
-  }
-
-  @Override
-  public void onEndEpoch(InternalEffect.EndEpoch effect) {
-    node.epochs().addDecided(effect.end());
   }
 }

@@ -3,6 +3,7 @@ package io.hotshot4j.runtime.internal;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.core.message.Certificates;
@@ -87,8 +88,8 @@ final class EngineCoordinator implements ReplicaLoop.Handler {
   }
 
   @Override
-  public ReplicaLoop.Effects effects() {
-    return consensus.effects;
+  public void onEffect(Effect effect) {
+    consensus.effects.execute(effect);
   }
 
   @Override
@@ -222,8 +223,7 @@ final class EngineCoordinator implements ReplicaLoop.Handler {
     node.net()
         .roundTrips()
         .flush(
-            at -> loop.timers().set(at, () -> {}),
-            nanos -> loop.call((replica, now) -> replica.onRoundTrip(now, nanos)));
+            at -> loop.timers().set(at, () -> {}), nanos -> loop.step(new Input.RoundTrip(nanos)));
     base.forwarder.setAbility(!lacksState, !(lacksState && applying.votes.staysBehind()));
     base.forwarder.flush(loop::step, loop.timers());
     applying.readiness.onReplica(loop.status(), loop.knowsCertifiedBlock());

@@ -19,7 +19,6 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.TraceEvent;
 import io.hotshot4j.core.TraceEvent.EntryReason;
-import io.hotshot4j.core.internal.InternalEffect;
 import io.hotshot4j.core.verify.CertificateVerifier;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
@@ -76,7 +75,7 @@ class EffectRunnerTest {
   }
 
   private void trace(TraceEvent event) {
-    new Effect.Trace(event).accept(runner);
+    runner.execute(new Effect.Trace(event));
   }
 
   /** Puts a pending transaction into an undecided block of the first view. */
@@ -93,26 +92,26 @@ class EffectRunnerTest {
   void onlyTheEffectTrustsACertificate() {
     trace(new TraceEvent.QcFormed(UNPROVEN));
     assertEquals(Optional.empty(), certificates.verified(UNPROVEN));
-    new InternalEffect.TrustQc(UNPROVEN).accept(runner);
+    runner.execute(new Effect.TrustQc(UNPROVEN));
     assertEquals(Optional.of(UNPROVEN), certificates.verified(UNPROVEN));
   }
 
   @Test
   void onlyTheEffectReleasesTheTransactionsOfAFailedView() {
-    new InternalEffect.EnterView(FIRST, true).accept(runner);
+    runner.execute(new Effect.EnterView(FIRST, true));
     propose();
     trace(new TraceEvent.ViewEntered(new View(2), 0, EntryReason.TC));
     assertEquals(0, pool.proposable());
     // View 1 is released only if the runner still takes it for the current one.
-    new InternalEffect.EnterView(new View(5), false).accept(runner);
+    runner.execute(new Effect.EnterView(new View(5), false));
     assertEquals(1, pool.proposable());
   }
 
   @Test
   void aCertifiedViewKeepsItsTransactions() {
-    new InternalEffect.EnterView(FIRST, true).accept(runner);
+    runner.execute(new Effect.EnterView(FIRST, true));
     propose();
-    new InternalEffect.EnterView(new View(2), true).accept(runner);
+    runner.execute(new Effect.EnterView(new View(2), true));
     assertEquals(0, pool.proposable());
   }
 
@@ -120,7 +119,7 @@ class EffectRunnerTest {
   void onlyTheEffectStopsTheNode() {
     trace(new TraceEvent.Forgotten("vote", new View(7), FIRST));
     assertEquals(List.of(), failures);
-    new InternalEffect.Halt("vote", new View(7), FIRST).accept(runner);
+    runner.execute(new Effect.Halt("vote", new View(7), FIRST));
     assertEquals(1, failures.size());
     String message = String.valueOf(failures.get(0).getMessage());
     assertTrue(message.contains("view 7") && message.contains("rolled back"), message);

@@ -3,6 +3,7 @@ package io.hotshot4j.bench.micro;
 import io.hotshot4j.api.crypto.QuorumScheme;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.Statement;
@@ -47,7 +48,7 @@ public class CertificateBenchmark extends Microbenchmark {
 
   private CertificateVerifier freshVerifier() {
     return new CertificateVerifier(
-        members.genesis, Thresholds.of(members.genesis.committee()), quorums);
+        Membership.of(members.genesis), Thresholds.of(members.genesis.committee()), quorums);
   }
 
   /** Folds a quorum's signatures into a proof. */

@@ -3,6 +3,7 @@ package io.hotshot4j.bench.micro;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.crypto.QuorumScheme;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.bench.traffic.OnceVerified;
 import io.hotshot4j.core.Input;
@@ -11,6 +12,7 @@ import io.hotshot4j.core.ReplicaConfig;
 import io.hotshot4j.core.TimerKind;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
+import io.hotshot4j.core.rules.LeaderSchedule;
 import io.hotshot4j.core.rules.Ruleset;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.core.verify.CertificateVerifier;
@@ -57,9 +59,14 @@ final class RecordedNetwork {
     this.rules = Ruleset.of(members.genesis.committee());
     OnceVerified crypto = new OnceVerified();
     CertificateVerifier certificates =
-        new CertificateVerifier(members.genesis, rules.thresholds(), crypto);
+        new CertificateVerifier(Membership.of(members.genesis), rules.thresholds(), crypto);
     verifier =
-        new MessageVerifier(members.genesis, crypto, certificates, (header, payload) -> true);
+        new MessageVerifier(
+            Membership.of(members.genesis),
+            LeaderSchedule.of(members.genesis),
+            crypto,
+            certificates,
+            (header, payload) -> true);
     for (int i = 0; i < size; i++) {
       seats.add(seat(i, members.keys.get(i), true, Optional.empty()));
     }
@@ -68,8 +75,9 @@ final class RecordedNetwork {
 
   private Seat seat(int index, KeyPair key, boolean votes, Optional<Hash> nonce) {
     ReplicaConfig config =
-        new ReplicaConfig(
-            members.genesis, key.publicKey(), votes, Timing.defaults(), rules, quorums);
+        ReplicaConfig.of(
+                Membership.of(members.genesis), key.publicKey(), votes, Timing.defaults(), quorums)
+            .withRules(rules);
     Recovered recovered =
         new Recovered(
             SafetyRecord.initial(members.genesis.quorumCertificate()),

@@ -15,6 +15,7 @@ import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.DaProposal;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.RangeRequest;
+import io.hotshot4j.core.tree.PayloadKey;
 import io.hotshot4j.core.verify.Verification;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.sim.disk.SimDisk;
@@ -29,7 +30,7 @@ import java.util.List;
 /**
  * One replica of a {@link RecordedNetwork}. Its inputs are recorded, and its effects take no time.
  */
-final class Seat implements Effect.Visitor {
+final class Seat {
   private static final int BLOCKS_PER_RANGE = 16;
 
   final ReplicaConfig config;
@@ -68,7 +69,11 @@ final class Seat implements Effect.Visitor {
     if (message instanceof DaProposal payload) {
       take(
           new Input.PayloadAvailable(
-              payload.view(), Hash.of(payload.payload().toByteArray()), Hash.ZERO));
+              payload.view(),
+              Hash.of(payload.payload().toByteArray()),
+              Hash.ZERO,
+              PayloadKey.ANY,
+              PayloadKey.ANY));
     } else if (message instanceof BlockRequest request) {
       Library.block(disk, request.leaf()).ifPresent(block -> network.send(index, from, block));
     } else if (message instanceof RangeRequest request) {
@@ -91,27 +96,46 @@ final class Seat implements Effect.Visitor {
       long view = replica.status().view().value();
       List<Effect> effects = replica.step(now, next);
       tape.add(new Moment(now, next, view, effects));
-      effects.forEach(effect -> effect.accept(this));
+      effects.forEach(this::execute);
     }
     busy = false;
   }
 
-  @Override
-  public void onAttest(Effect.Attest effect) {
+  private void execute(Effect effect) {
+    switch (effect) {
+      case Effect.Attest attest -> onAttest(attest);
+      case Effect.Return _ -> take(new Input.Returned());
+      case Effect.Send send -> transmit(send.to(), send.message());
+      case Effect.Disseminate payload -> onDisseminate(payload);
+      case Effect.StoreBlock store -> disk.append(store.block(), Payload.EMPTY, store.justify());
+      case Effect.Build build -> onBuild(build);
+      case Effect.Validate validate ->
+          take(new Input.Validated(validate.block().commitment(), true));
+      case Effect.Decide decide -> onDecide(decide);
+      case Effect.Redeliver again -> take(again.input());
+      case Effect.Halt halt -> throw new IllegalStateException("A replica halted: " + halt);
+      // Scenes fire timers themselves.
+      case Effect.SetTimer _, Effect.CancelTimer _ -> {}
+      // There is no pool.
+      case Effect.NextProposer _ -> {}
+      // It is on the tape.
+      case Effect.Trace _ -> {}
+      // Only the runtime has a use for these.
+      case Effect.SeekSnapshot _,
+          Effect.TrustQc _,
+          Effect.EnterView _,
+          Effect.StandBack _,
+          Effect.Overdue _,
+          Effect.Overrun _,
+          Effect.EndEpoch _ -> {}
+    }
+  }
+
+  private void onAttest(Effect.Attest effect) {
     Statement statement = effect.statement().statement(config.genesis().domain());
     Message message = effect.statement().signed(Members.sign(key, statement));
     transmit(effect.to(), message);
     take(new Input.Attested(message));
-  }
-
-  @Override
-  public void onReturn(Effect.Return effect) {
-    take(new Input.Returned());
-  }
-
-  @Override
-  public void onSend(Effect.Send effect) {
-    transmit(effect.to(), effect.message());
   }
 
   private void transmit(Recipients to, Message message) {
@@ -123,19 +147,12 @@ final class Seat implements Effect.Visitor {
   }
 
   /** The core never reads a payload, so its commitment stands for it. */
-  @Override
-  public void onDisseminate(Effect.Disseminate effect) {
+  private void onDisseminate(Effect.Disseminate effect) {
     network.broadcast(
         index, new DaProposal(effect.view(), Bytes.wrap(effect.payload().toByteArray())));
   }
 
-  @Override
-  public void onStoreBlock(Effect.StoreBlock effect) {
-    disk.append(effect.block(), Payload.EMPTY, effect.justify());
-  }
-
-  @Override
-  public void onBuild(Effect.Build effect) {
+  private void onBuild(Effect.Build effect) {
     take(
         new Input.Built(
             effect.view(),
@@ -143,40 +160,9 @@ final class Seat implements Effect.Visitor {
             Members.header(effect.view(), network.transactions)));
   }
 
-  @Override
-  public void onValidate(Effect.Validate effect) {
-    take(new Input.Validated(effect.block().commitment(), true));
-  }
-
-  @Override
-  public void onDecide(Effect.Decide effect) {
+  private void onDecide(Effect.Decide effect) {
     for (Effect.Decided decided : effect.blocks()) {
       disk.append(new SimDisk.Final(decided.block().commitment(), decided.proof()));
     }
-  }
-
-  @Override
-  public void onSetTimer(Effect.SetTimer effect) {
-    // Scenes fire timers themselves.
-  }
-
-  @Override
-  public void onCancelTimer(Effect.CancelTimer effect) {
-    // Scenes fire timers themselves.
-  }
-
-  @Override
-  public void onRedeliver(Effect.Redeliver effect) {
-    take(effect.input());
-  }
-
-  @Override
-  public void onNextProposer(Effect.NextProposer effect) {
-    // There is no pool.
-  }
-
-  @Override
-  public void onTrace(Effect.Trace effect) {
-    // It is on the tape.
   }
 }

@@ -3,10 +3,12 @@ package io.hotshot4j.bench.micro;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.Vote;
+import io.hotshot4j.core.rules.LeaderSchedule;
 import io.hotshot4j.core.rules.Thresholds;
 import io.hotshot4j.core.verify.CertificateVerifier;
 import io.hotshot4j.core.verify.MessageVerifier;
@@ -42,11 +44,17 @@ public class WireBenchmark extends Microbenchmark {
     Members members = new Members(nodes);
     CertificateVerifier certificates =
         new CertificateVerifier(
-            members.genesis, Thresholds.of(members.genesis.committee()), Ed25519.quorumScheme());
+            Membership.of(members.genesis),
+            Thresholds.of(members.genesis.committee()),
+            Ed25519.quorumScheme());
     codec = new WireCodec(WireLimits.of(members.genesis, Ed25519.quorumScheme()));
     verifier =
         new MessageVerifier(
-            members.genesis, Ed25519.verifier(), certificates, (header, payload) -> true);
+            Membership.of(members.genesis),
+            LeaderSchedule.of(members.genesis),
+            Ed25519.verifier(),
+            certificates,
+            (header, payload) -> true);
     peer = members.keys.get(1).publicKey().toPeerId();
     Block parent = members.block(members.genesis.block().leaf(), 1, 1_000);
     proposal =

@@ -101,7 +101,8 @@ public final class VirtualNetwork {
     settle();
     Bytes waiting =
         nodes.codec.encode(
-            new TransactionForward(Payload.of(List.of(FixedBlocks.NEVER_PROPOSED)).encoded()));
+            new TransactionForward(
+                Payload.of(List.of(FixedBlocks.NEVER_PROPOSED)).encoded(), Optional.empty()));
     for (int i = 0; i < size; i++) {
       nodes.wire.endpoint((i + 1) % size).send(nodes.peers.get(i), waiting.toFrame());
     }

@@ -29,7 +29,7 @@ final class EpochWatch {
     Committee committee = membership.committee();
     var sound = new CertificateVerifier(membership, Thresholds.of(committee), quorums);
     chain = new ChainChecker(keys.size(), new CommitProofVerifier(sound));
-    signatures = new SignatureChecker(committee, new BitSet());
+    signatures = SignatureChecker.of(committee, new BitSet());
     certificates = new CertificateChecker(membership, tamperedSeats, signatures);
   }
 

@@ -5,7 +5,6 @@ import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DaCertificate;
 import io.hotshot4j.api.types.DaCommittee;
-import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.SignerSet;
@@ -33,10 +32,6 @@ public final class CertificateChecker {
   private final Set<QuorumCertificate> seen = new HashSet<>();
   private final Set<DaCertificate> seenDa = new HashSet<>();
   private final Set<TimeoutCertificate> seenTcs = new HashSet<>();
-
-  public CertificateChecker(Genesis genesis, BitSet byzantine, SignatureChecker signatures) {
-    this(Membership.of(genesis), byzantine, signatures);
-  }
 
   /** Creates a checker for one epoch. Both other arguments go by the index in its committee. */
   public CertificateChecker(Membership membership, BitSet byzantine, SignatureChecker signatures) {

@@ -62,23 +62,8 @@ public final class Checkers {
   private long proposals;
   private long decidedByCommitVotes;
 
-  /** Creates checkers for a network whose leader schedule follows from the genesis. */
-  public Checkers(Genesis genesis, FakeCrypto crypto, int nodes, BitSet byzantine) {
-    this(genesis, crypto, nodes, byzantine, LeaderSchedule.of(genesis), new FakeVid());
-  }
-
-  /** Creates checkers for such a network that also disperses its payloads. */
-  public Checkers(Genesis genesis, FakeCrypto crypto, int nodes, BitSet byzantine, FakeVid vid) {
-    this(genesis, crypto, nodes, byzantine, LeaderSchedule.of(genesis), vid);
-  }
-
-  /** Creates checkers for a network with a custom leader schedule. */
+  /** Creates checkers for a network whose first epoch has this leader schedule. */
   public Checkers(
-      Genesis genesis, FakeCrypto crypto, int nodes, BitSet byzantine, LeaderSchedule leaders) {
-    this(genesis, crypto, nodes, byzantine, leaders, new FakeVid());
-  }
-
-  private Checkers(
       Genesis genesis,
       FakeCrypto crypto,
       int nodes,

@@ -44,7 +44,7 @@ final class EpochCheckers {
     proofs =
         new CommitProofVerifier(
             new CertificateVerifier(membership, Thresholds.of(committee), crypto));
-    signatures = new SignatureChecker(committee, byzantine);
+    signatures = SignatureChecker.of(committee, byzantine);
     certificates = new CertificateChecker(membership, byzantine, signatures);
     committed = new CommittedChecker(committee, byzantine, ledger, membership.root().leaf());
     authenticity =

@@ -45,15 +45,9 @@ public final class SignatureChecker {
 
   private record Key(int member, StatementType type, View view) {}
 
-  /** Creates a checker that knows no stakes, so that any timeout may be part of a certificate. */
-  public SignatureChecker(int members) {
-    this(members, signers -> !signers.isEmpty());
-  }
-
-  /** Creates a checker for a committee in which these seats may sign anything. */
-  public SignatureChecker(Committee committee, BitSet byzantine) {
-    this(
-        committee.size(),
+  /** Returns a checker for a committee in which these seats may sign anything. */
+public static SignatureChecker of(Committee committee, BitSet byzantine) {
+return new SignatureChecker(committee.size(),
         signers ->
             IntStream.range(0, committee.size())
                     .filter(member -> signers.get(member) || byzantine.get(member))
@@ -62,7 +56,8 @@ public final class SignatureChecker {
                 >= committee.quorum());
   }
 
-  private SignatureChecker(int members, Predicate<BitSet> mayCertify) {
+  /** Creates a checker that asks {@code mayCertify} which timeouts may be part of a certificate. */
+public SignatureChecker(int members, Predicate<BitSet> mayCertify) {
     this.mayCertify = mayCertify;
     lastVote = new View[members];
     lastTimeout = new View[members];

@@ -1,5 +1,6 @@
 package io.hotshot4j.sim.kit;
 
+import io.hotshot4j.core.Effect;
 import java.util.function.Supplier;
 
 /** Thrown by a checker when an invariant is violated. */
@@ -23,5 +24,10 @@ public final class Violation extends RuntimeException {
   /** Returns the name of the checker. */
   public String checker() {
     return checker;
+  }
+
+  /** Reports an honest node that stops because it has found a signature that its record lacks. */
+  public static Violation halted(int node, Effect.Halt halt) {
+    return new Violation("I-4 halt", "honest node " + node + " stops: " + halt);
   }
 }

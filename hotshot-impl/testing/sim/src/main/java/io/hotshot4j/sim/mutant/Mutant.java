@@ -9,6 +9,7 @@ import io.hotshot4j.core.rules.AvailabilityRule;
 import io.hotshot4j.core.rules.Ballot;
 import io.hotshot4j.core.rules.CommitRule;
 import io.hotshot4j.core.rules.Custody;
+import io.hotshot4j.core.rules.FreshnessRule;
 import io.hotshot4j.core.rules.Ruleset;
 import io.hotshot4j.core.rules.Thresholds;
 import io.hotshot4j.core.rules.VoteRule;
@@ -176,8 +177,11 @@ public enum Mutant {
         ? new Ruleset(
             rules.voting(),
             new MutantCommitRule(this, rules.commit()),
+            AvailabilityRule.V6,
             rules.restart(),
-            rules.thresholds())
+            rules.thresholds(),
+            FreshnessRule.CURRENT_OR_LAST_VIEW,
+            Ruleset.VIEW_WINDOW)
         : rules.withCommitVotes();
   }
 
@@ -189,7 +193,14 @@ public enum Mutant {
     Ruleset sound = Ruleset.of(committee);
     return switch (this) {
       case RESTART_PAST_LAST_VOTE ->
-          new Ruleset(sound.voting(), sound.commit(), Mutant::pastLastVote, sound.thresholds());
+          new Ruleset(
+              sound.voting(),
+              sound.commit(),
+              AvailabilityRule.V6,
+              Mutant::pastLastVote,
+              sound.thresholds(),
+              FreshnessRule.CURRENT_OR_LAST_VIEW,
+              Ruleset.VIEW_WINDOW);
       case LEAF_VIEW_UNCHECKED ->
           withVoting(sound, VoteRule.V3_WELL_FORMED, Mutant::sitsOnCertified);
       case TC_MAXIMUM_IGNORED ->
@@ -198,11 +209,21 @@ public enum Mutant {
           new Ruleset(
               sound.voting(),
               sound.commit(),
+              AvailabilityRule.V6,
               sound.restart(),
-              new Thresholds(sound.thresholds().quorum() - 1, sound.thresholds().oneHonest()));
+              new Thresholds(sound.thresholds().quorum() - 1, sound.thresholds().oneHonest()),
+              FreshnessRule.CURRENT_OR_LAST_VIEW,
+              Ruleset.VIEW_WINDOW);
       case COMMIT_ACROSS_VIEW_GAP -> {
         CommitRule any = (parent, child) -> child.view().isAfter(parent.view());
-        yield new Ruleset(sound.voting(), any, sound.restart(), sound.thresholds());
+        yield new Ruleset(
+            sound.voting(),
+            any,
+            AvailabilityRule.V6,
+            sound.restart(),
+            sound.thresholds(),
+            FreshnessRule.CURRENT_OR_LAST_VIEW,
+            Ruleset.VIEW_WINDOW);
       }
       case VOTE_AFTER_TIMEOUT -> onlyAbove(sound, SafetyRecord::lastVotedView, "V2: already voted");
       case VOTE_TWICE -> onlyAbove(sound, SafetyRecord::lastTimeoutView, "V2: given up");
@@ -214,7 +235,14 @@ public enum Mutant {
       case QUORUM_BY_HEADS -> {
         int members = committee.size();
         Thresholds heads = new Thresholds(2L * members / 3 + 1, members / 3 + 1);
-        yield new Ruleset(sound.voting(), sound.commit(), sound.restart(), heads);
+        yield new Ruleset(
+            sound.voting(),
+            sound.commit(),
+            AvailabilityRule.V6,
+            sound.restart(),
+            heads,
+            FreshnessRule.CURRENT_OR_LAST_VIEW,
+            Ruleset.VIEW_WINDOW);
       }
       case UNBOUNDED_WINDOW ->
           new Ruleset(
@@ -288,7 +316,14 @@ public enum Mutant {
   private static Ruleset withVoting(Ruleset sound, VoteRule replaced, VoteRule by) {
     List<VoteRule> voting =
         sound.voting().stream().map(rule -> rule.equals(replaced) ? by : rule).toList();
-    return new Ruleset(voting, sound.commit(), sound.restart(), sound.thresholds());
+    return new Ruleset(
+        voting,
+        sound.commit(),
+        AvailabilityRule.V6,
+        sound.restart(),
+        sound.thresholds(),
+        FreshnessRule.CURRENT_OR_LAST_VIEW,
+        Ruleset.VIEW_WINDOW);
   }
 
   /** Replaces V2 with one of its two comparisons. */

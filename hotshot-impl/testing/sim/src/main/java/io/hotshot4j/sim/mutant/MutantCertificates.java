@@ -3,7 +3,6 @@ package io.hotshot4j.sim.mutant;
 import io.hotshot4j.api.crypto.QuorumScheme;
 import io.hotshot4j.api.types.CommitCertificate;
 import io.hotshot4j.api.types.DaCertificate;
-import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.SignerSet;
@@ -21,12 +20,6 @@ public final class MutantCertificates implements CertificateCheck {
   private final Membership membership;
   private final Thresholds thresholds;
   private final QuorumScheme quorums;
-
-  /** Creates a verifier for one network. */
-  public MutantCertificates(
-      Mutant mutant, Genesis genesis, Thresholds thresholds, QuorumScheme quorums) {
-    this(mutant, Membership.of(genesis), thresholds, quorums);
-  }
 
   /** Creates a verifier for one epoch. */
   public MutantCertificates(

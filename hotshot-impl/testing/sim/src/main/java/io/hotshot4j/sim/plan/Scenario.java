@@ -52,10 +52,6 @@ public final class Scenario {
   private final Succession succession;
   private final PacingPlan pacing;
 
-  public Scenario(SimConfig config, Dice dice) {
-    this(config, dice, new FaultPlan(Dice.of(config.seed()), config.restriction()));
-  }
-
   /** Creates a scenario whose changes of members are of the kinds that a plan enables. */
   public Scenario(SimConfig config, Dice dice, FaultPlan plan) {
     long drawn = dice.pick(List.of(60L, 120L, 250L, 600L, TimeScale.LONGEST_MILLIS));

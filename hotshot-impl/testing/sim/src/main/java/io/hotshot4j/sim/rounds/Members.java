@@ -7,6 +7,7 @@ import io.hotshot4j.core.rules.LeaderSchedule;
 import io.hotshot4j.sim.check.Checkers;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.FakeCrypto;
+import io.hotshot4j.sim.kit.FakeVid;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -41,7 +42,8 @@ public record Members(Genesis genesis, FakeCrypto crypto) {
 
   /** Returns checkers for a run of honest members that lead in round-robin order. */
   public Checkers checkers() {
-    return new Checkers(genesis, crypto, size(), new BitSet());
+    return new Checkers(
+        genesis, crypto, size(), new BitSet(), LeaderSchedule.of(genesis), new FakeVid());
   }
 
   /**
@@ -51,7 +53,7 @@ public record Members(Genesis genesis, FakeCrypto crypto) {
   public Checkers checkers(int twins, Script script) {
     BitSet byzantine = new BitSet();
     byzantine.set(0, twins);
-    return new Checkers(genesis, crypto, size() + twins, byzantine, leaders(script));
+    return new Checkers(genesis, crypto, size() + twins, byzantine, leaders(script), new FakeVid());
   }
 
   /** Who leads. */

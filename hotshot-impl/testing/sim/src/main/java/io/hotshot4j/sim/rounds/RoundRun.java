@@ -3,6 +3,7 @@ package io.hotshot4j.sim.rounds;
 import io.hotshot4j.api.Ratio;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.core.ReplicaConfig;
 import io.hotshot4j.core.TimerKind;
@@ -50,10 +51,14 @@ public final class RoundRun {
     rules = mutant.withCommitVotes(mutant.rules(genesis.committee()));
     leaders = Members.leaders(script);
     CertificateVerifier certificates =
-        new CertificateVerifier(genesis, rules.thresholds(), members.crypto());
+        new CertificateVerifier(Membership.of(genesis), rules.thresholds(), members.crypto());
     verifier =
         new MessageVerifier(
-            genesis, leaders, members.crypto(), certificates, (header, payload) -> true);
+            Membership.of(genesis),
+            leaders,
+            members.crypto(),
+            certificates,
+            (header, payload) -> true);
     int size = genesis.committee().size();
     for (int i = 0; i < size + twins; i++) {
       int member = i < size ? i : i - size;
@@ -131,8 +136,9 @@ public final class RoundRun {
   }
 
   ReplicaConfig config(PublicKey key) {
-    return new ReplicaConfig(
-        members.genesis(), key, true, TIMING, rules, leaders, members.crypto());
+    return ReplicaConfig.of(Membership.of(members.genesis()), key, true, TIMING, members.crypto())
+        .withRules(rules)
+        .withLeaders(leaders);
   }
 
   Mutant mutant() {

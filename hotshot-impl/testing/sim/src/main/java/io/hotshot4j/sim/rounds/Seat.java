@@ -26,6 +26,7 @@ import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.core.safety.Unsigned;
 import io.hotshot4j.core.safety.Unsigned.UnsignedProposal;
 import io.hotshot4j.sim.disk.SimDisk;
+import io.hotshot4j.sim.kit.Violation;
 import io.hotshot4j.sim.mutant.Mutant;
 import io.hotshot4j.sim.world.Library;
 import io.hotshot4j.sim.world.Recovery;
@@ -39,7 +40,7 @@ import java.util.Optional;
  * One running instance of a member: its replica, its disk and what carries its effects out. A
  * member with a twin has two seats and one key.
  */
-public final class Seat implements Effect.Visitor {
+public final class Seat {
   private static final long OFF = Long.MAX_VALUE;
 
   private final RoundRun run;
@@ -142,10 +143,31 @@ public final class Seat implements Effect.Visitor {
 
   /** A crash before an effect that leaves no trace is a crash after it. */
   private static boolean outlives(Effect effect) {
-    return !(effect instanceof Effect.Trace
-        || effect instanceof Effect.SetTimer
-        || effect instanceof Effect.CancelTimer
-        || effect instanceof Effect.NextProposer);
+    return switch (effect) {
+      case Effect.Attest _,
+          Effect.Return _,
+          Effect.Send _,
+          Effect.Disseminate _,
+          Effect.StoreBlock _,
+          Effect.Build _,
+          Effect.Validate _,
+          Effect.Decide _,
+          Effect.SeekSnapshot _,
+          Effect.Redeliver _ ->
+          true;
+      case Effect.SetTimer _,
+          Effect.CancelTimer _,
+          Effect.NextProposer _,
+          Effect.Trace _,
+          Effect.TrustQc _,
+          Effect.EnterView _,
+          Effect.StandBack _,
+          Effect.Overdue _,
+          Effect.Overrun _,
+          Effect.Halt _,
+          Effect.EndEpoch _ ->
+          false;
+    };
   }
 
   private boolean dies() {
@@ -180,7 +202,7 @@ public final class Seat implements Effect.Visitor {
       if (!alive || outlives(effect) && dies()) {
         return;
       }
-      effect.accept(this);
+      execute(effect);
     }
   }
 
@@ -225,8 +247,42 @@ public final class Seat implements Effect.Visitor {
 
   // ---------------------------------------------------------------- effects
 
-  @Override
-  public void onAttest(Effect.Attest effect) {
+  private void execute(Effect effect) {
+    switch (effect) {
+      case Effect.Attest attest -> onAttest(attest);
+      case Effect.Return _ ->
+          throw new IllegalStateException("seat " + index + " has its record and wants to return");
+      case Effect.Send send -> run.post().send(this, send.to(), send.message());
+      case Effect.Disseminate _ -> throw new IllegalStateException("blocks are empty here");
+      case Effect.StoreBlock store -> onStoreBlock(store);
+      case Effect.Build build -> onBuild(build);
+      case Effect.Validate validate ->
+          inputs.add(new Input.Validated(validate.block().commitment(), true));
+      case Effect.Decide decide -> onDecide(decide);
+      case Effect.Redeliver again -> step(again.input());
+      case Effect.SetTimer set -> timers[set.timer().ordinal()] = set.atNanos();
+      case Effect.CancelTimer cancel -> timers[cancel.timer().ordinal()] = OFF;
+      case Effect.Trace trace -> run.watch().onTrace(this, trace.event());
+      case Effect.Halt halt -> {
+        if (honest) {
+          throw Violation.halted(index, halt);
+        }
+      }
+      // Nobody forgets blocks here.
+      case Effect.SeekSnapshot _ -> {}
+      // There are no transactions to forward.
+      case Effect.NextProposer _ -> {}
+      // Only the runtime has a use for these.
+      case Effect.TrustQc _,
+          Effect.EnterView _,
+          Effect.StandBack _,
+          Effect.Overdue _,
+          Effect.Overrun _,
+          Effect.EndEpoch _ -> {}
+    }
+  }
+
+  private void onAttest(Effect.Attest effect) {
     Unsigned statement = effect.statement();
     Optional<String> objection = guard.objection(effect.after(), statement);
     if (objection.isPresent() && !run.mutant().isUnguarded()) {
@@ -247,11 +303,6 @@ public final class Seat implements Effect.Visitor {
         say(effect);
       }
     }
-  }
-
-  @Override
-  public void onReturn(Effect.Return effect) {
-    throw new IllegalStateException("seat " + index + " has its record and wants to return");
   }
 
   private void say(Effect.Attest effect) {
@@ -289,19 +340,12 @@ public final class Seat implements Effect.Visitor {
     return new UnsignedProposal(proposal.view(), block, justify, proposal.timeoutCertificate());
   }
 
-  @Override
-  public void onSend(Effect.Send effect) {
-    run.post().send(this, effect.to(), effect.message());
-  }
-
-  @Override
-  public void onStoreBlock(Effect.StoreBlock effect) {
+  private void onStoreBlock(Effect.StoreBlock effect) {
     run.watch().onStored(this, effect);
     disk.append(effect.block(), Payload.EMPTY, effect.justify());
   }
 
-  @Override
-  public void onBuild(Effect.Build effect) {
+  private void onBuild(Effect.Build effect) {
     // Twins, and one seat before and after a crash, make different blocks of one view.
     long stamp = 1_000_000L * incarnation + effect.view().value() * 100 + index;
     BlockHeader header =
@@ -310,13 +354,7 @@ public final class Seat implements Effect.Visitor {
     inputs.add(new Input.Built(view, effect.parent().commitment(), header));
   }
 
-  @Override
-  public void onValidate(Effect.Validate effect) {
-    inputs.add(new Input.Validated(effect.block().commitment(), true));
-  }
-
-  @Override
-  public void onDecide(Effect.Decide effect) {
+  private void onDecide(Effect.Decide effect) {
     for (Effect.Decided decided : effect.blocks()) {
       run.watch().onDecided(this, decided);
       disk.append(new SimDisk.Final(decided.block().commitment(), decided.proof()));
@@ -328,40 +366,5 @@ public final class Seat implements Effect.Visitor {
     if (!dies()) {
       effect.blocks().forEach(decided -> run.watch().onReported(this, decided));
     }
-  }
-
-  @Override
-  public void onSetTimer(Effect.SetTimer effect) {
-    timers[effect.timer().ordinal()] = effect.atNanos();
-  }
-
-  @Override
-  public void onCancelTimer(Effect.CancelTimer effect) {
-    timers[effect.timer().ordinal()] = OFF;
-  }
-
-  @Override
-  public void onDisseminate(Effect.Disseminate effect) {
-    throw new IllegalStateException("blocks are empty here");
-  }
-
-  @Override
-  public void onSeekSnapshot(Effect.SeekSnapshot effect) {
-    // Nobody forgets blocks here.
-  }
-
-  @Override
-  public void onRedeliver(Effect.Redeliver effect) {
-    step(effect.input());
-  }
-
-  @Override
-  public void onNextProposer(Effect.NextProposer effect) {
-    // There are no transactions to forward.
-  }
-
-  @Override
-  public void onTrace(Effect.Trace effect) {
-    run.watch().onTrace(this, effect.event());
   }
 }

@@ -13,54 +13,77 @@ import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.ShareRequest;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.Vote;
-import io.hotshot4j.core.safety.Unsigned;
 import io.hotshot4j.sim.kit.FakeCrypto;
+import java.util.OptionalLong;
 
 /** A number for each input and effect: its kind and what matters most about it. */
 public final class Fingerprint {
   private Fingerprint() {}
 
   public static long of(int node, Input input) {
-    long key = node;
-    if (input instanceof Input.Received received) {
-      key = of(received.message().message());
-    } else if (input instanceof Input.Attested attested) {
-      key = of(attested.message());
-    } else if (input instanceof Input.TimerFired timer) {
-      key = timer.timer().ordinal();
-    } else if (input instanceof Input.Built built) {
-      key = built.parent().prefix();
-    } else if (input instanceof Input.Validated validated) {
-      key = validated.leaf().prefix() + (validated.accepted() ? 1 : 0);
-    } else if (input instanceof Input.PoolChanged pool) {
-      key = pool.transactions();
-    } else if (input instanceof Input.PeerChanged peer) {
-      key = peer.peer().hashCode() * 2L + (peer.present() ? 1 : 0);
-    } else if (input instanceof Input.PayloadAvailable payload) {
-      key = payload.commitment().prefix();
-    } else if (input instanceof Input.ShareAvailable share) {
-      key = share.vid().prefix();
-    }
+    long key =
+        switch (input) {
+          case Input.Received(var received) -> of(received.message());
+          case Input.Attested(var message) -> of(message);
+          case Input.TimerFired(var timer) -> timer.ordinal();
+          case Input.Built built -> built.parent().prefix();
+          case Input.Validated(var leaf, var accepted) -> leaf.prefix() + (accepted ? 1 : 0);
+          case Input.PoolChanged(var transactions) -> transactions;
+          case Input.PeerChanged(var peer, var present) -> peer.hashCode() * 2L + (present ? 1 : 0);
+          case Input.PayloadAvailable payload -> payload.commitment().prefix();
+          case Input.ShareAvailable share -> share.vid().prefix();
+          case Input.Started _,
+              Input.Stale _,
+              Input.Returned _,
+              Input.PayloadDropped _,
+              Input.PayloadLost _,
+              Input.SnapshotRestored _,
+              Input.EndReceived _,
+              Input.MembersNamed _,
+              Input.EpochBegun _,
+              Input.Held _,
+              Input.HoldReleased _,
+              Input.RoundTrip _,
+              Input.OwnDelay _,
+              Input.RecordAdopted _,
+              Input.SkippedTo _ ->
+              node;
+        };
     return kind(input) + 31L * node + FakeCrypto.mix(key);
   }
 
-  public static long of(Effect effect) {
-    long key = 0;
-    if (effect instanceof Effect.Attest attest) {
-      Unsigned statement = attest.statement();
-      key = kind(statement) + statement.view().value();
-    } else if (effect instanceof Effect.Send send) {
-      key = of(send.message());
-    } else if (effect instanceof Effect.StoreBlock store) {
-      key = store.block().commitment().prefix();
-    } else if (effect instanceof Effect.Validate validate) {
-      key = validate.block().commitment().prefix();
-    } else if (effect instanceof Effect.Decide decide) {
-      key = decide.blocks().get(0).block().commitment().prefix();
-    } else if (effect instanceof Effect.SetTimer timer) {
-      key = timer.timer().ordinal() + timer.atNanos();
-    }
-    return kind(effect) + FakeCrypto.mix(key);
+  /** Returns nothing for an effect that changes nothing in a simulated node. */
+  public static OptionalLong of(Effect effect) {
+    return switch (effect) {
+      case Effect.Attest(_, var statement, _) ->
+          of(effect, kind(statement) + statement.view().value());
+      case Effect.Send send -> of(effect, of(send.message()));
+      case Effect.StoreBlock store -> of(effect, store.block().commitment().prefix());
+      case Effect.Validate validate -> of(effect, validate.block().commitment().prefix());
+      case Effect.Decide(var blocks) -> of(effect, blocks.getFirst().block().commitment().prefix());
+      case Effect.SetTimer(var timer, var atNanos) -> of(effect, timer.ordinal() + atNanos);
+      case Effect.Return _,
+          Effect.Disseminate _,
+          Effect.Build _,
+          Effect.SeekSnapshot _,
+          Effect.Redeliver _,
+          Effect.CancelTimer _,
+          Effect.NextProposer _,
+          Effect.Trace _ ->
+          of(effect, 0);
+      case Effect.TrustQc _,
+          Effect.EnterView _,
+          Effect.StandBack _,
+          Effect.Overdue _,
+          Effect.Overrun _,
+          Effect.Halt _,
+          Effect.EndEpoch _ ->
+          OptionalLong.empty();
+    };
+  }
+
+  private static OptionalLong of(Effect effect, long key) {
+    return OptionalLong.of(kind(effect) + FakeCrypto.mix(key));
   }
 
   private static long of(Message message) {

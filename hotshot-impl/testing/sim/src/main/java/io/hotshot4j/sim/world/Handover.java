@@ -11,11 +11,10 @@ import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.Sha256;
 import io.hotshot4j.api.types.StatementType;
 import io.hotshot4j.core.Input;
-import io.hotshot4j.core.Limits;
 import io.hotshot4j.core.Recovered;
 import io.hotshot4j.core.Replica;
 import io.hotshot4j.core.ReplicaConfig;
-import io.hotshot4j.core.rules.LeaderSchedule;
+import io.hotshot4j.core.Tuning;
 import io.hotshot4j.core.rules.Ruleset;
 import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.core.safety.SafetyRecord;
@@ -142,19 +141,16 @@ final class Handover {
     guard.enter(membership, epoch -> epochs.end(epoch).orElseThrow().block().view());
     PacingPlan pacing = PacingPlan.of(world.config.seed());
     return new Replica(
-        new ReplicaConfig(
-            world.genesis,
-            node.key,
-            guard.maySignIn(membership.epoch()),
-            pacing.timing(node.index, world.scenario.timing),
-            castsCommitVotes() ? mutant.withCommitVotes(rules()) : rules(),
-            LeaderSchedule.of(membership),
-            world.crypto),
-        membership,
-        stored.in(membership, guard, () -> Sha256.hash(Bytes.ofUtf8("start " + dice.number()))),
-        Limits.VOTE_TO_EVERYONE_MEMBERS,
-        pacing.spacing(node.index),
-        pacing.trails(node.index));
+        ReplicaConfig.of(
+                membership,
+                node.key,
+                guard.maySignIn(membership.epoch()),
+                pacing.timing(node.index, world.scenario.timing),
+                world.crypto)
+            .withRules(castsCommitVotes() ? mutant.withCommitVotes(rules()) : rules())
+            .withTuning(
+                Tuning.NONE.withPacing(pacing.spacing(node.index), pacing.trails(node.index))),
+        stored.in(membership, guard, () -> Sha256.hash(Bytes.ofUtf8("start " + dice.number()))));
   }
 
   /** Gives the replica the end of its epoch and the latest committee, if that end is known. */
@@ -163,8 +159,7 @@ final class Handover {
         (mutant == Mutant.ASKS_ONLY_FORMER_MEMBERS ? membership : epochs.latest()).committee();
     epochs
         .end(membership.epoch())
-        .ifPresent(end ->
-            incarnation.call(end, (replica, now) -> replica.onEnd(now, end, latest, present)));
+        .ifPresent(end -> incarnation.tell(new Input.EndReceived(end, latest, present)));
   }
 
   /** Tells the replica whom the application names, once its decided state makes a change due. */
@@ -174,7 +169,7 @@ final class Handover {
       named = true;
       Set<PeerId> peers = new LinkedHashSet<>();
       world.nodes(due.get().committee()).forEach(member -> peers.add(member.peer));
-      incarnation.call(due.get(), (replica, now) -> replica.onNamed(now, peers));
+      incarnation.tell(new Input.MembersNamed(peers));
     }
   }
 

@@ -33,10 +33,10 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
+import java.util.OptionalLong;
 
 /** A node from a start to a crash: a replica for each epoch, and what executes its effects. */
-public final class Incarnation implements Effect.Visitor {
+public final class Incarnation {
   private static final int STEPS_PER_LOOK = 16;
   private static final double REPETITION = 0.02;
   private static final long CLAIMED_NANOS = 3_600_000_000_000L;
@@ -120,7 +120,7 @@ public final class Incarnation implements Effect.Visitor {
     }
     step(new Input.Started());
     List.copyOf(handover.present()).forEach(peer -> step(new Input.PeerChanged(peer, true)));
-    call("the last epoch's measurements", (next, now) -> next.inherit(now, previous));
+    tell(new Input.EpochBegun(previous));
     step(new Input.PoolChanged(pool.size()));
   }
 
@@ -208,17 +208,19 @@ public final class Incarnation implements Effect.Visitor {
       world.trace.add(world.time.nowNanos());
       world.trace.add(Fingerprint.of(node.index, input));
       world.log(() -> node.index + " <- " + Words.of(input));
-      replica.setOwnDelay(claimsDelay ? CLAIMED_NANOS : cluster.diskDelay(node.index), true, false);
-      lastEffects = replica.step(clock.nowNanos(), input);
+      long now = clock.nowNanos();
+      long delay = claimsDelay ? CLAIMED_NANOS : cluster.diskDelay(node.index);
+      replica.step(now, new Input.OwnDelay(delay, true, false));
+      lastEffects = replica.step(now, input);
       carryOut(lastEffects);
     }
   }
 
-  /** Gives the replica something that is not an {@link Input}, and executes the effects. */
-  void call(Object what, BiFunction<Replica, Long, List<Effect>> call) {
+  /** Gives the replica an input about a change of members at once, outside the trace. */
+  void tell(Input input) {
     if (isAlive()) {
-      world.log(() -> node.index + " <- " + what);
-      carryOut(call.apply(replica, clock.nowNanos()));
+      world.log(() -> node.index + " <- " + Words.of(input));
+      carryOut(replica.step(clock.nowNanos(), input));
     }
   }
 
@@ -232,12 +234,14 @@ public final class Incarnation implements Effect.Visitor {
       }
     }
     for (Effect effect : effects) {
-      if (!isAlive() || cluster.strikesDown(this)) {
+      // An effect without a fingerprint is no crash point either, so that seeds keep their runs.
+      OptionalLong fingerprint = Fingerprint.of(effect);
+      if (!isAlive() || fingerprint.isPresent() && cluster.strikesDown(this)) {
         return;
       }
       world.log(() -> node.index + " -> " + Words.of(effect));
-      world.trace.add(Fingerprint.of(effect));
-      effect.accept(this);
+      fingerprint.ifPresent(world.trace::add);
+      execute(effect);
     }
   }
 
@@ -302,8 +306,39 @@ public final class Incarnation implements Effect.Visitor {
 
   // ---------------------------------------------------------------- effects
 
-  @Override
-  public void onAttest(Effect.Attest effect) {
+  private void execute(Effect effect) {
+    switch (effect) {
+      case Effect.Attest attest -> onAttest(attest);
+      case Effect.Return back -> onReturn(back);
+      case Effect.Send send -> transmit(send.to(), send.message());
+      case Effect.Disseminate payload -> onDisseminate(payload);
+      case Effect.StoreBlock store -> onStoreBlock(store);
+      case Effect.Build build -> answer(blocks.build(build, payloadCache, status.decided()));
+      case Effect.Validate validate -> answer(blocks.validate(validate, payloadCache));
+      case Effect.Decide decide -> onDecide(decide);
+      case Effect.Redeliver again -> stepLater(0, again.input());
+      case Effect.SetTimer set -> onSetTimer(set);
+      case Effect.CancelTimer cancel -> timerSettings[cancel.timer().ordinal()]++;
+      case Effect.NextProposer next -> onNextProposer(next);
+      case Effect.Trace trace -> onTrace(trace);
+      case Effect.Halt halt -> {
+        if (!byzantine) {
+          throw Violation.halted(node.index, halt);
+        }
+      }
+      // Nobody forgets blocks here.
+      case Effect.SeekSnapshot _ -> {}
+      // Only the runtime has a use for these.
+      case Effect.TrustQc _,
+          Effect.EnterView _,
+          Effect.StandBack _,
+          Effect.Overdue _,
+          Effect.Overrun _,
+          Effect.EndEpoch _ -> {}
+    }
+  }
+
+  private void onAttest(Effect.Attest effect) {
     Optional<String> objection = handover.guard().objection(effect.after(), effect.statement());
     if (objection.isPresent() && !world.config.mutant().isUnguarded()) {
       throw new Violation("I-4 guard", "node " + node.index + " wants " + objection.get());
@@ -321,8 +356,7 @@ public final class Incarnation implements Effect.Visitor {
     }
   }
 
-  @Override
-  public void onReturn(Effect.Return effect) {
+  private void onReturn(Effect.Return effect) {
     Membership membership = handover.membership();
     Optional<String> objection =
         handover
@@ -367,21 +401,14 @@ public final class Incarnation implements Effect.Visitor {
     }
   }
 
-  @Override
-  public void onSend(Effect.Send effect) {
-    transmit(effect.to(), effect.message());
-  }
-
-  @Override
-  public void onDisseminate(Effect.Disseminate effect) {
+  private void onDisseminate(Effect.Disseminate effect) {
     if (effect.view().isAfter(status.view())) {
       world.payloadsAhead++;
     }
     payloadCache.disseminate(effect.view(), effect.payload());
   }
 
-  @Override
-  public void onStoreBlock(Effect.StoreBlock effect) {
+  private void onStoreBlock(Effect.StoreBlock effect) {
     Payload payload = payloadCache.toStore(effect.block());
     Optional<Bytes> share = payloadCache.shareToStore(effect.block());
     world.checkers.ledger.add(effect.block());
@@ -394,22 +421,11 @@ public final class Incarnation implements Effect.Visitor {
     }
   }
 
-  @Override
-  public void onBuild(Effect.Build effect) {
-    answer(blocks.build(effect, payloadCache, status.decided()));
-  }
-
-  @Override
-  public void onValidate(Effect.Validate effect) {
-    answer(blocks.validate(effect, payloadCache));
-  }
-
   private void answer(Input input) {
     stepLater(dice.between(0, world.scenario.applicationLatencyNanos), input);
   }
 
-  @Override
-  public void onDecide(Effect.Decide effect) {
+  private void onDecide(Effect.Decide effect) {
     List<Effect.Decided> inOrder = new ArrayList<>(effect.blocks());
     if (world.config.mutant() == Mutant.WRONG_ANCESTOR_ORDER) {
       Collections.reverse(inOrder);
@@ -463,8 +479,7 @@ public final class Incarnation implements Effect.Visitor {
     }
   }
 
-  @Override
-  public void onSetTimer(Effect.SetTimer effect) {
+  private void onSetTimer(Effect.SetTimer effect) {
     int timer = effect.timer().ordinal();
     long setting = ++timerSettings[timer];
     Replica target = replica;
@@ -477,31 +492,14 @@ public final class Incarnation implements Effect.Visitor {
         });
   }
 
-  @Override
-  public void onCancelTimer(Effect.CancelTimer effect) {
-    timerSettings[effect.timer().ordinal()]++;
-  }
-
-  @Override
-  public void onSeekSnapshot(Effect.SeekSnapshot effect) {
-    // Nobody forgets blocks here.
-  }
-
-  @Override
-  public void onRedeliver(Effect.Redeliver effect) {
-    stepLater(0, effect.input());
-  }
-
-  @Override
-  public void onNextProposer(Effect.NextProposer effect) {
+  private void onNextProposer(Effect.NextProposer effect) {
     int proposer = world.members(handover.membership()).get(effect.member()).index;
     if (proposer != node.index && pool.size() > 0) {
-      mouth.send(proposer, new TransactionForward(pool.oldest().encoded()));
+      mouth.send(proposer, new TransactionForward(pool.oldest().encoded(), Optional.empty()));
     }
   }
 
-  @Override
-  public void onTrace(Effect.Trace effect) {
+  private void onTrace(Effect.Trace effect) {
     if (!byzantine) {
       world.checkers.onTrace(node.index, effect.event());
     }

@@ -98,7 +98,8 @@ public final class World {
     this.nodes = nodes;
     this.honest = nodes.stream().filter(node -> !byzantine.get(node.index)).toList();
     this.log = log;
-    this.checkers = new Checkers(genesis, crypto, nodes.size(), byzantine, vid);
+    this.checkers =
+        new Checkers(genesis, crypto, nodes.size(), byzantine, LeaderSchedule.of(genesis), vid);
     this.trace = new TraceHash();
     nodes.forEach(node -> indices.put(node.peer, node.index));
     memberships.add(Membership.of(genesis));

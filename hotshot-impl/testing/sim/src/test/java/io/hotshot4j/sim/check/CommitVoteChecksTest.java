@@ -59,7 +59,7 @@ class CommitVoteChecksTest {
 
   @Test
   void timeoutsMustReportTheLockOfACommitVote() {
-    SignatureChecker signatures = new SignatureChecker(4);
+    SignatureChecker signatures = new SignatureChecker(4, signers -> !signers.isEmpty());
     signatures.onSigned(1, Statement.commit(genesis.domain(), Epoch.FIRST, new View(2), Hash.ZERO));
     signatures.onSigned(1, timeout(3, 2));
     assertViolates("hides the lock", () -> signatures.onSigned(1, timeout(4, 1)));
@@ -69,7 +69,7 @@ class CommitVoteChecksTest {
   void onlyAWipedMemberMayLoseThatLockAndOnlyIfAQuorumTimedOutInItsView() {
     Genesis seven = Members.of(7).genesis();
     SignatureChecker signatures =
-        new SignatureChecker(seven.committee(), BitSet.valueOf(new long[] {1}));
+        SignatureChecker.of(seven.committee(), BitSet.valueOf(new long[] {1}));
     Statement commit = Statement.commit(genesis.domain(), Epoch.FIRST, new View(2), Hash.ZERO);
     signatures.onSigned(1, commit);
     signatures.onSigned(2, commit);

@@ -31,7 +31,9 @@ class IdempotenceCheckerTest {
           0,
           SafetyRecord.initial(GENESIS.quorumCertificate()),
           GENESIS.block(),
+          GENESIS.block().height(),
           0,
+          false,
           false,
           Optional.empty());
 

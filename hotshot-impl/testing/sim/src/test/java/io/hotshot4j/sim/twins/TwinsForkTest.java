@@ -9,6 +9,7 @@ import io.hotshot4j.api.ForkEvidence.DoubleCertificate;
 import io.hotshot4j.api.ForkEvidence.ForgottenLock;
 import io.hotshot4j.api.ForkException;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.TimeoutCertificate;
@@ -245,6 +246,8 @@ class TwinsForkTest {
 
   private CertificateVerifier certificates() {
     return new CertificateVerifier(
-        members.genesis(), Thresholds.of(members.genesis().committee()), members.crypto());
+        Membership.of(members.genesis()),
+        Thresholds.of(members.genesis().committee()),
+        members.crypto());
   }
 }

@@ -17,6 +17,7 @@ import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.Recovered;
 import io.hotshot4j.core.Replica;
 import io.hotshot4j.core.ReplicaConfig;
+import io.hotshot4j.core.Tuning;
 import io.hotshot4j.core.internal.ResponderSubsetSelector;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.safety.SafetyGuard;
@@ -118,18 +119,16 @@ public final class EpochSwitch implements EpochChangeMessageSink {
             current.isSupported() && guard.maySignIn(membership.epoch()),
             components.options().timing(),
             components.crypto().quorums());
-    Replica replica =
-        new Replica(
-            components.voting().commitVotes() ? config.withCommitVotes() : config,
-            membership,
-            recovered,
+    Tuning tuning =
+        new Tuning(
             components.voting().broadcastLimit(),
             components.pacing().spacing(),
-            components.pacing().trailingBlock());
-    components.application().validationSpread().ifPresent(replica::limitValidationSpread);
-    replica.requirePayloads(
-        new PayloadValidationPolicy(components.application(), node.epochs().history()));
-    return replica;
+            components.pacing().trailingBlock(),
+            components.application().validationSpread(),
+            new PayloadValidationPolicy(components.application(), node.epochs().history()));
+    return new Replica(
+        (components.voting().commitVotes() ? config.withCommitVotes() : config).withTuning(tuning),
+        recovered);
   }
 
   /** Gives the current replica its first inputs. */
@@ -207,7 +206,7 @@ public final class EpochSwitch implements EpochChangeMessageSink {
         loop.step(new Input.PeerChanged(member, true));
       }
     }
-    loop.call((replica, now) -> replica.inherit(now, previous));
+    loop.step(new Input.EpochBegun(previous));
     change.onEpochBegun();
   }
 
@@ -270,11 +269,11 @@ public final class EpochSwitch implements EpochChangeMessageSink {
     epochs
         .history()
         .end(epochs.current().epoch())
-        .ifPresent(end ->
-            loop.call((replica, now) -> {
-              bootstrapDetector.requireEndInChain(end, replica::knows);
-              return replica.onEnd(now, end, latest, node.net().peers().present());
-            }));
+        .filter(_ -> loop.takesInputs())
+        .ifPresent(end -> {
+          bootstrapDetector.requireEndInChain(end, loop::knows);
+          loop.step(new Input.EndReceived(end, latest, node.net().peers().present()));
+        });
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Statement;
+import io.hotshot4j.core.Input;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.core.safety.SafetyGuard;
@@ -242,7 +243,7 @@ public final class PendingEpochChangeTracker {
     node.net().members().setNamed(next.map(NextEpoch::committee));
     Set<PeerId> peers = now == null ? Set.of() : Collections.unmodifiableSet(now.peers);
     node.components().transport().onMembersNamed(peers);
-    loop.call((replica, nanos) -> replica.onNamed(nanos, peers));
+    loop.step(new Input.MembersNamed(peers));
     if (now != null) {
       node.reporter().changeDue(now.next);
       check(now);

@@ -24,7 +24,7 @@ import java.util.Optional;
 public final class RemovedMemberPoolDrainer {
   private static final long TICK_NANOS = 1_000_000_000L;
   private static final TransactionForward ANNOUNCEMENT =
-      new TransactionForward(Payload.of(List.of()).encoded());
+      new TransactionForward(Payload.of(List.of()).encoded(), Optional.empty());
 
   private final NodeContext node;
   private final ReplicaLoop loop;

@@ -10,6 +10,7 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.Input;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
@@ -231,12 +232,12 @@ public final class JointRecovery implements EpochChangeMessageSink {
     if (step instanceof RecoveryRule.Refuse refusal) {
       return "refused: " + refusal.reason();
     } else if (step instanceof RecoveryRule.Store store) {
-      loop.call((replica, now) -> replica.adopt(now, store.record()));
+      loop.step(new Input.RecordAdopted(store.record()));
       attestationSender.lane().recover(store.record());
       node.reporter()
           .info("joint recovery: signs only in views above " + store.record().silentUpTo());
     } else if (step instanceof RecoveryRule.Skip skip) {
-      loop.call((replica, now) -> replica.skipTo(now, skip.view()));
+      loop.step(new Input.SkippedTo(skip.view()));
     }
     change.requestBlocks(1);
     return step instanceof RecoveryRule.Wait wait && !wait.members().isEmpty()

@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.DaCommittee;
 import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.core.Input;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.core.votes.VoteCollector;
@@ -154,7 +155,7 @@ public final class RestoredBlockCertifier {
     votes.add(vote);
     votes
         .certificate(vote.view(), vote.leaf())
-        .ifPresent(qc -> loop.call((replica, now) -> replica.adopt(now, record.learning(qc))));
+        .ifPresent(qc -> loop.step(new Input.RecordAdopted(record.learning(qc))));
     return true;
   }
 }

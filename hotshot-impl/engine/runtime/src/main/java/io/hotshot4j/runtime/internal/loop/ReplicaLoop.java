@@ -1,14 +1,13 @@
 package io.hotshot4j.runtime.internal.loop;
 
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.core.Replica;
 import io.hotshot4j.core.ReplicaStatus;
-import io.hotshot4j.core.internal.EffectList;
-import io.hotshot4j.core.internal.InternalEffect;
 import io.hotshot4j.runtime.internal.context.ConnectedPeerSet;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.lane.Loop;
@@ -22,7 +21,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,12 +29,10 @@ import org.jspecify.annotations.Nullable;
  * exception from an iteration stops the node.
  */
 public final class ReplicaLoop implements Executor {
-  /** Carries out all effects of the replica. */
-  public interface Effects extends Effect.Visitor, InternalEffect.Visitor {}
 
   /** The rest of the node, as the loop sees it. Called on the replica thread. */
   public interface Handler {
-    Effects effects();
+    void onEffect(Effect effect);
 
     VerifyingInbox verifyingInbox();
 
@@ -106,7 +102,7 @@ public final class ReplicaLoop implements Executor {
     timers.cancelAllKinds();
     replica = next;
     if (isHeld) {
-      next.hold();
+      note(new Input.Held());
     }
     retired = false;
     publish();
@@ -119,7 +115,7 @@ public final class ReplicaLoop implements Executor {
    */
   public void hold() {
     isHeld = true;
-    replica.hold();
+    note(new Input.Held());
     publish();
   }
 
@@ -137,7 +133,7 @@ public final class ReplicaLoop implements Executor {
    */
   public void release() {
     isHeld = false;
-    call(Replica::release);
+    step(new Input.HoldReleased());
   }
 
   /**
@@ -229,11 +225,29 @@ public final class ReplicaLoop implements Executor {
   }
 
   /**
+   * Returns whether the replica has this block, at or above its last decided one. On the replica
+   * thread.
+   */
+  public boolean knows(Hash leaf) {
+    return replica.knows(leaf);
+  }
+
+  /** Returns whether the current replica still gets inputs. On the replica thread. */
+  public boolean takesInputs() {
+    return !retired && !halted;
+  }
+
+  /**
    * Tells the replica how slow this member's disk or signer is, so that it can decline to lead; see
-   * {@link Replica#setOwnDelay}. On the replica thread.
+   * {@link Input.OwnDelay}. On the replica thread.
    */
   public void setOwnDelay(long delayNanos, boolean canBuild, boolean needsTurn) {
-    replica.setOwnDelay(delayNanos, canBuild, needsTurn);
+    note(new Input.OwnDelay(delayNanos, canBuild, needsTurn));
+  }
+
+  /** Passes an input that has no effects, even before the loop starts. */
+  private void note(Input input) {
+    replica.step(scheduling.nanoTime(), input);
   }
 
   public ReplicaConsensusPosition progress() {
@@ -328,23 +342,11 @@ public final class ReplicaLoop implements Executor {
     publish();
   }
 
-  /**
-   * Calls a replica method with the current time, and executes the effects that it returns. Must
-   * not be called while the replica is processing an input.
-   */
-  public void call(BiFunction<Replica, Long, List<Effect>> method) {
-    if (!retired && !halted) {
-      stepping = true;
-      execute(method.apply(replica, scheduling.nanoTime()));
-      stepping = false;
-      step();
-      publish();
-    }
-  }
-
   private void execute(List<Effect> wanted) {
-    Effects visitor = handler().effects();
-    ((EffectList<Effect>) wanted).execute(effect -> effect.accept(visitor), visitor, () -> halted);
+    Handler node = handler();
+    for (int i = 0; i < wanted.size() && !halted; i++) {
+      node.onEffect(wanted.get(i));
+    }
   }
 
   private void publish() {

@@ -102,7 +102,7 @@ final class FrameDecoder {
       throws DecodeException {
     return envelope.hasCheckedHeight()
         ? new TransactionForward(tail, Optional.of(height(envelope.getCheckedHeight())))
-        : new TransactionForward(tail);
+        : new TransactionForward(tail, Optional.empty());
   }
 
   private static Proposal proposal(ProposalEnvelope envelope) throws DecodeException {

@@ -226,7 +226,8 @@ class PersistThenSignQueueTest implements ConsensusStorage, Signer, PersistThenS
         new View(5),
         Samples.QC,
         Optional.of(Samples.TC),
-        Samples.SIGNATURE);
+        Samples.SIGNATURE,
+        false);
   }
 
   private PersistThenSignQueue lane(SafetyGuard guard) {

@@ -7,6 +7,7 @@ import io.hotshot4j.api.ForkException;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Effect;
@@ -18,6 +19,7 @@ import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.core.TraceEvent;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.rules.LeaderSchedule;
 import io.hotshot4j.core.rules.Ruleset;
 import io.hotshot4j.core.verify.CertificateVerifier;
 import io.hotshot4j.core.verify.MessageVerifier;
@@ -49,21 +51,19 @@ class SparedReplicaTest {
   private static final class Node {
     private final Replica replica =
         new Replica(
-            new ReplicaConfig(
-                GENESIS,
-                SELF,
-                true,
-                Timing.defaults(),
-                Ruleset.of(GENESIS.committee()),
-                RandomHistory.CREDULOUS),
+            ReplicaConfig.of(
+                Membership.of(GENESIS), SELF, true, Timing.defaults(), RandomHistory.CREDULOUS),
             Recovered.fresh(GENESIS));
 
     private final MessageVerifier verifier =
         new MessageVerifier(
-            GENESIS,
+            Membership.of(GENESIS),
+            LeaderSchedule.of(GENESIS),
             RandomHistory.CREDULOUS,
             new CertificateVerifier(
-                GENESIS, Ruleset.of(GENESIS.committee()).thresholds(), RandomHistory.CREDULOUS),
+                Membership.of(GENESIS),
+                Ruleset.of(GENESIS.committee()).thresholds(),
+                RandomHistory.CREDULOUS),
             (header, payload) -> true);
 
     private final Optional<ObsoleteCertificateFilter> old;

@@ -108,7 +108,7 @@ public final class Samples {
     all.put(
         "range-response-empty",
         new RangeResponse(BlockHeight.GENESIS, List.of(), Optional.empty()));
-    all.put("transaction-forward", new TransactionForward(PAYLOAD.encoded()));
+    all.put("transaction-forward", new TransactionForward(PAYLOAD.encoded(), Optional.empty()));
     all.put(
         "transaction-forward-checked",
         new TransactionForward(PAYLOAD.encoded(), Optional.of(new BlockHeight(300))));
@@ -124,7 +124,16 @@ public final class Samples {
     all.put(
         "report",
         new Report(
-            Epoch.FIRST, hash(5), 2, 3, new View(7), new View(6), QC, Optional.of(TC), SIGNATURE));
+            Epoch.FIRST,
+            hash(5),
+            2,
+            3,
+            new View(7),
+            new View(6),
+            QC,
+            Optional.of(TC),
+            SIGNATURE,
+            false));
     all.put(
         "blank-report",
         new Report(

@@ -1,6 +1,7 @@
 package io.hotshot4j.sim.internal.fairness;
 
 import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Input;
@@ -66,7 +67,8 @@ final class Coalition {
     for (int member = 0; member < seating.size(); member++) {
       late.add(new LateMessages(run, member));
     }
-    secretVotes = new VoteCollector(run.genesis, run.crypto, run.genesis.committee().quorum());
+    secretVotes =
+        new VoteCollector(Membership.of(run.genesis), run.crypto, run.genesis.committee().quorum());
   }
 
   private boolean leads(long view) {

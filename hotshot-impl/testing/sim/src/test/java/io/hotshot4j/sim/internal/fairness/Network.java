@@ -1,7 +1,9 @@
 package io.hotshot4j.sim.internal.fairness;
 
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.core.Input;
+import io.hotshot4j.core.rules.LeaderSchedule;
 import io.hotshot4j.core.rules.Thresholds;
 import io.hotshot4j.core.verify.CertificateVerifier;
 import io.hotshot4j.core.verify.MessageVerifier;
@@ -31,9 +33,11 @@ final class Network {
     // Faulty members choose which messages to send, but do not forge payloads.
     verifier =
         new MessageVerifier(
-            genesis,
+            Membership.of(genesis),
+            LeaderSchedule.of(genesis),
             run.crypto,
-            new CertificateVerifier(genesis, Thresholds.of(genesis.committee()), run.crypto),
+            new CertificateVerifier(
+                Membership.of(genesis), Thresholds.of(genesis.committee()), run.crypto),
             (header, payload) -> true);
     loss = dice.pick(List.of(0.0, 0.3, 1.0));
     extraNanos = dice.between(0, Math.min(run.plan.unreliableNanos, LONGEST_EXTRA_NANOS));

@@ -8,23 +8,24 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Input;
-import io.hotshot4j.core.Limits;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.Recovered;
 import io.hotshot4j.core.Replica;
 import io.hotshot4j.core.ReplicaConfig;
 import io.hotshot4j.core.TimerKind;
 import io.hotshot4j.core.TraceEvent;
+import io.hotshot4j.core.Tuning;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.DaProposal;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.Vote;
-import io.hotshot4j.core.rules.Ruleset;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.core.safety.Unsigned;
+import io.hotshot4j.core.tree.PayloadKey;
 import io.hotshot4j.sim.disk.SimDisk;
 import io.hotshot4j.sim.kit.Dice;
+import io.hotshot4j.sim.kit.Violation;
 import io.hotshot4j.sim.world.Library;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayDeque;
@@ -39,7 +40,7 @@ import java.util.Optional;
 /**
  * One member: a real replica, with a pool, a disk and an application that makes one call at a time.
  */
-final class Node implements Effect.Visitor {
+final class Node {
   final int index;
   final PeerId peer;
   final boolean faulty;
@@ -81,21 +82,19 @@ final class Node implements Effect.Visitor {
     Recovered fresh = Recovered.fresh(genesis);
     disk = new SimDisk(run.time, fresh.record());
     ReplicaConfig config =
-        new ReplicaConfig(
-            genesis,
+        ReplicaConfig.of(
+            Membership.of(genesis),
             key,
             true,
             run.plan.pacing.timing(index, run.plan.timing),
-            Ruleset.of(genesis.committee()),
             run.crypto);
     replica =
         new Replica(
-            run.plan.commitVotesOff.get(index) ? config : config.withCommitVotes(),
-            Membership.of(genesis),
-            fresh,
-            Limits.VOTE_TO_EVERYONE_MEMBERS,
-            run.plan.pacing.spacing(index),
-            run.plan.pacing.trails(index));
+            (run.plan.commitVotesOff.get(index) ? config : config.withCommitVotes())
+                .withTuning(
+                    Tuning.NONE.withPacing(
+                        run.plan.pacing.spacing(index), run.plan.pacing.trails(index))),
+            fresh);
     tip = genesis.block();
     accepted.put(tip.commitment(), tip);
     nextProposer = index;
@@ -121,7 +120,7 @@ final class Node implements Effect.Visitor {
     List<Effect> effects = replica.step(run.time.nowNanos(), input);
     for (int i = 0; i < effects.size(); i++) {
       run.log.onEffect(index, effects.get(i));
-      effects.get(i).accept(this);
+      execute(effects.get(i));
     }
   }
 
@@ -211,8 +210,41 @@ final class Node implements Effect.Visitor {
     }
   }
 
-  @Override
-  public void onNextProposer(Effect.NextProposer effect) {
+  private void execute(Effect effect) {
+    switch (effect) {
+      case Effect.Attest attest -> onAttest(attest);
+      case Effect.Return _ ->
+          throw new IllegalStateException(
+              "member " + index + " rejoins although it has its record");
+      case Effect.Send send -> send(send.to(), new Packet(index, send.message()));
+      case Effect.Disseminate payload -> onDisseminate(payload);
+      case Effect.StoreBlock store ->
+          disk.append(store.block(), run.contents.of(store.block()).payload(), store.justify());
+      case Effect.Build build -> onBuild(build);
+      case Effect.Validate validate -> onValidate(validate);
+      case Effect.Decide decide -> onDecide(decide);
+      case Effect.Redeliver again -> run.time.after(0, () -> step(again.input()));
+      case Effect.SetTimer set -> onSetTimer(set);
+      case Effect.CancelTimer cancel -> timers.get(cancel.timer().ordinal()).cancel();
+      case Effect.NextProposer next -> onNextProposer(next);
+      case Effect.Trace trace -> onTrace(trace);
+      case Effect.Halt halt -> {
+        if (!faulty) {
+          throw Violation.halted(index, halt);
+        }
+      }
+      // Only the runtime has a use for these.
+      case Effect.SeekSnapshot _,
+          Effect.TrustQc _,
+          Effect.EnterView _,
+          Effect.StandBack _,
+          Effect.Overdue _,
+          Effect.Overrun _,
+          Effect.EndEpoch _ -> {}
+    }
+  }
+
+  private void onNextProposer(Effect.NextProposer effect) {
     nextProposer = effect.member();
     forward();
   }
@@ -239,8 +271,7 @@ final class Node implements Effect.Visitor {
         });
   }
 
-  @Override
-  public void onBuild(Effect.Build effect) {
+  private void onBuild(Effect.Build effect) {
     ApplicationTimes times = run.plan.application;
     BitSet included =
         faulty ? run.coalition.transactionsFor(effect.view()) : notIn(effect.parent(), pool);
@@ -253,8 +284,7 @@ final class Node implements Effect.Visitor {
     callApplication(() -> finishAfter(nanos, () -> step(built)));
   }
 
-  @Override
-  public void onValidate(Effect.Validate effect) {
+  private void onValidate(Effect.Validate effect) {
     Block block = effect.block();
     long nanos =
         run.plan.application.validationNanos(index, run.contents.of(block).validationNanos());
@@ -287,8 +317,7 @@ final class Node implements Effect.Visitor {
     reportPool();
   }
 
-  @Override
-  public void onDecide(Effect.Decide effect) {
+  private void onDecide(Effect.Decide effect) {
     for (Effect.Decided decided : effect.blocks()) {
       Block block = decided.block();
       Contents.Content content = run.contents.of(block);
@@ -305,8 +334,7 @@ final class Node implements Effect.Visitor {
 
   // ---------------------------------------------------------------- other effects
 
-  @Override
-  public void onAttest(Effect.Attest effect) {
+  private void onAttest(Effect.Attest effect) {
     Message message = sign(effect.statement());
     if (faulty && run.coalition.keepsSecret(message)) {
       return;
@@ -319,49 +347,23 @@ final class Node implements Effect.Visitor {
         });
   }
 
-  @Override
-  public void onSend(Effect.Send effect) {
-    send(effect.to(), new Packet(index, effect.message()));
-  }
-
-  @Override
-  public void onDisseminate(Effect.Disseminate effect) {
+  private void onDisseminate(Effect.Disseminate effect) {
     Payload payload = run.contents.withPayload(effect.payload()).payload();
     Packet packet = new Packet(index, new DaProposal(effect.view(), payload.encoded()));
-    packet.input = new Input.PayloadAvailable(effect.view(), effect.payload(), Hash.ZERO);
+    packet.input =
+        new Input.PayloadAvailable(
+            effect.view(), effect.payload(), Hash.ZERO, PayloadKey.ANY, PayloadKey.ANY);
     send(Recipients.EVERYONE, packet);
   }
 
-  @Override
-  public void onStoreBlock(Effect.StoreBlock effect) {
-    disk.append(effect.block(), run.contents.of(effect.block()).payload(), effect.justify());
-  }
-
-  @Override
-  public void onSetTimer(Effect.SetTimer effect) {
+  private void onSetTimer(Effect.SetTimer effect) {
     timers.get(effect.timer().ordinal()).set(effect.atNanos());
     if (effect.timer() == TimerKind.VIEW && !faulty) {
       run.coalition.onDeadline(index, effect.atNanos());
     }
   }
 
-  @Override
-  public void onCancelTimer(Effect.CancelTimer effect) {
-    timers.get(effect.timer().ordinal()).cancel();
-  }
-
-  @Override
-  public void onRedeliver(Effect.Redeliver effect) {
-    run.time.after(0, () -> step(effect.input()));
-  }
-
-  @Override
-  public void onReturn(Effect.Return effect) {
-    throw new IllegalStateException("member " + index + " rejoins although it has its record");
-  }
-
-  @Override
-  public void onTrace(Effect.Trace effect) {
+  private void onTrace(Effect.Trace effect) {
     if (effect.event() instanceof TraceEvent.ViewEntered entered) {
       view = entered.view().value();
       followCertificate();
