@@ -3,12 +3,12 @@ package io.hotshot4j.core;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.Optional;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.message.Proposal;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntToLongFunction;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Tag;
@@ -185,9 +185,9 @@ class SlowBlockTest {
   void aValidationSpreadLimitsTheWaitForSlowerMembers() {
     start(4, 0, node -> node < 2 ? 2_000 : 3_600_000);
     for (Cluster.Node node : cluster.nodes) {
-node.validationSpread = Optional.of(Duration.ofMillis(200));
-node.restart();
-}
+      node.validationSpread = Optional.of(Duration.ofMillis(200));
+      node.restart();
+    }
     client.decide(2);
     slow = true;
     cluster.node(0).submit("slow");

@@ -202,7 +202,7 @@ final class Conversation {
           case Effect.Return back -> returned = Optional.of(back);
           case Effect.Validate validate ->
               inputs.add(new Input.Validated(validate.block().commitment(), true));
-          case Effect.Halt halt -> complaints.add("an honest member halts: " + halt);
+          case Effect.Halt halt -> onHalt(halt);
           // The model has its own network, disk and time.
           case Effect.Send _,
               Effect.Disseminate _,
@@ -223,6 +223,12 @@ final class Conversation {
               Effect.EndEpoch _ -> {}
         }
       }
+    }
+  }
+
+  private void onHalt(Effect.Halt halt) {
+    if (!Evidence.mayHaveInvented(halt, evidence.membership.committee(), self)) {
+      complaints.add("an honest member halts: " + halt);
     }
   }
 

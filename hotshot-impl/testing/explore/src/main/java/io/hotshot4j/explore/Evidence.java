@@ -16,6 +16,7 @@ import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Recovered;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
@@ -51,6 +52,9 @@ import java.util.stream.Stream;
 final class Evidence {
   static final int HONEST = 3;
   static final int BYZANTINE = 3;
+
+  /** The honest member that signs none of these certificates. */
+  static final int BYSTANDER = 2;
 
   final Mutant mutant;
   final Genesis genesis;
@@ -111,6 +115,17 @@ final class Evidence {
                 nodes.mapToObj(Evidence::nodeKey),
                 Stream.of(new PublicKey(Bytes.ofUtf8("byzantine"))))
             .toList());
+  }
+
+  /**
+   * Returns whether the model itself may have invented the signature over which a node halts. A
+   * state does not say who has signed a certificate, so each one bears the signatures of the first
+   * two seats, whatever their records say.
+   */
+  static boolean mayHaveInvented(Effect.Halt halt, Committee committee, PublicKey node) {
+    return committee.indexOf(node).orElse(BYSTANDER) < BYSTANDER
+        && List.of("vote", "timeout").contains(halt.statement())
+        && halt.view().isAfter(halt.recorded());
   }
 
   /** Returns the key of an honest node, whichever committees it is in. */

@@ -187,7 +187,7 @@ final class LocalStep {
         mutant == Mutant.TIMEOUTS_BELOW_THE_FLOOR && Act.kind(act) != Act.VOTE && !Act.commits(act);
     return new Conversation(
         evidence,
-        evidence.key(0),
+        evidence.key(Evidence.BYSTANDER),
         Optional.of(forgetsFloor ? kept.withFloor(View.GENESIS) : kept),
         resumingIn(MemberBits.get(member, MemberBits.VIEW)),
         evidence.stored(known),

@@ -298,7 +298,7 @@ final class Revival {
         case Effect.Redeliver again -> later(0, () -> input(again.input()));
         case Effect.SetTimer set -> onSetTimer(set);
         case Effect.CancelTimer cancel -> timers.remove(cancel.timer());
-        case Effect.Halt halt -> throw new IllegalStateException("an honest member halts: " + halt);
+        case Effect.Halt halt -> onHalt(halt);
         // Every block is empty.
         case Effect.Disseminate _ -> {}
         // There are no transactions.
@@ -313,6 +313,12 @@ final class Revival {
             Effect.Overdue _,
             Effect.Overrun _,
             Effect.EndEpoch _ -> {}
+      }
+    }
+
+    private void onHalt(Effect.Halt halt) {
+      if (!Evidence.mayHaveInvented(halt, membership.committee(), key)) {
+        throw new IllegalStateException("an honest member halts: " + halt);
       }
     }
 

@@ -46,8 +46,9 @@ public final class SignatureChecker {
   private record Key(int member, StatementType type, View view) {}
 
   /** Returns a checker for a committee in which these seats may sign anything. */
-public static SignatureChecker of(Committee committee, BitSet byzantine) {
-return new SignatureChecker(committee.size(),
+  public static SignatureChecker of(Committee committee, BitSet byzantine) {
+    return new SignatureChecker(
+        committee.size(),
         signers ->
             IntStream.range(0, committee.size())
                     .filter(member -> signers.get(member) || byzantine.get(member))
@@ -57,7 +58,7 @@ return new SignatureChecker(committee.size(),
   }
 
   /** Creates a checker that asks {@code mayCertify} which timeouts may be part of a certificate. */
-public SignatureChecker(int members, Predicate<BitSet> mayCertify) {
+  public SignatureChecker(int members, Predicate<BitSet> mayCertify) {
     this.mayCertify = mayCertify;
     lastVote = new View[members];
     lastTimeout = new View[members];

@@ -169,7 +169,8 @@ class CrashPointTest {
   }
 
   private static final class SignaturesOnly implements Watch {
-    private final SignatureChecker signatures = new SignatureChecker(4, signers -> !signers.isEmpty());
+    private final SignatureChecker signatures =
+        new SignatureChecker(4, signers -> !signers.isEmpty());
 
     @Override
     public void onSaid(Seat seat, Unsigned unsigned, Statement statement) {
