@@ -1,4 +1,5 @@
 // Reads tables, queries and past calls.
+import { hexToString } from "viem";
 import { check, hex, listOf } from "./bytes.js";
 import { RollupError, withoutClasses } from "./errors.js";
 import * as typed from "./typed.js";
@@ -23,15 +24,26 @@ function named(kind, all, name) {
 }
 
 /**
+ * Returns a text that sorts as a stored key does in its table. Each slash becomes lower than any
+ * character, and the escapes are undone.
+ * @param {string} cursor
+ */
+const position = (cursor) =>
+  hexToString(hex(cursor))
+    .replaceAll("\0", "\0\x01")
+    .replaceAll("/", "\0\0")
+    .replace(/%2[5f]/g, (escaped) => decodeURIComponent(escaped));
+
+/**
  * Returns the pagination cursor `next`, or throws if it is not past the request's `from`, which
  * would repeat a page.
  * @param {string} next @param {Parameters} parameters
  */
 function advanced(next, { from, order }) {
-  check(
-    !from || (order === "descending" ? next < from : next > from),
-    "the cursor does not advance",
-  );
+  if (from) {
+    const [before, after] = [position(`${from}`), position(next)];
+    check(order === "descending" ? after < before : after > before, "the cursor does not advance");
+  }
   return next;
 }
 

@@ -217,9 +217,9 @@ final class PerRunComponentFactory<R> implements NodeExtension {
       throw application.outdated().get();
     }
     if (application.outdated().isEmpty()) {
-      run.file(HomeFileNames.MACHINE_SCHEMA)
-          .ifPresent(
-              file -> new SchemaChangeCheck(machine, settings.tables()).update(file, run.hasRun()));
+      // Also without a home, so that a type which the codec lacks fails the start.
+      SchemaChangeCheck types = new SchemaChangeCheck(machine, settings.tables());
+      run.file(HomeFileNames.MACHINE_SCHEMA).ifPresent(file -> types.update(file, run.hasRun()));
     }
     application.keepReceipts(settings.receiptBytes(), subscriptions::wake);
     application.decided().retain(settings.history());

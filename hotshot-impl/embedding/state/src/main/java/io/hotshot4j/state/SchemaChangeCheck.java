@@ -21,16 +21,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Stores the state machine's call and table types at each start, and compares them with those of
- * the previous start. Old and new code must agree on every version of the machine that both
- * implement, or nodes would diverge.
+ * Stores the state machine's call, result and table types at each start, and compares them with
+ * those of the previous start. Old and new code must agree on every version of the machine that
+ * both implement, or nodes would diverge.
  */
 final class SchemaChangeCheck {
   private final int version;
 
   /**
-   * The codecs of the calls and of each table's keys and values, by a name that stays the same when
-   * a type changes.
+   * The codecs of the calls, the results and each table's keys and values, by a name that stays the
+   * same when a type changes.
    */
   private final Map<String, Codec<?>> codecs = new TreeMap<>();
 
@@ -38,6 +38,10 @@ final class SchemaChangeCheck {
     version = machine.machineVersion();
     if (machine instanceof TypedMachine<?, ?> typed) {
       codecs.put("the calls", Codec.of(typed.callType()));
+    }
+    for (int each = 1; each <= version; each++) {
+      String name = "the results of version " + each;
+      machine.resultType(each).ifPresent(type -> codecs.put(name, Codec.of(type)));
     }
     for (Table<?, ?> table : tables) {
       codecs.put("the keys of the table " + table.name(), table.keys());

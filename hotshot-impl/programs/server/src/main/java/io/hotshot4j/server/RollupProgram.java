@@ -39,7 +39,8 @@ public final class RollupProgram {
 
   /**
    * Returns a program that runs a state machine as a rollup. For a {@code TypedMachine}, the HTTP
-   * API also publishes the type of its calls.
+   * API also publishes the type of its calls. For any machine, it publishes the {@linkplain
+   * StateMachine#resultType type of results} that the latest version declares.
    *
    * @param machine must be thread-safe, because the four members that the {@code dev} command runs
    *     share it
@@ -50,7 +51,10 @@ public final class RollupProgram {
             ? MachineTypes.NONE.withCalls(typed.callType())
             : MachineTypes.NONE;
     return new RollupProgram(
-        "rollup", Objects.requireNonNull(machine, "machine"), types, Optional.empty());
+        "rollup",
+        Objects.requireNonNull(machine, "machine"),
+        machine.resultType(machine.machineVersion()).map(types::withResult).orElse(types),
+        Optional.empty());
   }
 
   /**
@@ -89,7 +93,8 @@ public final class RollupProgram {
 
   /**
    * Returns a copy that publishes the type of the results of the machine's calls, so that clients
-   * can decode them.
+   * can decode them. No commitment covers them unless the machine itself {@linkplain
+   * StateMachine#resultType declares} the type.
    */
   public RollupProgram result(Class<?> type) {
     return with(definition.types().withResult(type));

@@ -3,6 +3,7 @@ package io.hotshot4j.state.machine;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.l1.L1Message;
+import java.util.Optional;
 
 /**
  * The rules of a replicated application. All state must be in the {@link Store}.
@@ -86,6 +87,19 @@ public interface StateMachine<R> {
    */
   default WorkLimits workLimits(int machineVersion) {
     return WorkLimits.DEFAULT;
+  }
+
+  /**
+   * Returns the type of the results in a version of this machine, which {@link
+   * io.hotshot4j.state.typed.Codec} must support. From state rules version 4 on, the commitment
+   * then covers results, so a node that computes another one stops as diverged. A call whose result
+   * cannot be encoded fails as if it had thrown. The default declares none.
+   *
+   * <p>Under those rules, declaring a type or changing a result needs a new {@linkplain
+   * #machineVersion version}.
+   */
+  default Optional<Class<? extends R>> resultType(int machineVersion) {
+    return Optional.empty();
   }
 
   /**

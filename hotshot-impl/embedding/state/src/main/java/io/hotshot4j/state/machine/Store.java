@@ -119,8 +119,9 @@ public interface Store extends StateView {
   default void keep() {}
 
   /**
-   * Emits an event for subscribers, which is discarded together with the writes. Events are not
-   * part of the state, and those of {@link StateMachine#genesis} reach nobody.
+   * Emits an event for subscribers, which is discarded together with the writes. From state rules
+   * version 4 on, the commitment covers events, so changing one needs a new {@linkplain
+   * StateMachine#machineVersion version}. Those of {@link StateMachine#genesis} reach nobody.
    *
    * @throws IllegalArgumentException if the type is too long
    * @throws IllegalStateException if the call's events exceed 1 MiB, each counting 64 bytes more

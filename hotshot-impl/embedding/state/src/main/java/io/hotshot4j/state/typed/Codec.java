@@ -10,10 +10,10 @@ import java.util.List;
  * other input is refused. Thread-safe.
  *
  * <p>It supports {@code long}, {@code int}, {@code BigInteger} from 0 to 2^256 - 1, {@code
- * boolean}, {@code String}, {@code Instant} in whole milliseconds, {@link Bytes}, {@link Account},
- * enums, records and sealed interfaces of records. Components may also be a {@code List} or an
- * {@code Optional}. No value is null, and no type contains itself. A record's constructor may throw
- * to refuse a value.
+ * boolean}, {@code String}, {@code Instant} (rounded down to milliseconds), {@link Bytes}, {@link
+ * Account}, enums, records and sealed interfaces of records. Components may also be a {@code List}
+ * or an {@code Optional}. No value is null, and no type contains itself. A record's constructor may
+ * throw to refuse a value.
  *
  * <p>The encoding depends on simple names and on the order of a record's components, but not on the
  * order of records or enum constants.

@@ -1,6 +1,7 @@
 package io.hotshot4j.state.typed;
 
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.state.internal.typed.EarlierRules;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -57,6 +58,10 @@ final class Cursor {
   }
 
   IllegalArgumentException expected(String what) {
-    return new IllegalArgumentException("expected " + what + " at byte " + at);
+    // A machine may have stored the earlier message, which old blocks must then reproduce.
+    boolean isSpace =
+        at < json.length() && " \t\r\n".indexOf(json.get(at)) >= 0 && !EarlierRules.apply();
+    return new IllegalArgumentException(
+        "expected " + (isSpace ? "JSON without white space" : what) + " at byte " + at);
   }
 }

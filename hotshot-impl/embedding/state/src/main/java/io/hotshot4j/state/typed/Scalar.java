@@ -1,6 +1,7 @@
 package io.hotshot4j.state.typed;
 
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.state.internal.typed.EarlierRules;
 import io.hotshot4j.state.typed.Shape.Cases;
 import java.math.BigInteger;
 import java.time.DateTimeException;
@@ -142,7 +143,10 @@ interface Scalar extends Shape {
     }
   }
 
-  /** An instant, as JavaScript's Date prints it. Its fixed length makes it sort by time. */
+  /**
+   * An instant, as JavaScript's Date prints it. It is rounded down to milliseconds, and its fixed
+   * length makes it sort by time.
+   */
   record Time() implements Scalar {
     private static final int LENGTH = 24;
     private static final String ALLOWED =
@@ -164,7 +168,8 @@ interface Scalar extends Shape {
     public String toKey(Object value) {
       Instant time = (Instant) value;
       String text = FORM.format(time);
-      if (text.length() != LENGTH || !time.truncatedTo(ChronoUnit.MILLIS).equals(time)) {
+      boolean isRounded = !time.truncatedTo(ChronoUnit.MILLIS).equals(time);
+      if (text.length() != LENGTH || (isRounded && EarlierRules.apply())) {
         throw new IllegalArgumentException("expected " + ALLOWED + ", not " + time);
       }
       return text;

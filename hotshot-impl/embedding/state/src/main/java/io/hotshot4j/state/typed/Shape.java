@@ -80,6 +80,11 @@ interface Shape {
 
   /** A component of a record, with the text that precedes its value. */
   record Component(String label, Method accessor, Shape shape) {
+    /** Returns the type and the name, as the record declares them. */
+    String describe() {
+      return accessor.getReturnType().getSimpleName() + " " + accessor.getName();
+    }
+
     Object of(Object owner) {
       try {
         return present(accessor.invoke(owner));

@@ -1,10 +1,14 @@
 package io.hotshot4j.state.typed;
 
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.state.internal.typed.EarlierRules;
+import io.hotshot4j.state.internal.typed.TableScan;
 import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.machine.Store;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -12,8 +16,9 @@ import java.util.stream.Stream;
  * itself, so it can be a constant. Each operation costs the same work as that of the {@link Store}.
  *
  * <p>A key is a number, boolean, string, instant, {@link Bytes}, {@link Account} or enum, or a
- * record of those. Records sort by their first component first, numbers by value, and enums by
- * name.
+ * record of those. Records sort by their first component first, numbers by value, strings as {@link
+ * String#compareTo} orders them, enums by name, and bytes and accounts as unsigned bytes. Only in
+ * blocks under state rules before version 4 do strings sort as the bytes of {@link #storeKey}.
  *
  * @param <K> the type of keys
  * @param <V> the type of values
@@ -92,22 +97,50 @@ public sealed class Table<K, V> permits Counters {
    * @param leading values that the first components of the key must have; fewer than it has in all
    */
   public Stream<Map.Entry<K, V>> scan(StateView state, Object... leading) {
-    return state.scan(form.prefix(leading)).map(this::entry);
+    return rows(state, leading, Optional.empty(), false);
   }
 
   /** Like {@link #scan}, from a key on. */
   public Stream<Map.Entry<K, V>> scanFrom(StateView state, K from, Object... leading) {
-    return state.scan(form.prefix(leading), storeKey(from)).map(this::entry);
+    return rows(state, leading, Optional.of(storeKey(from)), false);
   }
 
   /** Like {@link #scan}, in descending order. */
   public Stream<Map.Entry<K, V>> scanBackward(StateView state, Object... leading) {
-    return state.scanBackward(form.prefix(leading)).map(this::entry);
+    return rows(state, leading, Optional.empty(), true);
   }
 
   /** Like {@link #scanBackward}, for the keys that are less than {@code before}. */
   public Stream<Map.Entry<K, V>> scanBefore(StateView state, K before, Object... leading) {
-    return state.scanBackward(form.prefix(leading), storeKey(before)).map(this::entry);
+    return rows(state, leading, Optional.of(storeKey(before)), true);
+  }
+
+  private Stream<Map.Entry<K, V>> rows(
+      StateView state, Object[] leading, Optional<Bytes> bound, boolean isBackward) {
+    return storeEntries(state, form.prefix(leading), bound, isBackward).map(this::entry);
+  }
+
+  /**
+   * Returns entries as the store has them, in the table's order. It serves scans with a cursor, or
+   * with a prefix that ends inside a string.
+   *
+   * @param prefix what the store's keys start with, which includes the table's name and slash
+   * @param bound the store's key at which a forward scan begins, or before which a backward one
+   *     does
+   */
+  public Stream<Map.Entry<Bytes, Bytes>> storeEntries(
+      StateView state, Bytes prefix, Optional<Bytes> bound, boolean isBackward) {
+    Function<Bytes, Stream<Map.Entry<Bytes, Bytes>>> asBytes =
+        key -> isBackward ? state.scanBackward(prefix, key) : state.scan(prefix, key);
+    if (!form.hasString() || EarlierRules.apply()) {
+      return bound
+          .map(asBytes)
+          .orElseGet(() -> isBackward ? state.scanBackward(prefix) : state.scan(prefix));
+    }
+    // The writes of a view that a user has implemented are unknown, so any row may follow one.
+    return state instanceof TableScan.View own
+        ? own.scanTable(prefix, bound, isBackward)
+        : TableScan.of(prefix, bound, isBackward, asBytes, new AtomicLong()::incrementAndGet);
   }
 
   /**

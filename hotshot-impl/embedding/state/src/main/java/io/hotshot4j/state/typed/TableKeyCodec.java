@@ -1,6 +1,7 @@
 package io.hotshot4j.state.typed;
 
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.state.internal.typed.EarlierRules;
 import java.util.Arrays;
 import java.util.List;
 
@@ -9,6 +10,7 @@ final class TableKeyCodec {
   private final String table;
   private final Shape shape;
   private final List<Scalar> parts;
+  private final boolean hasString;
 
   TableKeyCodec(String table, Shape shape) {
     List<Shape> shapes =
@@ -24,6 +26,12 @@ final class TableKeyCodec {
     this.table = table;
     this.shape = shape;
     this.parts = shapes.stream().map(Scalar.class::cast).toList();
+    this.hasString = parts.stream().anyMatch(Scalar.Text.class::isInstance);
+  }
+
+  /** Returns whether a part is a string. The forms of all other parts sort as their values do. */
+  boolean hasString() {
+    return hasString;
   }
 
   Bytes encode(Object key) {
@@ -57,8 +65,30 @@ final class TableKeyCodec {
   private String join(Object... values) {
     StringBuilder key = new StringBuilder(table);
     for (int i = 0; i < values.length; i++) {
-      key.append('/').append(parts.get(i).toKey(values[i]));
+      key.append('/').append(part(i, values[i]));
     }
     return key.toString();
+  }
+
+  private String part(int index, Object value) {
+    try {
+      return parts.get(index).toKey(value);
+    } catch (ClassCastException | NullPointerException e) {
+      if (EarlierRules.apply()) {
+        throw e; // A machine may catch the other type, and so would replay differently.
+      }
+      String expected =
+          shape instanceof Shape.Struct struct
+              ? struct.components().get(index).describe()
+              : "the table's type of keys";
+      throw new IllegalArgumentException(
+          "part %s of a key of %s must be %s, not %s"
+              .formatted(
+                  index + 1,
+                  table,
+                  expected,
+                  value == null ? "null" : value.getClass().getSimpleName()),
+          e);
+    }
   }
 }

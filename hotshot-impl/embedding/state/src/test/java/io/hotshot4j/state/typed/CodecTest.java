@@ -275,9 +275,9 @@ class CodecTest {
                 .map(it -> form.formatted(1, it)))
         .forEach(text ->
             assertThrows(IllegalArgumentException.class, () -> codec.decode(Bytes.ofUtf8(text))));
-    assertThrows(
-        IllegalArgumentException.class,
-        () -> Codec.of(Instant.class).encode(Instant.EPOCH.plusNanos(1)));
+    Codec<Instant> times = Codec.of(Instant.class);
+    assertEquals(Instant.ofEpochMilli(-1), times.decode(times.encode(Instant.EPOCH.minusNanos(1))));
+    assertThrows(IllegalArgumentException.class, () -> times.encode(Instant.MAX));
   }
 
   @Test

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Compares the outcomes of a state machine, because the state commitment omits its results. */
+/** Compares the outcomes of a state machine, because the state commitment omits some of them. */
 final class CheckedStateMachine<R> implements StateMachine<R> {
   private static final List<Class<?>> VALUES =
       List.of(
@@ -99,6 +99,11 @@ final class CheckedStateMachine<R> implements StateMachine<R> {
   @Override
   public WorkLimits workLimits(int machineVersion) {
     return machine.workLimits(machineVersion);
+  }
+
+  @Override
+  public Optional<Class<? extends R>> resultType(int machineVersion) {
+    return machine.resultType(machineVersion);
   }
 
   @Override

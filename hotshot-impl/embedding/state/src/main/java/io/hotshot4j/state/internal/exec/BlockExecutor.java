@@ -3,8 +3,10 @@ package io.hotshot4j.state.internal.exec;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Proposer;
 import io.hotshot4j.api.types.PublicKey;
@@ -23,6 +25,7 @@ import io.hotshot4j.state.machine.Event;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.WorkLimits;
+import io.hotshot4j.state.typed.Codec;
 import io.hotshot4j.support.internal.text.FailureStackLog;
 import io.hotshot4j.support.internal.thread.Workers;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
@@ -74,6 +77,14 @@ public final class BlockExecutor<R> {
   private final WritableStore store;
   private final List<ExecutedRequest<R>> executed = new ArrayList<>();
   private final List<String> failedHooks = new ArrayList<>(0);
+  private final OutputHash outputs = new OutputHash();
+
+  /** Encodes the results of calls, if the commitment covers them. */
+  private final Optional<Codec<R>> resultCodec;
+
+  /** The number of steps that are part of the block so far. */
+  private int steps;
+
   private int callsLeft;
   private long work;
   private long bytesBeforeCalls;
@@ -136,6 +147,7 @@ public final class BlockExecutor<R> {
     regime.requireImplementedBy(machine, new BlockHeight(blockContext.height().value() - 1));
     this.nextRegime = regime;
     this.limits = regime.limits(machine);
+    this.resultCodec = regime.resultCodec(machine);
     this.state = new WriteOverlay(parent);
     this.missedLeaders = () -> state.fromBase(missedLeaders);
     this.meter = new WorkMeter(isAbandoned);
@@ -166,9 +178,13 @@ public final class BlockExecutor<R> {
     state.storeInParts(partBytes, store);
     regime.writeTo(state);
     CommitteeTable committees = new CommitteeTable(state, Membership.of(genesis), keys, false);
-    machine.genesis(
+    WritableStore initialStore =
         new WritableStore(
-            state, BlockHeight.GENESIS, new WorkMeter(() -> false), committees, regime));
+            state, BlockHeight.GENESIS, new WorkMeter(() -> false), committees, regime);
+    regime.call(() -> {
+      machine.genesis(initialStore);
+      return true;
+    });
     state.requireHealthy();
     List<SubtreeRef> replaced = new ArrayList<>();
     Trie initial = state.finish(replaced::add, Workers.NONE);
@@ -193,9 +209,16 @@ public final class BlockExecutor<R> {
           () -> " in %s at height %s".formatted(what, blockContext.height()), result.thrown());
     }
     if (report != null) {
-      report.step(what, call, result, state.writesSinceBegin());
+      report.step(what, call, result, state.writesSinceBegin(), regime.hasFourthRules());
     }
     return result;
+  }
+
+  /** Adds the outputs of the next step that is part of the block to their hash. */
+  private void addOutputs(Bytes result, List<Event> events) {
+    if (regime.hasFourthRules()) {
+      outputs.add(blockContext.height(), steps++, result, events);
+    }
   }
 
   /** Switches to other state rules after this block, or returns why it cannot. */
@@ -232,7 +255,11 @@ public final class BlockExecutor<R> {
       L1ProgressTable.advance(state, batch.position());
       List<CallResult<Boolean>> results = new ArrayList<>();
       for (L1Message message : batch.messages()) {
-        results.add(reported("L1 message " + message.index(), null, deliver(message)));
+        CallResult<Boolean> result =
+            reported("L1 message " + message.index(), null, deliver(message));
+        results.add(result);
+        // A failed message's result holds its refund, which is no event of the machine.
+        addOutputs(Bytes.EMPTY, result.thrown() == null ? result.events() : List.of());
       }
       deliveredBatch = Optional.of(new DeliveredL1Batch(batch, results));
     }
@@ -331,6 +358,10 @@ public final class BlockExecutor<R> {
       return Optional.of(hasSkipped ? SKIPPED : "is postponed by the state machine");
     }
     callsLeft -= results.size();
+    for (int i = 0; i < results.size(); i++) {
+      addOutputs(results.get(i).encoded(), results.get(i).events());
+      results.set(i, results.get(i).withoutEncoding());
+    }
     ExecutedRequest<R> done = new ExecutedRequest<>(request.id(), blockContext.height(), results);
     executed.add(done);
     ExecutedRequestTable.add(state, request, done, regime);
@@ -353,7 +384,8 @@ public final class BlockExecutor<R> {
           "the call",
           info(Optional.of(client)),
           own.perCall(),
-          block -> machine.execute(store, call, block));
+          block -> machine.execute(store, call, block),
+          resultCodec);
     } catch (NodeLocalFailure e) {
       return CallResult.threw(e);
     } finally {
@@ -392,19 +424,29 @@ public final class BlockExecutor<R> {
 
   private CallResult<R> execute(SignedRequest request, Transaction call, Info info) {
     CallResult<R> result =
-        run(request, info, limits.perCall(), block -> machine.execute(store, call, block));
+        run(
+            request,
+            info,
+            limits.perCall(),
+            block -> machine.execute(store, call, block),
+            resultCodec);
     work = WorkMeter.sum(work, meter.used());
     return reported(request, call, result);
   }
 
   private <T> CallResult<T> run(Object what, Info info, long workLimit, Step<T> step) {
+    return run(what, info, workLimit, step, Optional.empty());
+  }
+
+  private <T> CallResult<T> run(
+      Object what, Info info, long workLimit, Step<T> step, Optional<Codec<T>> codec) {
     store.begin(info.sender(), workLimit);
     CallResult<T> result;
     try {
       meter.charge(WorkMeter.CALL);
-      Outcome<T> outcome = step.run(info);
+      Outcome<T> outcome = regime.call(() -> step.run(info));
       meter.requireNotStopped();
-      result = CallResult.of(Objects.requireNonNull(outcome, "execute returned null"));
+      result = CallResult.of(Objects.requireNonNull(outcome, "execute returned null"), codec);
     } catch (Throwable e) {
       // Failure policy: what the machine's own code throws is an outcome, the same on every node.
       NodeLocalFailure.throwIfCauseOf(e, what, blockContext.height());
@@ -430,6 +472,7 @@ public final class BlockExecutor<R> {
   public List<Event> begin() {
     if (beginEvents == null) {
       beginEvents = regime.isMigrating() ? migrate() : hook("beginBlock", this::beginBlock);
+      addOutputs(Bytes.EMPTY, beginEvents);
       bytesBeforeCalls = state.bytesWritten();
     }
     return beginEvents;
@@ -512,6 +555,10 @@ public final class BlockExecutor<R> {
                   machine.endBlock(store, block);
                   return Outcome.done(true);
                 });
+    addOutputs(Bytes.EMPTY, last);
+    if (!outputs.value().equals(Hash.ZERO)) {
+      state.set(KeySpace.OUTPUTS.prefix(), Optional.of(Bytes.wrap(outputs.value().toByteArray())));
+    }
     if (!executed.isEmpty()) {
       ExecutedRequestTable.prune(state, blockContext.millis(), MIN_PRUNED + 2 * executed.size());
     }

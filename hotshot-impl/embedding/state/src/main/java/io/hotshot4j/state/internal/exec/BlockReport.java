@@ -49,12 +49,17 @@ public final class BlockReport {
     stepsOfAttempt = 0;
   }
 
-  /** Adds a hook, L1 message or call that has ended, with the writes that it has kept. */
+  /**
+   * Adds a hook, L1 message or call that has ended, with the writes that it has kept.
+   *
+   * @param withOutputs whether the commitment covers its events and its encoded result
+   */
   void step(
       Object what,
       @Nullable Transaction call,
       CallResult<?> result,
-      SortedMap<Bytes, Optional<Bytes>> writes) {
+      SortedMap<Bytes, Optional<Bytes>> writes,
+      boolean withOutputs) {
     if (++stepsOfAttempt <= stepsWritten) {
       return;
     }
@@ -67,6 +72,12 @@ public final class BlockReport {
               + quote(key.slice(1, key.length() - 1));
       line(value.map(it -> "  put " + where + " = " + quote(it)).orElse("  delete " + where));
     });
+    if (withOutputs) {
+      result.events().forEach(it -> line("  event " + text(it.type()) + " = " + quote(it.data())));
+      if (!result.encoded().isEmpty()) {
+        line("  declared result " + quote(result.encoded()));
+      }
+    }
     line("  status " + result.status());
   }
 
@@ -130,7 +141,7 @@ public final class BlockReport {
         b = line(right, other, "");
         String both = "\n%s: %s\n%s: %s".formatted(one, a.strip(), other, b.strip());
         if (a.startsWith(RESULT) && b.startsWith(RESULT)) {
-          // A result is not part of the state, and its text may differ between equal executions.
+          // No commitment covers this text, which may differ between equal executions.
           results = a.equals(b) ? "" : both;
           if (harmless.isEmpty() && !results.isEmpty()) {
             harmless =

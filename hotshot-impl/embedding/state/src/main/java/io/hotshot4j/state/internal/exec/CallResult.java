@@ -1,17 +1,23 @@
 package io.hotshot4j.state.internal.exec;
 
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.state.machine.Event;
 import io.hotshot4j.state.machine.Outcome;
+import io.hotshot4j.state.typed.Codec;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The outcome of one call. Only its status is part of the state, so a node that has not executed
  * the call lacks the rest.
+ *
+ * @param encoded the result as the commitment covers it, or no bytes
  */
 public record CallResult<R>(
     Status status,
     @Nullable R result,
+    Bytes encoded,
     @Nullable String reason,
     @Nullable Throwable thrown,
     List<Event> events) {
@@ -25,23 +31,50 @@ public record CallResult<R>(
 
   /** Returns a result without details. */
   public static <R> CallResult<R> of(Status status) {
-    return new CallResult<>(status, null, null, null, List.of());
+    return new CallResult<>(status, null, Bytes.EMPTY, null, null, List.of());
   }
 
-  static <R> CallResult<R> of(Outcome<R> outcome) {
-    if (outcome instanceof Outcome.Done<R> done) {
-      return new CallResult<>(Status.DONE, done.result(), null, null, List.of());
+  /**
+   * Converts a machine's outcome.
+   *
+   * @throws IllegalArgumentException if there is a codec, and it refuses the result
+   */
+  static <R> CallResult<R> of(Outcome<R> outcome, Optional<Codec<R>> codec) {
+    return switch (outcome) {
+      case Outcome.Done<R>(R result) -> {
+        Bytes encoded = codec.isPresent() ? encode(codec.get(), result) : Bytes.EMPTY;
+        yield new CallResult<>(Status.DONE, result, encoded, null, null, List.of());
+      }
+      case Outcome.Never<R>(String reason) ->
+          new CallResult<>(Status.REFUSED, null, Bytes.EMPTY, reason, null, List.of());
+      case Outcome.Later<R> _ -> of(Status.LATER);
+    };
+  }
+
+  private static <R> Bytes encode(Codec<R> codec, R result) {
+    try {
+      return codec.encode(result);
+    } catch (RuntimeException e) {
+      // Failure policy: the call fails, because no caller may get a result that is not covered.
+      throw new IllegalArgumentException(
+          "the result does not fit " + codec + ", which resultType declares: " + e.getMessage(), e);
     }
-    return outcome instanceof Outcome.Never<R> never
-        ? new CallResult<>(Status.REFUSED, null, never.reason(), null, List.of())
-        : of(Status.LATER);
   }
 
   static <R> CallResult<R> threw(Throwable thrown) {
-    return new CallResult<>(Status.THREW, null, thrown.toString(), thrown, List.of());
+    return new CallResult<>(Status.THREW, null, Bytes.EMPTY, thrown.toString(), thrown, List.of());
   }
 
   CallResult<R> with(List<Event> emitted) {
-    return emitted.isEmpty() ? this : new CallResult<>(status, result, reason, thrown, emitted);
+    return emitted.isEmpty()
+        ? this
+        : new CallResult<>(status, result, encoded, reason, thrown, emitted);
+  }
+
+  /** Returns this result as a node keeps it, once the encoding is hashed. */
+  CallResult<R> withoutEncoding() {
+    return encoded.isEmpty()
+        ? this
+        : new CallResult<>(status, result, Bytes.EMPTY, reason, thrown, events);
   }
 }

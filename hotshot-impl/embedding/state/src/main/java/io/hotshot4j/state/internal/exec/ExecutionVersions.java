@@ -7,9 +7,11 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.internal.trie.TrieNode;
+import io.hotshot4j.state.internal.typed.EarlierRules;
 import io.hotshot4j.state.internal.wire.SignedRequest;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.WorkLimits;
+import io.hotshot4j.state.typed.Codec;
 import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import java.util.Optional;
 
@@ -77,6 +79,16 @@ public record ExecutionVersions(int rules, int machineVersion, boolean isMigrati
     return rules >= 3;
   }
 
+  /** Returns whether state rules version 4 or later applies. */
+  public boolean hasFourthRules() {
+    return rules >= 4;
+  }
+
+  /** Runs a method of the state machine, in which tables and codecs follow these rules. */
+  <T, X extends Throwable> T call(ScopedValue.CallableOp<T, X> method) throws X {
+    return hasFourthRules() ? method.call() : EarlierRules.call(method);
+  }
+
   /** Returns why a request's format is not valid yet, as the end of a sentence about it. */
   public Optional<String> objectionTo(SignedRequest request) {
     return request.isEthereum() && !hasThirdRules()
@@ -106,6 +118,14 @@ public record ExecutionVersions(int rules, int machineVersion, boolean isMigrati
                   + " version %s. Its state is intact: start it again with version %1$s or later")
               .formatted(machineVersion, height, machine.machineVersion()));
     }
+  }
+
+  /** Returns the codec of the results that the commitment covers, if it covers any. */
+  @SuppressWarnings("unchecked") // The codec refuses a value of another subtype of R.
+  <R> Optional<Codec<R>> resultCodec(StateMachine<R> machine) {
+    return hasFourthRules()
+        ? machine.resultType(machineVersion).map(type -> (Codec<R>) Codec.of(type))
+        : Optional.empty();
   }
 
   WorkLimits limits(StateMachine<?> machine) {

@@ -15,7 +15,8 @@ enum KeySpace {
   WITHDRAWALS,
   SUBTREES,
   RECIPIENTS,
-  L1_SKIPS;
+  L1_SKIPS,
+  OUTPUTS;
 
   /** Returns the trie's key for a key in this space. */
   Bytes key(Bytes within) {

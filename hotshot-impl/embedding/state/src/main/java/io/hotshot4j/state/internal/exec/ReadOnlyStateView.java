@@ -9,6 +9,7 @@ import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.l1.Withdrawal;
 import io.hotshot4j.l1.internal.Recipients;
 import io.hotshot4j.state.internal.trie.Trie;
+import io.hotshot4j.state.internal.typed.TableScan;
 import io.hotshot4j.state.machine.Admission;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.StateView;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The application's key space, read-only. */
-public class ReadOnlyStateView implements StateView {
+public class ReadOnlyStateView implements StateView, TableScan.View {
   private static final int MAX_QUERY_BYTES = 8 << 20;
 
   final WriteOverlay overlay;
@@ -211,6 +212,25 @@ public class ReadOnlyStateView implements StateView {
   public Stream<Map.Entry<Bytes, Bytes>> scanBackward(Bytes prefix) {
     return metered(
         overlay.scanBackward(KeySpace.APPLICATION.key(prefix), Optional.empty()), prefix, prefix);
+  }
+
+  @Override
+  public Stream<Map.Entry<Bytes, Bytes>> scanTable(
+      Bytes prefix, Optional<Bytes> bound, boolean isBackward) {
+    overlay.requireOpen();
+    Bytes whole = KeySpace.APPLICATION.key(prefix);
+    return metered(
+        TableScan.of(
+            whole,
+            bound.map(KeySpace.APPLICATION::key),
+            isBackward,
+            key ->
+                isBackward
+                    ? overlay.scanBackward(whole, Optional.of(key))
+                    : overlay.scan(whole, key),
+            overlay::changes),
+        prefix,
+        bound.orElse(prefix));
   }
 
   private Stream<Map.Entry<Bytes, Bytes>> metered(

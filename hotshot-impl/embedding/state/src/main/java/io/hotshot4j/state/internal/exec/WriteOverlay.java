@@ -34,6 +34,7 @@ final class WriteOverlay {
   private final TreeMap<Bytes, Optional<Bytes>> writes = new TreeMap<>();
   private final List<Undo> undo = new ArrayList<>();
   private final DeletedKeyRanges deletedRanges = new DeletedKeyRanges();
+  private long changes;
   private long bytesWritten;
   private long bytesAtBegin;
   private long bytesAtKeep;
@@ -63,6 +64,7 @@ final class WriteOverlay {
     requireOpen();
     Optional<Bytes> before = writes.put(key, value);
     undo.add(new Undo(key, before));
+    changes++;
     if (value.isPresent()) {
       deletedRanges.remove(key);
     }
@@ -157,6 +159,7 @@ final class WriteOverlay {
   }
 
   void rollBack(boolean includingKept) {
+    changes++;
     bytesWritten = includingKept ? bytesAtBegin : bytesAtKeep;
     while (undo.size() > (includingKept ? 0 : keptWrites)) {
       Undo last = undo.remove(undo.size() - 1);
@@ -175,6 +178,12 @@ final class WriteOverlay {
     SortedMap<Bytes, Optional<Bytes>> own = new TreeMap<>();
     undo.forEach(each -> own.put(each.key(), writes.getOrDefault(each.key(), Optional.empty())));
     return own;
+  }
+
+  /** Returns a count that grows whenever the content may have changed. */
+  long changes() {
+    requireOpen();
+    return changes;
   }
 
   long bytesSinceBegin() {

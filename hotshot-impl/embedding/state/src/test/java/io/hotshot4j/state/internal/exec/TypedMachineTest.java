@@ -21,6 +21,7 @@ import io.hotshot4j.state.typed.Since;
 import io.hotshot4j.state.typed.Table;
 import io.hotshot4j.state.typed.TypedMachine;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class TypedMachineTest {
@@ -75,8 +76,9 @@ class TypedMachineTest {
   void aMalformedCallIsRefusedAtAdmissionAndInABlock() {
     Chain chain = new Chain(Chain.THIRD, new Machine<>(Old.class, 1));
     String reason = "malformed call: expected the end at byte 11";
-    assertEquals(reason, check(chain, WASH + " ").reason());
-    assertEquals(List.of(CallResult.of(Outcome.never(reason))), chain.run(WASH + " "));
+    assertEquals(reason, check(chain, WASH + "x").reason());
+    assertEquals(
+        List.of(CallResult.of(Outcome.never(reason), Optional.empty())), chain.run(WASH + "x"));
     assertEquals(0, chain.get("calls"));
 
     assertEquals(32, check(chain, WASH).priority());

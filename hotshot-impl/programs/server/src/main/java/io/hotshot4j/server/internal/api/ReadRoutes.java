@@ -93,7 +93,7 @@ final class ReadRoutes {
           query,
           state -> value(state, key, stored -> Responses.json(codec, codec.decode(stored))));
     } else {
-      Function<StateView, Stream<Map.Entry<Bytes, Bytes>>> scan = scan(query, query.prefix(table));
+      Function<StateView, Stream<Map.Entry<Bytes, Bytes>>> scan = scan(query, table);
       long limit = query.number("limit", 1, MAX_ROWS, DEFAULT_ROWS);
       Boolean proven = query.has("prefix") || query.has("order") ? false : null;
       read(
@@ -104,14 +104,19 @@ final class ReadRoutes {
   }
 
   private static Function<StateView, Stream<Map.Entry<Bytes, Bytes>>> scan(
-      UrlQuery query, Bytes prefix) {
-    Bytes from = query.has("from") ? query.bytes("from", 0, Store.MAX_KEY_BYTES) : prefix;
-    if (!query.isDescending()) {
-      return state -> state.scan(prefix, from);
-    }
-    Bytes successor = Bytes.wrap(Arrays.copyOf(from.toByteArray(), from.length() + 1));
-    return state ->
-        query.has("from") ? state.scanBackward(prefix, successor) : state.scanBackward(prefix);
+      UrlQuery query, Table<?, ?> table) {
+    Bytes prefix = query.prefix(table);
+    boolean isDescending = query.isDescending();
+    // A page includes the row at its cursor, so a descending one begins before the next key.
+    Optional<Bytes> bound =
+        query
+            .optional("from")
+            .map(_ -> query.bytes("from", 0, Store.MAX_KEY_BYTES))
+            .map(key ->
+                isDescending
+                    ? Bytes.wrap(Arrays.copyOf(key.toByteArray(), key.length() + 1))
+                    : key);
+    return state -> table.storeEntries(state, prefix, bound, isDescending);
   }
 
   void deposit(Exchange exchange) {
