@@ -686,6 +686,35 @@
       </build>
     </profile>
     <profile>
+      <!-- Maven Central requires a javadoc jar. A module without public API gets one page. -->
+      <id>central-without-api</id>
+      <activation>
+        <property><name>publish</name><value>central</value></property>
+        <file><exists>${basedir}/src/main/javadoc/index.html</exists></file>
+      </activation>
+      <properties>
+        <maven.javadoc.skip>true</maven.javadoc.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>javadoc</id>
+                <goals><goal>jar</goal></goals>
+                <configuration>
+                  <classifier>javadoc</classifier>
+                  <classesDirectory>${project.build.directory}/reports/apidocs</classesDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- With the key that gpg would take by itself. -->
       <id>sign</id>
       <activation><property><name>sign</name></property></activation>

@@ -134,31 +134,5 @@
         </plugins>
       </build>
     </profile>
-    <profile>
-      <!-- There is no public API to document, but Maven Central requires a javadoc jar; it gets one page. -->
-      <id>central</id>
-      <activation><property><name>publish</name><value>central</value></property></activation>
-      <properties>
-        <maven.javadoc.skip>true</maven.javadoc.skip>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-jar-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>javadoc</id>
-                <goals><goal>jar</goal></goals>
-                <configuration>
-                  <classifier>javadoc</classifier>
-                  <classesDirectory>${project.build.directory}/reports/apidocs</classesDirectory>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
   </profiles>
 </project>

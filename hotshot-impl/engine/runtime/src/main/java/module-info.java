@@ -29,4 +29,8 @@ module io.hotshot4j.runtime {
       io.hotshot4j.runtimesim;
   exports io.hotshot4j.runtime.internal.pruning to
       io.hotshot4j.runtimesim;
+  exports io.hotshot4j.runtime.internal.shared to
+      io.hotshot4j.node,
+      io.hotshot4j.program,
+      io.hotshot4j.settlement;
 }

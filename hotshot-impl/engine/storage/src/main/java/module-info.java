@@ -12,4 +12,7 @@ module io.hotshot4j.storage {
   // The simulator runs this storage on a simulated disk.
   exports io.hotshot4j.storage.internal to
       io.hotshot4j.runtimesim;
+  exports io.hotshot4j.storage.internal.shared to
+      io.hotshot4j.node,
+      io.hotshot4j.program;
 }

@@ -1,11 +1,11 @@
-/**
- * Verifiable information dispersal, as Reed-Solomon shares under a Merkle commitment. This module
- * is not meant for applications that embed the library. Its exported types stay compatible, and new
- * ones are internal.
- */
+/** Verifiable information dispersal, as Reed-Solomon shares under a Merkle commitment. */
+@SuppressWarnings("module") // The modules that use it are compiled later.
 module io.hotshot4j.vid {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.api;
 
-  exports io.hotshot4j.vid;
+  exports io.hotshot4j.vid to
+      io.hotshot4j.node,
+      io.hotshot4j.runtime,
+      io.hotshot4j.transport.tcp;
 }

@@ -1,5 +1,5 @@
 /** Settles a network's decisions on Ethereum. */
-@SuppressWarnings("module") // The rollup is built after this module.
+@SuppressWarnings("module") // The rollup and the adaptor are built after this module.
 module io.hotshot4j.settlement {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.node;
@@ -14,4 +14,6 @@ module io.hotshot4j.settlement {
   exports io.hotshot4j.settlement.internal.l1 to
       io.hotshot4j.rollup,
       io.hotshot4j.runtimesim;
+  exports io.hotshot4j.settlement.internal.shared to
+      io.hotshot4j.adaptor;
 }

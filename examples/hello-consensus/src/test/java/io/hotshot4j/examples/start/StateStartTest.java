@@ -10,8 +10,8 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.state.Backend;
-import io.hotshot4j.state.Home;
 import io.hotshot4j.state.ReplicatedState;
 import io.hotshot4j.state.StateBuilder;
 import io.hotshot4j.state.StateRules;
@@ -82,7 +82,7 @@ class StateStartTest {
   }
 
   private static PublicKey keyOf(Path home) {
-    PublicKey key = Home.of(home).publicKey();
+    PublicKey key = NodeHome.of(home).publicKey();
     return key;
   }
 

@@ -28,7 +28,7 @@ import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.program.internal.seats.TableSettings;
 import io.hotshot4j.program.internal.seats.TableUrls;
 import io.hotshot4j.settlement.L1Contracts;
-import io.hotshot4j.settlement.LightClientCalls;
+import io.hotshot4j.settlement.internal.shared.LightClientCalls;
 import io.hotshot4j.support.internal.lifecycle.CloseableStack;
 import java.io.IOException;
 import java.net.URI;

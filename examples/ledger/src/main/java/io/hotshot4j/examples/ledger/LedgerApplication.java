@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.security.MessageDigest.isEqual;
 
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.state.Consistency;
-import io.hotshot4j.state.Home;
 import io.hotshot4j.state.ReplicatedState;
 import java.nio.file.Path;
 import java.util.Map;
@@ -25,7 +25,7 @@ import org.springframework.web.server.ResponseStatusException;
 class LedgerApplication {
   public static void main(String[] args) {
     if (args.length == 2 && args[0].equals("key")) {
-      System.out.println(Home.of(Path.of(args[1])).publicKey());
+      System.out.println(NodeHome.of(Path.of(args[1])).publicKey());
     } else {
       SpringApplication.run(LedgerApplication.class, args);
     }

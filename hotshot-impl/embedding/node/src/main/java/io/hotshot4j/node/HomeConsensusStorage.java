@@ -7,7 +7,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.node.internal.CryptoAndStorageProvider;
 import io.hotshot4j.node.internal.StorageOwnershipCheck;
-import io.hotshot4j.runtime.StoredRecords;
+import io.hotshot4j.runtime.internal.shared.StoredRecords;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.io.IOException;
 import java.util.Optional;

@@ -7,7 +7,7 @@ import io.hotshot4j.api.storage.RecoveredState;
 import io.hotshot4j.api.storage.WriteBatch;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
-import io.hotshot4j.runtime.StoredRecords;
+import io.hotshot4j.runtime.internal.shared.StoredRecords;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;

@@ -104,12 +104,10 @@ public final class StateBuilder<R> {
     return home(NodeHome.of(directory));
   }
 
-  /** Sets the home, whose key may have a {@linkplain Home#withPassword password}. */
-  public StateBuilder<R> home(Home own) {
-    return home(own.directory);
-  }
-
-  /** Sets the home, which the node locks unless the caller has locked it already. */
+  /**
+   * Sets the home, whose key may have a {@linkplain NodeHome#withPassword password}. The node locks
+   * it unless the caller has locked it already.
+   */
   public StateBuilder<R> home(NodeHome own) {
     node.home(own);
     return this;

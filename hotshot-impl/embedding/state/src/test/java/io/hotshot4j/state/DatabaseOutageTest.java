@@ -15,6 +15,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.node.NodeExtension;
+import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.query.PostgresServer;
 import io.hotshot4j.state.internal.app.Driver;
@@ -63,7 +64,7 @@ class DatabaseOutageTest {
         .home(home)
         .genesis(
             Driver.withNewestRules(
-                Genesis.of(Committee.ofEqualStake(List.of(Home.of(home).publicKey())))))
+                Genesis.of(Committee.ofEqualStake(List.of(NodeHome.of(home).publicKey())))))
         .cacheBytes(0)
         .transport(node -> MemoryNetwork.create().endpoint(node.id()))
         .with(

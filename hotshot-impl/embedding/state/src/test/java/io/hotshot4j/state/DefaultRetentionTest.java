@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Outcome;
@@ -47,7 +48,7 @@ class DefaultRetentionTest implements StateMachine<Long> {
   }
 
   private StateBuilder<Long> node(String name) {
-    var member = Home.of(directory.resolve("member")).publicKey();
+    var member = NodeHome.of(directory.resolve("member")).publicKey();
     return ReplicatedState.builder(this, Backend.memory())
         .home(directory.resolve(name))
         .genesis(Driver.withNewestRules(Genesis.of(Committee.ofEqualStake(List.of(member)))))

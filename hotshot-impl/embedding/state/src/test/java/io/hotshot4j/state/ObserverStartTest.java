@@ -10,6 +10,7 @@ import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.internal.app.TestBackend;
 import io.hotshot4j.state.machine.Outcome;
@@ -30,7 +31,7 @@ class ObserverStartTest {
 
   ObserverStartTest(@TempDir Path directory) {
     this.directory = directory;
-    var member = Home.of(directory.resolve("member")).publicKey();
+    var member = NodeHome.of(directory.resolve("member")).publicKey();
     genesis = Driver.withNewestRules(Genesis.of(Committee.ofEqualStake(List.of(member))));
   }
 

@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.node.NodeExtension;
+import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.internal.app.StateApplication;
@@ -53,7 +54,7 @@ class PowerLossTest {
   })
   void keepsBlocksUnlessAFlushIsDurableOrReplaceable(
       String kind, long snapshotEvery, boolean isLogOnDisk, boolean releasesBlocks) {
-    Home home = Home.of(directory.resolve("home"));
+    NodeHome home = NodeHome.of(directory.resolve("home"));
     CompletableFuture<Application> application = new CompletableFuture<>();
     StateBuilder<Long> builder =
         ReplicatedState.builder(COUNTER, backend(kind))

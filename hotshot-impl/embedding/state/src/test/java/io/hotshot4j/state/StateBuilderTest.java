@@ -59,7 +59,7 @@ class StateBuilderTest {
   StateBuilderTest(@TempDir Path directory) {
     this.directory = directory;
     home = directory.resolve("new/home");
-    key = Home.of(home).publicKey();
+    key = NodeHome.of(home).publicKey();
     genesis = genesisOf(key);
   }
 
@@ -130,7 +130,7 @@ class StateBuilderTest {
         builder().genesis(genesis).storage(MemoryStorage.create()).start()) {
       assertRefused("is in use", builder(spy(StateBackend.class, Backend.memory()))::start);
       assertEquals(List.of("StateBackend.close"), calls);
-      assertEquals(key, Home.of(home).publicKey());
+      assertEquals(key, NodeHome.of(home).publicKey());
       assertEquals(1, first.execute(TICK).join().result());
     }
     NodeHome.of(home).nextStart().markNewKey(key); // It has signed only in the discarded storage.
@@ -284,7 +284,7 @@ class StateBuilderTest {
   @Test
   @Tag("slow")
   void aPasswordEncryptsANewKey() {
-    Home other = Home.of(directory.resolve("other"));
+    NodeHome other = NodeHome.of(directory.resolve("other"));
     other.withPassword("secret".toCharArray()).publicKey();
     assertRefused("needs a password", other::publicKey);
   }

@@ -17,6 +17,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.node.Disk;
 import io.hotshot4j.node.NodeExtension;
+import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.machine.BlockInfo;
@@ -82,7 +83,7 @@ class SubscriptionTest {
   }
 
   private StateBuilder<Long> builder(StateBackend backend) {
-    Home home = Home.of(directory.resolve("home"));
+    NodeHome home = NodeHome.of(directory.resolve("home"));
     return ReplicatedState.builder(new Counter(), backend)
         .home(home)
         .genesis(

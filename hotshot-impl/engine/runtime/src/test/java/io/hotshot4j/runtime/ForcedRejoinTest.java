@@ -18,6 +18,7 @@ import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.runtime.internal.shared.StoredRecords;
 import io.hotshot4j.storage.MemoryStorage;
 import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.InboundHandler;

@@ -17,7 +17,7 @@ import io.hotshot4j.ethereum.internal.l1.L1Client;
 import io.hotshot4j.ethereum.internal.l1.Payer;
 import io.hotshot4j.ethereum.internal.l1.WriterSettings;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
-import io.hotshot4j.settlement.LightClientCalls;
+import io.hotshot4j.settlement.internal.shared.LightClientCalls;
 import io.hotshot4j.support.internal.lifecycle.CloseableStack;
 import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;

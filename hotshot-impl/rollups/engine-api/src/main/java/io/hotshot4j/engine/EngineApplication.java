@@ -27,7 +27,6 @@ import io.hotshot4j.engine.internal.relay.Relay;
 import io.hotshot4j.ethereum.internal.http.ClientThreads;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.l1.L1Source;
-import io.hotshot4j.l1.PositionWriter;
 import io.hotshot4j.light.NamespaceTree;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Transport;
@@ -76,9 +75,8 @@ import org.jspecify.annotations.Nullable;
  *       states to L1 the bridge's address as {@code inbox}, which keeps the bridge open.
  * </ul>
  */
-@SuppressWarnings("deprecation") // PositionWriter is deprecated, but is released API.
-public sealed class EngineApplication implements ManagedApplication, PositionWriter
-    permits PrunableApplication {
+public abstract sealed class EngineApplication implements ManagedApplication
+    permits BasicApplication {
   private final ClientThreads threads = new ClientThreads("hotshot-engine");
   private final List<ScheduledExecutorService> executors = new ArrayList<>();
   private final InstantSource clock;
@@ -312,7 +310,7 @@ public sealed class EngineApplication implements ManagedApplication, PositionWri
             "the idle period must be at least the block period of %d ms"
                 .formatted(blockPeriod.toMillis()));
       }
-      return hasSnapshots ? new PrunableApplication(this) : new EngineApplication(this);
+      return hasSnapshots ? new PrunableApplication(this) : new BasicApplication(this);
     }
 
     private static Duration requireRange(String what, Duration value) {
@@ -483,11 +481,6 @@ public sealed class EngineApplication implements ManagedApplication, PositionWri
         .build(context, stamp)
         .whenComplete(
             (draft, failure) -> Optional.ofNullable(failure).ifPresent(stalls::onBuildFailed));
-  }
-
-  @Override
-  public boolean writesPosition() {
-    return positions.isFollowing();
   }
 
   @Override

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletionStage;
  * An {@link EngineApplication} with snapshots enabled. It is a class of its own because the
  * consensus engine detects support for snapshots by the type.
  */
-final class PrunableApplication extends EngineApplication implements SnapshotApplication {
+final class PrunableApplication extends BasicApplication implements SnapshotApplication {
   PrunableApplication(Builder builder) {
     super(builder);
   }

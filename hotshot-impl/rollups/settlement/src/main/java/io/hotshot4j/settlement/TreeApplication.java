@@ -18,7 +18,7 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.light.PayloadVerifier;
 import io.hotshot4j.node.internal.CertifiedSettlementTree;
 import io.hotshot4j.node.internal.SettlementTreeFiles;
-import io.hotshot4j.runtime.StoredRecords;
+import io.hotshot4j.runtime.internal.shared.StoredRecords;
 import io.hotshot4j.settlement.internal.signing.OwnTree;
 import io.hotshot4j.support.internal.chain.ForwardingApplication;
 import java.io.IOException;

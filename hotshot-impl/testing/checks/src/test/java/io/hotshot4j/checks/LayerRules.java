@@ -66,14 +66,15 @@ final class LayerRules {
                 + " no more of them than it was given");
   }
 
-  /** What is internal to the runtime and the storage. */
+  /** A module's internal packages are its own, except {@code internal.shared}. */
   static ArchRule internalsAreTheirOwn(Part owner, String root) {
+    String internal = owner.packages(root).replace("..", "") + ".internal";
     return noClasses()
         .that()
         .resideOutsideOfPackages(owner.packages(root), Part.RUNTIME_SIM.packages(root))
         .should()
-        .dependOnClassesThat()
-        .resideInAPackage(owner.packages(root).replace("..", "") + ".internal..")
+        .dependOnClassesThat(
+            resideInAnyPackage(internal + "..").and(resideOutsideOfPackage(internal + ".shared")))
         .because(
             "what is internal may change with every commit; only the simulator of whole nodes has"
                 + " a key, since it puts them together from other parts than their builder does");

@@ -14,11 +14,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Our node programs use only what an embedder can use, which shows that the API is enough. */
+/**
+ * Our node programs use only the API, the support modules and the packages {@code internal.shared},
+ * which shows that the API is enough to run a node.
+ */
 class ProgramsTest {
   private static final Pattern INTERNAL =
       Pattern.compile(
-          "\\bio\\.hotshot4j\\.(?!(?:support|ethereum|program|server\\.internal\\.log)\\b)(\\w+\\.)*internal\\.[\\w.]+");
+          "\\bio\\.hotshot4j\\.(?!(?:support|ethereum|program|server\\.internal\\.log)\\b)(\\w+\\.)*internal\\.(?!shared\\.)[\\w.]+");
 
   /** The modules whose internal packages one program may use, because it is their front end. */
   private static final Map<String, String> OWN_PROGRAMS =
@@ -37,7 +40,7 @@ class ProgramsTest {
         "hotshot-impl/programs/program-support",
         "hotshot-impl/programs/server"
       })
-  void usesNoInternalPackageButThoseOfTheSupportModules(String program) {
+  void usesNoInternalPackageThatIsNotMeantForIt(String program) {
     Path sources = SourceTree.root().resolve(program + "/src/main/java");
     List<Path> files = SourceTree.files(sources, ".java");
     assertFalse(files.isEmpty());
@@ -76,6 +79,7 @@ class ProgramsTest {
         import static io.hotshot4j.query.internal.A.b;
         import io.hotshot4j.support.internal.json.Json;
         import io.hotshot4j.query.store.QueryStore;
+        import io.hotshot4j.storage.internal.shared.StorageView;
         class C extends io.hotshot4j.transport.tcp.internal.mesh.D {}
         """;
     assertEquals(

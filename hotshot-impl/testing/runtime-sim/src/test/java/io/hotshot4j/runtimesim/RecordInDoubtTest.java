@@ -23,7 +23,7 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.runtime.StoredRecords;
+import io.hotshot4j.runtime.internal.shared.StoredRecords;
 import io.hotshot4j.runtimesim.disk.Platter;
 import io.hotshot4j.runtimesim.node.Preparation;
 import io.hotshot4j.support.internal.chain.NoSkipAheadStorage;

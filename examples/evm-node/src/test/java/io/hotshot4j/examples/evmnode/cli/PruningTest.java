@@ -13,7 +13,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.evmnode.cli.LocalChain.Node;
 import io.hotshot4j.examples.sequencer.node.BlockTreeFile;
 import io.hotshot4j.light.BlockTree;
-import io.hotshot4j.runtime.StoredRecords;
+import io.hotshot4j.runtime.internal.shared.StoredRecords;
 import io.hotshot4j.storage.FileStorage;
 import java.nio.file.Files;
 import java.nio.file.Path;

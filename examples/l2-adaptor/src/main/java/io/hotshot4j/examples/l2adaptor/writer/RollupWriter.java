@@ -12,7 +12,7 @@ import io.hotshot4j.ethereum.internal.l1.Payer;
 import io.hotshot4j.ethereum.internal.l1.WriterSettings;
 import io.hotshot4j.examples.l2adaptor.chain.RollupId;
 import io.hotshot4j.examples.l2adaptor.feed.Progress;
-import io.hotshot4j.settlement.LightClientCalls;
+import io.hotshot4j.settlement.internal.shared.LightClientCalls;
 import java.nio.file.Path;
 import java.util.Optional;
 

@@ -32,7 +32,7 @@ import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.ProxyProvider;
 import io.hotshot4j.harness.ProxyProvider.Fault;
 import io.hotshot4j.settlement.Ethereum;
-import io.hotshot4j.settlement.LightClientCalls;
+import io.hotshot4j.settlement.internal.shared.LightClientCalls;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

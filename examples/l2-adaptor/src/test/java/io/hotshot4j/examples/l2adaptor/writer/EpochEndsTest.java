@@ -41,7 +41,7 @@ import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.examples.l2adaptor.chain.RollupId;
 import io.hotshot4j.examples.l2adaptor.chain.Stage;
 import io.hotshot4j.settlement.L1Contracts;
-import io.hotshot4j.settlement.LightClientCalls;
+import io.hotshot4j.settlement.internal.shared.LightClientCalls;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;

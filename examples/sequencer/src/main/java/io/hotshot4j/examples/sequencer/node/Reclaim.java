@@ -19,7 +19,7 @@ import io.hotshot4j.node.members.TreeSnapshots;
 import io.hotshot4j.query.ChainReader;
 import io.hotshot4j.query.Pruner;
 import io.hotshot4j.query.store.QueryStore;
-import io.hotshot4j.runtime.StoredRecords;
+import io.hotshot4j.runtime.internal.shared.StoredRecords;
 import io.hotshot4j.storage.FileStorage;
 import java.io.IOException;
 import java.util.Optional;

@@ -11,7 +11,7 @@ import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.node.members.TreeSnapshots;
 import io.hotshot4j.query.ChainReader;
 import io.hotshot4j.query.QueryException;
-import io.hotshot4j.runtime.StoredRecords;
+import io.hotshot4j.runtime.internal.shared.StoredRecords;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.NavigableMap;

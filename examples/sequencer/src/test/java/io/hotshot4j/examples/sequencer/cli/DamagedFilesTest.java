@@ -17,7 +17,7 @@ import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.chain.ChainTools;
 import io.hotshot4j.program.internal.cli.LogLevel;
-import io.hotshot4j.storage.StorageView;
+import io.hotshot4j.storage.internal.shared.StorageView;
 import io.hotshot4j.tiers.Matrix;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

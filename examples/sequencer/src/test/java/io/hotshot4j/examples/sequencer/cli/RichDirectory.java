@@ -30,7 +30,7 @@ import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.query.store.QueryStore;
-import io.hotshot4j.runtime.StoredRecords;
+import io.hotshot4j.runtime.internal.shared.StoredRecords;
 import io.hotshot4j.storage.internal.DiskStorage;
 import io.hotshot4j.storage.internal.LocalDisk;
 import io.hotshot4j.transport.cdn.CdnAddress;

@@ -27,7 +27,7 @@ import io.hotshot4j.program.internal.cli.LogLevel;
 import io.hotshot4j.program.internal.commands.ProgressLines;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.runtime.HotShot;
-import io.hotshot4j.runtime.StoredRecords;
+import io.hotshot4j.runtime.internal.shared.StoredRecords;
 import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.io.ByteArrayInputStream;

@@ -19,7 +19,7 @@ import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.query.Retention;
-import io.hotshot4j.runtime.StoredRecords;
+import io.hotshot4j.runtime.internal.shared.StoredRecords;
 import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import java.io.IOException;

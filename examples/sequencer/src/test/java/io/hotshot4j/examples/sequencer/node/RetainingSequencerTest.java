@@ -17,7 +17,7 @@ import io.hotshot4j.query.Retention;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.query.internal.db.Backfill;
 import io.hotshot4j.query.internal.db.QueryDatabase;
-import io.hotshot4j.storage.StorageView;
+import io.hotshot4j.storage.internal.shared.StorageView;
 import io.hotshot4j.transport.cdn.CdnServer;
 import io.hotshot4j.transport.cdn.CdnServerOptions;
 import java.io.ByteArrayInputStream;

@@ -8,7 +8,7 @@ import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.ProcessNetwork;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.node.NodeHome;
-import io.hotshot4j.storage.StorageView;
+import io.hotshot4j.storage.internal.shared.StorageView;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -30,7 +30,7 @@ import io.hotshot4j.node.chain.Restored;
 import io.hotshot4j.node.members.SampleEndings;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.storage.FileStorage;
-import io.hotshot4j.storage.StorageView;
+import io.hotshot4j.storage.internal.shared.StorageView;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -13,7 +13,7 @@ import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.node.chain.ChainReport;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.storage.GenesisFile;
-import io.hotshot4j.storage.StorageView;
+import io.hotshot4j.storage.internal.shared.StorageView;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -9,7 +9,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.node.NodeException;
-import io.hotshot4j.runtime.StoredRecords;
+import io.hotshot4j.runtime.internal.shared.StoredRecords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

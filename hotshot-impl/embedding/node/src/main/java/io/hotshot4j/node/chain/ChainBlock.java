@@ -5,7 +5,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.DecodeException;
-import io.hotshot4j.runtime.StoredRecords;
+import io.hotshot4j.runtime.internal.shared.StoredRecords;
 import java.util.List;
 import java.util.Optional;
 

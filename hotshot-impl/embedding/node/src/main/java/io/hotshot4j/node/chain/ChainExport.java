@@ -8,7 +8,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.internal.NodeAdviceNames;
-import io.hotshot4j.runtime.StoredRecords;
+import io.hotshot4j.runtime.internal.shared.StoredRecords;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

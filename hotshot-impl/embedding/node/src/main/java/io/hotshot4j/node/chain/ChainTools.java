@@ -13,7 +13,7 @@ import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.chain.StoredChainView.WithSnapshot;
-import io.hotshot4j.storage.StorageView;
+import io.hotshot4j.storage.internal.shared.StorageView;
 import io.hotshot4j.support.internal.file.OwnerOnlyFileCreator;
 import java.io.BufferedOutputStream;
 import java.io.IOException;

@@ -12,7 +12,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
-import io.hotshot4j.runtime.StoredRecords;
+import io.hotshot4j.runtime.internal.shared.StoredRecords;
 import io.hotshot4j.vid.NamespaceRanges;
 import io.hotshot4j.vid.VidScheme;
 import java.util.Optional;

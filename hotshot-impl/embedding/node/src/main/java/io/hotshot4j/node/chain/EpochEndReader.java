@@ -10,7 +10,7 @@ import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
-import io.hotshot4j.storage.StorageView;
+import io.hotshot4j.storage.internal.shared.StorageView;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -21,7 +21,7 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.internal.CertifiedSettlementTree;
 import io.hotshot4j.node.members.Members;
-import io.hotshot4j.runtime.StoredRecords;
+import io.hotshot4j.runtime.internal.shared.StoredRecords;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.thread.Parallel;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;

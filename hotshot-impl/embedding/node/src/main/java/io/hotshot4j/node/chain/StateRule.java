@@ -15,8 +15,9 @@ public interface StateRule {
    * invalid, or empty if it is valid.
    *
    * @param parent the block before the first one, if it is known
-   * @param snapshot the untrusted {@linkplain io.hotshot4j.runtime.StoredRecords#snapshot snapshot
-   *     record} of one of the blocks, if there is one
+   * @param snapshot the untrusted {@linkplain
+   *     io.hotshot4j.runtime.internal.shared.StoredRecords#snapshot snapshot record} of one of the
+   *     blocks, if there is one
    * @throws DecodeException if the snapshot is invalid
    */
   Function<Block, Optional<String>> begin(

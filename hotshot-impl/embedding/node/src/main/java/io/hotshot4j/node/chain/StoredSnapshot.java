@@ -9,7 +9,7 @@ import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.internal.CertifiedSettlementTree;
-import io.hotshot4j.runtime.StoredRecords;
+import io.hotshot4j.runtime.internal.shared.StoredRecords;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;

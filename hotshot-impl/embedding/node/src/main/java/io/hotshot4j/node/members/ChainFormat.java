@@ -8,7 +8,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.l1.L1Position;
-import io.hotshot4j.l1.PositionWriter;
+import io.hotshot4j.l1.internal.PositionWriter;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
@@ -77,7 +77,6 @@ public enum ChainFormat {
    * Throws if the application writes an L1 position at the start of headers, but this format does
    * not allow that.
    */
-  @SuppressWarnings("deprecation")
   void requireSupport(Application inner) {
     if (this != EXECUTED && inner instanceof PositionWriter writer && writer.writesPosition()) {
       throw new IllegalStateException(

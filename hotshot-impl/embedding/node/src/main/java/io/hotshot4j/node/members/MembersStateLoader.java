@@ -12,7 +12,7 @@ import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.node.internal.CertifiedSettlementTree;
-import io.hotshot4j.runtime.StoredRecords;
+import io.hotshot4j.runtime.internal.shared.StoredRecords;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;

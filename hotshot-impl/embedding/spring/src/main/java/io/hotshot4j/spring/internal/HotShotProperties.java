@@ -3,7 +3,7 @@ package io.hotshot4j.spring.internal;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.LocalNode;
 import io.hotshot4j.ethereum.internal.http.ProviderUrls;
-import io.hotshot4j.state.Home;
+import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.state.StateBuilder;
 import io.hotshot4j.transport.tcp.MeshOptions;
 import io.hotshot4j.transport.tcp.MeshTransport;
@@ -92,7 +92,7 @@ record HotShotProperties(
     if (home == null || home.isBlank()) {
       throw new HotShotException("Set hotshot.home to the directory for this node's key and data");
     }
-    Home own = Home.of(Path.of(home));
+    NodeHome own = NodeHome.of(Path.of(home));
     builder.home(password == null ? own : own.withPassword(password)).transport(mesh::open);
     if (genesis != null) {
       builder.genesis(Path.of(genesis));

@@ -13,9 +13,9 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFileException;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.spring.NodeCustomizer;
 import io.hotshot4j.state.Backend;
-import io.hotshot4j.state.Home;
 import io.hotshot4j.state.ReplicatedState;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
@@ -87,7 +87,7 @@ class HotShotAutoConfigurationTest {
   @Test
   @Tag("slow")
   void aCustomizedNodeRunsUntilTheContextCloses() {
-    PublicKey key = Home.of(directory).withPassword("a, b".toCharArray()).publicKey();
+    PublicKey key = NodeHome.of(directory).withPassword("a, b".toCharArray()).publicKey();
     Map<String, Object> properties =
         Map.of("hotshot.home", directory.toString(), "hotshot.password", "a, b");
     NodeHealth health;
@@ -107,7 +107,7 @@ class HotShotAutoConfigurationTest {
     CompletableFuture<LocalNode> run = new CompletableFuture<>();
     NodeCustomizer member =
         builder -> {
-          onlyMember(Home.of(directory).publicKey()).customize(builder);
+          onlyMember(NodeHome.of(directory).publicKey()).customize(builder);
           builder.transport(node -> {
             run.complete(node);
             return MemoryNetwork.create().endpoint(node.id());
@@ -133,7 +133,7 @@ class HotShotAutoConfigurationTest {
   void aMemberWithoutAQuorumIsOutOfService() {
     Path genesis = directory.resolve("network.json");
     List<PublicKey> keys =
-        List.of(Home.of(directory).publicKey(), Ed25519.insecureKeyPair(1).publicKey());
+        List.of(NodeHome.of(directory).publicKey(), Ed25519.insecureKeyPair(1).publicKey());
     GenesisFile.write(
         genesis,
         GenesisRulesAndMachineVersion.newest(1).applyTo(Genesis.of(Committee.ofEqualStake(keys))));
@@ -233,7 +233,7 @@ class HotShotAutoConfigurationTest {
             "0x" + "1b".repeat(20),
             "hotshot.l1.provider",
             provider + "/a, " + provider + "/b");
-    NodeCustomizer member = onlyMember(Home.of(directory).publicKey());
+    NodeCustomizer member = onlyMember(NodeHome.of(directory).publicKey());
     try (var context = start(properties, COUNTER, Backend.memory(), member)) {
       var registry = new SimpleMeterRegistry();
       context.getBeansOfType(MeterBinder.class).values().forEach(it -> it.bindTo(registry));

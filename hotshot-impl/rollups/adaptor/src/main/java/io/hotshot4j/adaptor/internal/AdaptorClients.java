@@ -4,7 +4,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.ClientException;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.ethereum.internal.l1.L1Client;
-import io.hotshot4j.settlement.LightClientCalls;
+import io.hotshot4j.settlement.internal.shared.LightClientCalls;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.hotshot4j.bench.load.OperatingSystem;
 import io.hotshot4j.bench.load.SocketTarget;
 import io.hotshot4j.bench.load.Target;
 import io.hotshot4j.bench.load.Workspace;
-import io.hotshot4j.state.Home;
+import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import io.hotshot4j.testkit.FreePorts;
 import java.io.IOException;
@@ -62,7 +62,7 @@ public final class BankCluster implements AutoCloseable {
           settings.database == BankSettings.Database.postgresql ? new Postgres(directory) : null;
       List<PublicKey> keys =
           IntStream.range(0, settings.members)
-              .mapToObj(i -> Home.of(MemberProcess.home(directory, i)).publicKey())
+              .mapToObj(i -> NodeHome.of(MemberProcess.home(directory, i)).publicKey())
               .toList();
       Genesis genesis =
           GenesisRulesAndMachineVersion.newest(1).applyTo(Genesis.of(Committee.ofEqualStake(keys)));

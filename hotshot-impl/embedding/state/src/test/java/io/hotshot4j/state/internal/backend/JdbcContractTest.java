@@ -19,9 +19,9 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.state.Backend;
 import io.hotshot4j.state.Consistency;
-import io.hotshot4j.state.Home;
 import io.hotshot4j.state.ReplicatedState;
 import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.machine.Outcome;
@@ -255,7 +255,7 @@ abstract class JdbcContractTest extends StateBackendTck {
     }
   }
 
-  private ReplicatedState<Long> startNode(Home home) {
+  private ReplicatedState<Long> startNode(NodeHome home) {
     StateMachine<Long> counter = (state, call, block) -> Outcome.done(state.add("n", 1));
     return ReplicatedState.builder(counter, open())
         .home(home)
@@ -272,10 +272,10 @@ abstract class JdbcContractTest extends StateBackendTck {
   void keepsReceiptsAndPastHeightsThroughPruningAndARestart(@TempDir Path directory) {
     Transaction large = Transaction.of(Bytes.wrap(new byte[100_000]));
     List<BlockHeight> heights = new ArrayList<>();
-    try (ReplicatedState<Long> node = startNode(Home.of(directory))) {
+    try (ReplicatedState<Long> node = startNode(NodeHome.of(directory))) {
       IntStream.range(0, 5).forEach(i -> heights.add(node.execute(large).join().height()));
     }
-    try (ReplicatedState<Long> node = startNode(Home.of(directory))) {
+    try (ReplicatedState<Long> node = startNode(NodeHome.of(directory))) {
       assertEquals(6, node.execute(large).join().result());
       assertEquals(2, node.read(Consistency.at(heights.get(1)), it -> it.getLong("n")).join());
       CompletableFuture<BlockReceipt> first = new CompletableFuture<>();

@@ -1,4 +1,4 @@
-package io.hotshot4j.runtime;
+package io.hotshot4j.runtime.internal.shared;
 
 import io.hotshot4j.api.storage.StoredBlock;
 import io.hotshot4j.api.storage.WriteBatch;
@@ -13,6 +13,7 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.safety.SafetyRecord;
+import io.hotshot4j.runtime.NextStart;
 import io.hotshot4j.runtime.internal.payload.ShareCollector;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.record.ProofRecord;

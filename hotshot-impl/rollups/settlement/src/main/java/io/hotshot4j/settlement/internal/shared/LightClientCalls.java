@@ -1,4 +1,4 @@
-package io.hotshot4j.settlement;
+package io.hotshot4j.settlement.internal.shared;
 
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
@@ -9,6 +9,7 @@ import io.hotshot4j.ethereum.L1Connection;
 import io.hotshot4j.ethereum.internal.l1.Batches;
 import io.hotshot4j.ethereum.internal.l1.L1Client;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
+import io.hotshot4j.settlement.LightClient;
 import io.hotshot4j.settlement.internal.l1.Comparison;
 import io.hotshot4j.settlement.internal.l1.Confirmations;
 import io.hotshot4j.settlement.internal.l1.EpochEnds;

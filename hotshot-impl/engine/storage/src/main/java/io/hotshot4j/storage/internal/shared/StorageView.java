@@ -1,9 +1,10 @@
-package io.hotshot4j.storage;
+package io.hotshot4j.storage.internal.shared;
 
 import io.hotshot4j.api.storage.RecoveredState;
 import io.hotshot4j.api.storage.StoredBlock;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.storage.internal.ClosedSegmentVerifier;
 import io.hotshot4j.storage.internal.DiskStorage;
 import io.hotshot4j.storage.internal.ReadOnlyDisk;
