@@ -13,6 +13,11 @@
   <name>hotshot-transport-cdn</name>
   <description>The CDN server, which bootstraps a network and relays its frames, and the transport that connects to it.</description>
 
+  <properties>
+    <!-- Without the optimizing compiler, the JDK's cipher is too slow for the tests' full blocks. -->
+    <argLine>${test.jvm}</argLine>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.hotshot4j</groupId>

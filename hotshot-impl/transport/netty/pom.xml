@@ -15,6 +15,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-api</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-buffer</artifactId>
       <optional>${copied}</optional>
@@ -99,10 +103,13 @@
                     <moduleInfoSource>
                     module io.hotshot4j.transport.netty {
                       requires static transitive org.jspecify;
+                      requires io.hotshot4j.api;
                       requires java.logging;
                       requires jdk.unsupported;
                       requires org.slf4j;
                       exports io.hotshot4j.transport.netty.internal
+                          to io.hotshot4j.transport.cdn, io.hotshot4j.transport.tcp;
+                      exports io.hotshot4j.transport.netty.internal.tls
                           to io.hotshot4j.transport.cdn, io.hotshot4j.transport.tcp;
                       exports io.hotshot4j.transport.netty.internal.shaded.bootstrap
                           to io.hotshot4j.transport.cdn, io.hotshot4j.transport.tcp;
@@ -113,7 +120,7 @@
                       exports io.hotshot4j.transport.netty.internal.shaded.channel.group
                           to io.hotshot4j.transport.cdn, io.hotshot4j.transport.tcp;
                       exports io.hotshot4j.transport.netty.internal.shaded.channel.nio
-                          to io.hotshot4j.transport.tcp;
+                          to io.hotshot4j.transport.cdn, io.hotshot4j.transport.tcp;
                       exports io.hotshot4j.transport.netty.internal.shaded.channel.socket
                           to io.hotshot4j.transport.cdn, io.hotshot4j.transport.tcp;
                       exports io.hotshot4j.transport.netty.internal.shaded.channel.socket.nio

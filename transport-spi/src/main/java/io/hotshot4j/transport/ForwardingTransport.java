@@ -60,6 +60,11 @@ public abstract class ForwardingTransport implements ReportingTransport {
   }
 
   @Override
+  public void onFormerMembers(Set<PeerId> leaving) {
+    transport.onFormerMembers(leaving);
+  }
+
+  @Override
   public boolean maySubmit(PeerId observer) {
     return transport.maySubmit(observer);
   }

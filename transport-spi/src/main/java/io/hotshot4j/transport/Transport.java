@@ -64,7 +64,8 @@ public interface Transport extends AutoCloseable {
    * Provides the verified end of an epoch, which names the next committee, for transports that
    * treat members differently from other peers. Called for each epoch in ascending order, starting
    * with epoch 1: before {@link #start} for the ends that the node has stored, and later as it
-   * learns them. Does not block. Whatever the committee, peers outside it must stay reachable.
+   * learns them. Does not block. Peers that are {@linkplain #onMembersNamed named} or {@linkplain
+   * #onFormerMembers leaving} must stay reachable.
    *
    * @param end a heap buffer with an encoded {@code EpochEnd}, which the transport may keep
    */
@@ -77,6 +78,14 @@ public interface Transport extends AutoCloseable {
    * add keys that need to connect for a similar reason, such as those of a stake table.
    */
   default void onMembersNamed(Set<PeerId> members) {}
+
+  /**
+   * Provides the former members that must still be able to connect, because they may hold blocks or
+   * signatures that the network needs. The set replaces the previous one. Called before each {@link
+   * #onEpochEnd}, and when the set shrinks. Does not block. A transport that wraps another must
+   * pass this call on; the bundled transports admit all former members until they get it.
+   */
+  default void onFormerMembers(Set<PeerId> leaving) {}
 
   /**
    * Returns whether the node may take transactions from a peer that is not and never was a member.

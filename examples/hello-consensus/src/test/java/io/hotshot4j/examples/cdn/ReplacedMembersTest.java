@@ -1,5 +1,7 @@
 package io.hotshot4j.examples.cdn;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedClass;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
@@ -46,6 +48,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real nodes behind a real CDN server replace every member, and the server is then restarted. */
+@ParameterizedClass(name = "closed: {0}")
+@ValueSource(booleans = {false, true})
 class ReplacedMembersTest {
   private static final List<Integer> FOUNDERS = List.of(0, 1);
   private static final List<Integer> SUCCESSORS = List.of(2, 3, 4);
@@ -56,9 +60,13 @@ class ReplacedMembersTest {
   private final Map<Integer, Node> nodes = new ConcurrentHashMap<>();
   private final Set<String> decided = ConcurrentHashMap.newKeySet();
   private final ExecutorService starter = Executors.newCachedThreadPool();
-  private CdnServer server = startServer(FreePorts.next());
+  private final boolean isClosed;
+  private CdnServer server;
 
-  ReplacedMembersTest() throws IOException {}
+  ReplacedMembersTest(boolean isClosed) throws IOException {
+ this.isClosed = isClosed;
+ server = startServer(FreePorts.next());
+}
 
   /** Names the successors from the start, so the epoch ends as soon as they are ready. */
   private record Succeeded(int seed, Set<String> decided) implements Application {
@@ -101,6 +109,9 @@ class ReplacedMembersTest {
     assertServesTheSuccessors(FOUNDERS.size());
     assertEquals(0, server.status().refusedConnections());
 
+    restartServer();
+    await("the leavers' return", () -> server.status().observers() == FOUNDERS.size() && server.status().connected() == SUCCESSORS.size());
+    await("their leave", () -> FOUNDERS.stream().allMatch(seed -> node(seed).epochStatus().mayLeave()));
     stop(FOUNDERS);
     restartServer();
     decide("after a restart of the server", SUCCESSORS);
@@ -124,18 +135,18 @@ class ReplacedMembersTest {
         seeds.stream().map(seed -> Ed25519.insecureKeyPair(seed).publicKey()).toList());
   }
 
-  /** Without a genesis, so it knows only what the nodes tell it. */
-  private static CdnServer startServer(int port) throws IOException {
+  /** With a genesis it lists no key, and without one it knows only what the nodes tell it. */
+  private CdnServer startServer(int port) throws IOException {
     Timing timing =
         Timing.defaults()
             .withViewTimeout(Duration.ofMillis(500))
             .withProposeTimes(Duration.ZERO, Duration.ofMillis(50));
-    return CdnServer.start(
+    CdnServerOptions options =
         CdnServerOptions.of(port, FOUNDERS.size())
             .withAddress(InetAddress.getByName("127.0.0.1"))
             .withTiming(timing)
-            .withStartDelay(Duration.ZERO),
-        Ed25519.verifier());
+            .withStartDelay(Duration.ZERO);
+    return CdnServer.start(isClosed ? options.withGenesis(GENESIS) : options, Ed25519.verifier());
   }
 
   private void restartServer() throws IOException {

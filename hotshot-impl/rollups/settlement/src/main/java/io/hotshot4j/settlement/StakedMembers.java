@@ -3,7 +3,6 @@ package io.hotshot4j.settlement;
 import io.hotshot4j.api.EpochStatus;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeReadiness;
-import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.ethereum.internal.http.ProviderUrls;
@@ -216,8 +215,7 @@ public final class StakedMembers implements NodeExtension {
     public Duration run() throws InterruptedException {
       TableReader.Result read = reader.result();
       long now = time.currentTimeMillis();
-      EpochHistory epochs = engine.epochs();
-      transport.admit(read.sealed(), epochs.latest(), epochs::membership, now);
+      transport.admit(read.sealed());
       Optional<ChangeStatus> chain = members.status();
       if (chain.isPresent()) {
         Agreement.Report round = agreement.round(chain.get(), read.sealed(), read.problem(), now);

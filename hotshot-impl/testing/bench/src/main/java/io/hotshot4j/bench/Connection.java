@@ -1,6 +1,7 @@
 package io.hotshot4j.bench;
 
 import io.hotshot4j.api.crypto.CryptoSuite;
+import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
@@ -60,13 +61,13 @@ record Connection(
           return mesh.join();
         };
     if (kind.usesCdn()) {
-      CdnClientOptions options =
-          CdnClientOptions.of(new CdnAddress(HOST, port), crypto.signer(), 0);
+      CdnAddress server = new CdnAddress(HOST, port, Relay.key(kind).map(Signer::publicKey));
+      CdnClientOptions options = CdnClientOptions.of(server, crypto.signer(), 0);
       CdnClient client = CdnClient.create(options, new CdnClientListener() {});
       return new Connection(
           client.network().thenApply(NetworkConfig::genesis).toCompletableFuture(),
           genesis ->
-              kind == TransportKind.cdn
+              kind != TransportKind.fallback
                   ? client.transport()
                   : FallbackTransport.of(
                       opener.apply(MeshOptions.of(genesis, crypto)), client.transport()),

@@ -1,6 +1,8 @@
 package io.hotshot4j.bench;
 
+import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.bench.Settings.TransportKind;
 import io.hotshot4j.bench.load.Child;
@@ -12,6 +14,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.DoubleSupplier;
 
 /**
@@ -39,7 +42,8 @@ record Relay(int port, DoubleSupplier cpuSeconds, Runnable stop) {
   }
 
   private static Relay cdnProcess(Settings settings) throws IOException {
-    List<String> arguments = List.of(settings.genesis().encoded().toHex());
+    List<String> arguments =
+        List.of(settings.genesis().encoded().toHex(), settings.transport().name());
     Child cdn = ProcessCluster.start("the CDN", Relay.class, arguments);
     return of(cdn.readPort(), cdn);
   }
@@ -49,25 +53,36 @@ record Relay(int port, DoubleSupplier cpuSeconds, Runnable stop) {
   }
 
   private static Relay cdnInThisJvm(Settings settings) throws IOException {
-    CdnServer server = serveCdn(settings.genesis());
+    CdnServer server = serveCdn(settings.genesis(), settings.transport());
     return new Relay(server.port(), () -> 0, server::close);
   }
 
+  /** Returns the key of the CDN server, if the transport has one with TLS. */
+  static Optional<Signer> key(TransportKind kind) {
+    return kind == TransportKind.cdntls
+        ? Optional.of(Ed25519.signer(Ed25519.insecureKeyPair(Committee.MAX_MEMBERS)))
+        : Optional.empty();
+  }
+
   /** Starts a CDN server that starts the network without a delay. */
-  private static CdnServer serveCdn(Genesis genesis) throws IOException {
-    return CdnServer.start(
-        CdnServerOptions.of(0, genesis.committee().size())
-            .withStartDelay(Duration.ZERO)
-            .withGenesis(genesis),
-        Ed25519.verifier());
+  private static CdnServer serveCdn(Genesis genesis, TransportKind kind) throws IOException {
+    CdnServer.Builder builder =
+        CdnServer.builder(
+            CdnServerOptions.of(0, genesis.committee().size())
+                .withStartDelay(Duration.ZERO)
+                .withGenesis(genesis),
+            Ed25519.verifier());
+    key(kind).ifPresent(builder::key);
+    return builder.start();
   }
 
   /**
    * The CDN in a process of its own. Prints its port and ends when its standard input does. The
-   * argument is the genesis in hexadecimal.
+   * arguments are the genesis in hexadecimal and the kind of transport.
    */
   public static void main(String[] arguments) throws Exception {
-    try (CdnServer server = serveCdn(Genesis.decode(Bytes.ofHex(arguments[0])))) {
+    try (CdnServer server =
+        serveCdn(Genesis.decode(Bytes.ofHex(arguments[0])), TransportKind.valueOf(arguments[1]))) {
       System.out.println(server.port());
       System.in.transferTo(OutputStream.nullOutputStream());
     }

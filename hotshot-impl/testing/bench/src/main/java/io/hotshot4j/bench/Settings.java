@@ -16,16 +16,17 @@ final class Settings {
   enum TransportKind {
     memory,
     cdn,
+    cdntls,
     mesh,
     fallback,
     nats;
 
     boolean usesTls() {
-      return this == mesh || this == fallback;
+      return this == cdntls || this == mesh || this == fallback;
     }
 
     boolean usesCdn() {
-      return this == cdn || this == fallback;
+      return this == cdn || this == cdntls || this == fallback;
     }
   }
 
@@ -64,7 +65,7 @@ final class Settings {
       names = "--transport",
       paramLabel = "KIND",
       description =
-          "${COMPLETION-CANDIDATES}; fallback is the mesh with the CDN behind it. Default: cdn with --processes, otherwise memory.")
+          "${COMPLETION-CANDIDATES}; cdntls is the CDN over TLS, and fallback the mesh with the CDN behind it. Default: cdn with --processes, otherwise memory.")
   @Nullable TransportKind transport;
 
   @Option(

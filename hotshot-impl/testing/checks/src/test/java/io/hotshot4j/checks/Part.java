@@ -47,7 +47,7 @@ enum Part {
       List.of(API, TRANSPORT),
       List.of("com.google.common..", "org.slf4j..")),
   TRANSPORT_NETTY(
-      "hotshot-impl/transport/netty", "transport.netty..", List.of(), List.of("io.netty..")),
+      "hotshot-impl/transport/netty", "transport.netty..", List.of(API), List.of("io.netty..")),
   TRANSPORT_CDN(
       "hotshot-impl/transport/cdn",
       "transport.cdn..",

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -44,6 +45,8 @@ public final class ProcessNetwork implements AutoCloseable {
   private volatile int announcedSize;
   private volatile IntUnaryOperator route = node -> cdnPort;
   private volatile boolean isCdnOnly;
+  private volatile Optional<ServerKey> cdnKey = Optional.empty();
+  private volatile List<String> cdnAccess = List.of();
 
   /** A sequencer's process and its API. */
   public record Node(Program program, NodeApi api) {}
@@ -69,6 +72,9 @@ public final class ProcessNetwork implements AutoCloseable {
     this.cdnOptions = new CopyOnWriteArrayList<>(cdnOptions);
     this.cdn = program("cdn-server", this::cdnCommand);
     members().forEach(member -> add());
+    if (!hosts.cdn().equals(Hosts.LOOPBACK.cdn()) && hosts.cdn().isPresent()) {
+      useTls("--observers=any");
+    }
   }
 
   /**
@@ -163,6 +169,22 @@ public final class ProcessNetwork implements AutoCloseable {
   /** Replaces the additional options of a node. */
   public void configure(int node, List<String> more) {
     options.put(node, List.copyOf(more));
+  }
+
+  /**
+   * Makes the CDN server listen at its host's address with a key and these further options, and the
+   * nodes connect over TLS. This is the default beyond loopback, for any key.
+   */
+  public void useTls(String... access) {
+    cdnKey = cdnKey.or(() -> Optional.of(ServerKey.generate(directory)));
+    cdnAccess =
+        Stream.concat(Stream.of("--key=" + cdnKey.get().file()), Stream.of(access)).toList();
+  }
+
+  /** Gives neither the CDN server nor the nodes a key for TLS, as in a release without it. */
+  public void useNoTls() {
+    cdnKey = Optional.empty();
+    cdnAccess = List.of();
   }
 
   /** Uses the launchers of another build. */
@@ -323,7 +345,8 @@ public final class ProcessNetwork implements AutoCloseable {
     command.add(bin.resolve("sequencer").toString());
     command.addAll(List.of("--port=" + port, "--host=" + hosts.api(node), "--storage=" + state));
     int target = node == Hosts.NO_NODE ? cdnPort : route.applyAsInt(node);
-    hosts.cdn().ifPresent(host -> command.add("--cdn-url=tcp://" + host + ":" + target));
+    String scheme = cdnKey.map(key -> "tls://" + key.publicKey() + "@").orElse("tcp://");
+    hosts.cdn().ifPresent(host -> command.add("--cdn-url=" + scheme + host + ":" + target));
     if (isCdnOnly) {
       command.add("--transport=cdn");
     }
@@ -333,9 +356,15 @@ public final class ProcessNetwork implements AutoCloseable {
 
   private List<String> cdnCommand() {
     String program = bin.resolve("cdn-server").toString();
-    return Stream.concat(
-            Stream.of(program, "-p", "" + cdnPort, "-n", "" + announcedSize), cdnOptions.stream())
-        .toList();
+    List<String> command =
+        new ArrayList<>(List.of(program, "-p", "" + cdnPort, "-n", "" + announcedSize));
+    hosts
+        .cdn()
+        .filter(_ -> !hosts.cdn().equals(Hosts.LOOPBACK.cdn()))
+        .ifPresent(host -> command.add("--host=" + host));
+    command.addAll(cdnAccess);
+    command.addAll(cdnOptions);
+    return command;
   }
 
   private Node find(int node) {

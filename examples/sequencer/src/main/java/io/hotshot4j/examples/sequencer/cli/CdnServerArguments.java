@@ -4,8 +4,10 @@ import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.cli.Converters;
+import io.hotshot4j.program.internal.cli.Observers;
 import io.hotshot4j.program.internal.cli.Removed;
 import io.hotshot4j.program.internal.cli.ServiceArguments;
+import io.hotshot4j.program.internal.options.ObserverList;
 import io.hotshot4j.program.internal.options.TimingArguments;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -38,8 +40,36 @@ final class CdnServerArguments {
       paramLabel = "ADDRESS",
       converter = Converters.Address.class,
       description =
-          "Local address to listen on; also applies to --metrics-port. [default: all interfaces]")
+          "Local address to listen on, or 0.0.0.0 for all; also applies to --metrics-port. Beyond"
+              + " loopback, the server needs --key and --genesis. [default: loopback]")
   @Nullable InetAddress host;
+
+  @Option(
+      names = "--key",
+      paramLabel = "FILE",
+      description =
+          "The server's own private key, from keygen. It turns on TLS, and nodes name its public"
+              + " key in the URL that the server prints. [default: none]")
+  @Nullable Path key;
+
+  @Option(
+      names = "--key-password-file",
+      paramLabel = "FILE",
+      description = "File with the password of an encrypted --key. [default: none]")
+  @Nullable Path keyPasswordFile;
+
+  @Option(
+      names = "--observers",
+      paramLabel = "FILE",
+      description = ObserverList.HELP + " [default: none with --genesis, otherwise any]")
+  @Nullable Observers observers;
+
+  @Option(
+      names = "--allow-plaintext",
+      description =
+          "Accept connections without TLS from other machines too. Anyone on their path can read and"
+              + " alter them. [default: only from loopback]")
+  boolean allowsPlainText;
 
   @Option(
       names = {"-n", "--num-nodes"},
@@ -86,8 +116,8 @@ final class CdnServerArguments {
       names = "--genesis",
       paramLabel = "FILE",
       description =
-          "Genesis file that defines the members, chain ID, block limits and DA committee. Nodes"
-              + " with other keys join as observers.")
+          "Genesis file that defines the members, chain ID, block limits and DA committee. The"
+              + " server then admits only the network's keys and --observers.")
   @Nullable Path genesis;
 
   @Option(
@@ -104,6 +134,34 @@ final class CdnServerArguments {
       converter = Converters.Port.class,
       description = "Serve Prometheus metrics at /metrics on this port. [default: none]")
   @Nullable Integer metricsPort;
+
+  /**
+   * Checks that the options leave nothing open by accident.
+   *
+   * @throws ProgramException that names the missing option
+   */
+  void requireProtection() {
+    String fromNode = "use the genesis.json in any node's directory";
+    if (genesis == null && observers != null && observers.file().isPresent()) {
+      throw new ProgramException("a list of --observers needs --genesis: " + fromNode);
+    }
+    if (key == null && keyPasswordFile != null) {
+      throw new ProgramException("--key-password-file needs --key");
+    }
+    if (host == null || host.isLoopbackAddress()) {
+      return;
+    }
+    if (genesis == null && observers == null) {
+      throw new ProgramException(
+          "beyond loopback, the server needs --genesis: %s, or serve anyone with --observers any"
+              .formatted(fromNode));
+    }
+    if (key == null && !allowsPlainText) {
+      throw new ProgramException(
+          "beyond loopback, the server needs --key for TLS: create one with 'keygen FILE', or"
+              + " encrypt nothing with --allow-plaintext");
+    }
+  }
 
   /**
    * Returns the value of {@code --checkpoint}, if set: the trusted hash of a block that ended an

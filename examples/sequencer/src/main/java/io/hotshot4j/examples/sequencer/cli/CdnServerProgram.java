@@ -1,23 +1,31 @@
 package io.hotshot4j.examples.sequencer.cli;
 
+import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.crypto.KeyFileException;
+import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.examples.sequencer.metrics.CdnMeters;
 import io.hotshot4j.examples.sequencer.node.MemberAddresses;
 import io.hotshot4j.program.internal.ProgramException;
+import io.hotshot4j.program.internal.cli.Passwords;
 import io.hotshot4j.program.internal.cli.Program;
 import io.hotshot4j.program.internal.cli.Programs;
 import io.hotshot4j.program.internal.cli.ServiceArguments;
 import io.hotshot4j.program.internal.http.PortFault;
 import io.hotshot4j.program.internal.members.GenesisFile;
+import io.hotshot4j.program.internal.options.ObserverList;
 import io.hotshot4j.support.internal.time.ProposeDelayCheck;
 import io.hotshot4j.transport.cdn.CdnServer;
 import io.hotshot4j.transport.cdn.CdnServerOptions;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,11 +65,15 @@ public final class CdnServerProgram extends Program {
     CdnServer.Builder builder =
         CdnServer.builder(options, Ed25519.verifier()).quorumScheme(Ed25519.quorumScheme());
     arguments.checkpoint().ifPresent(builder::checkpoint);
+    arguments.requireProtection();
+    Optional.ofNullable(arguments.key).map(this::signer).ifPresent(builder::key);
     service.begin();
+    admit(builder);
     try (CdnServer server = builder.start()) {
       Programs.closeAtExit(server);
       serveMeters(server);
       LOG.info("listening on port {} for {} nodes", server.port(), options.nodes());
+      LOG.info("nodes connect with --cdn-url {}", server.address());
       server.started().thenAccept(genesis -> LOG.info("start signal: genesis {}", genesis.hash()));
       new CountDownLatch(1).await();
       return 0;
@@ -71,11 +83,38 @@ public final class CdnServerProgram extends Program {
     }
   }
 
+  private Signer signer(Path key) {
+    Optional<char[]> password = Passwords.find(arguments.keyPasswordFile, "", Map.of());
+    try {
+      return Ed25519.signer(KeyFiles.read(key, password));
+    } catch (KeyFileException e) {
+      throw new ProgramException(e.getMessage() + "; check --key and --key-password-file", e);
+    }
+  }
+
+  private void admit(CdnServer.Builder builder) {
+    if (arguments.observers != null) {
+      Optional<ObserverList> list = arguments.observers.file().map(ObserverList::new);
+      list.ifPresent(Programs::closeAtExit);
+      list.ifPresentOrElse(builder::observers, builder::admitAnyKey);
+    }
+    if (arguments.allowsPlainText) {
+      builder.allowPlainText();
+      LOG.warn(
+          "accepting unencrypted connections; remove --allow-plaintext once all nodes use TLS");
+    }
+  }
+
   private void serveMeters(CdnServer server) {
     Integer port = arguments.metricsPort;
     if (port != null) {
       try {
-        Programs.closeAtExit(new CdnMeters(server, new InetSocketAddress(arguments.host, port)));
+        Programs.closeAtExit(
+            new CdnMeters(
+                server,
+                new InetSocketAddress(
+                    Objects.requireNonNullElseGet(arguments.host, InetAddress::getLoopbackAddress),
+                    port)));
       } catch (IOException e) {
         throw new ProgramException(
             PortFault.describe(port, e) + ": choose another with --metrics-port", e);

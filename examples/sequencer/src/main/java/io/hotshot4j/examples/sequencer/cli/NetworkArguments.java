@@ -3,9 +3,11 @@ package io.hotshot4j.examples.sequencer.cli;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.examples.sequencer.node.NetworkSettings;
 import io.hotshot4j.program.internal.ProgramException;
+import io.hotshot4j.program.internal.cli.Observers;
 import io.hotshot4j.program.internal.cli.Secret;
 import io.hotshot4j.program.internal.options.Arguments;
 import io.hotshot4j.program.internal.options.MeshArguments;
+import io.hotshot4j.program.internal.options.ObserverList;
 import io.hotshot4j.program.internal.options.TimingArguments;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import io.hotshot4j.transport.nats.NatsOptions;
@@ -26,7 +28,12 @@ final class NetworkArguments extends Arguments {
   private static final List<String> MESH =
       List.of("--peers", "--peer-port", "--peer-host", "--peer-address", "--peer-observers");
   private static final List<String> NATS =
-      List.of("--nats-url", "--nats-credentials", "--nats-ca", "--nats-subject-prefix");
+      List.of(
+          "--nats-url",
+          "--nats-credentials",
+          "--nats-ca",
+          "--nats-subject-prefix",
+          "--nats-observers");
 
   enum Choice {
     AUTO,
@@ -38,7 +45,9 @@ final class NetworkArguments extends Arguments {
   @Option(
       names = {"-c", "--cdn-url"},
       paramLabel = "URL",
-      description = "Address of the CDN server, as tcp://host:port.")
+      description =
+          "URL of the CDN server, as it prints it: tls://KEY@host:port, or tcp://localhost:port."
+              + " plaintext://host:port connects to another machine without encryption.")
   private @Nullable String cdnUrl;
 
   @Option(
@@ -83,6 +92,12 @@ final class NetworkArguments extends Arguments {
       paramLabel = "PREFIX",
       description = "Start of all NATS subjects; the same on all nodes. [default: hotshot]")
   private String natsSubjectPrefix = "";
+
+  @Option(
+      names = "--nats-observers",
+      paramLabel = "FILE",
+      description = ObserverList.HELP + " Set it on each member. [default: none]")
+  private @Nullable Observers natsObservers;
 
   @Mixin private TimingArguments timing = new TimingArguments();
 
@@ -154,7 +169,8 @@ final class NetworkArguments extends Arguments {
             urls,
             Optional.ofNullable(natsCredentials),
             Optional.ofNullable(natsAuthorities),
-            natsSubjectPrefix));
+            natsSubjectPrefix,
+            Optional.ofNullable(natsObservers)));
   }
 
   private Timing timing() {

@@ -5,6 +5,7 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.sequencer.live.MemberPath;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.program.internal.options.MeshSettings;
+import io.hotshot4j.program.internal.options.ObserverList;
 import io.hotshot4j.transport.ForwardingTransport;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.ReportingTransport;
@@ -72,7 +73,11 @@ final class Links implements CdnStartup {
     this.obstacles = new TransportProblems(settings);
   }
 
-  static NatsOptions natsOptions(NetworkSettings.Nats given, Identity identity) {
+  /**
+   * Returns the options for NATS. {@code owner} must close the list of observers, if it gets one.
+   */
+  static NatsOptions natsOptions(
+      NetworkSettings.Nats given, Identity identity, Consumer<ObserverList> owner) {
     NatsOptions options;
     try {
       options =
@@ -83,6 +88,11 @@ final class Links implements CdnStartup {
       options = given.authorities().map(options::withCaFile).orElse(options);
     } catch (IllegalArgumentException e) {
       throw new SequencerException("cannot use the --nats options: " + e.getMessage(), e);
+    }
+    if (given.observers().isPresent()) {
+      Optional<ObserverList> list = given.observers().get().file().map(ObserverList::new);
+      list.ifPresent(owner);
+      options = options.withObservers(list.isPresent() ? list.get() : _ -> true);
     }
     LOG.info("using {}", options);
     return options;

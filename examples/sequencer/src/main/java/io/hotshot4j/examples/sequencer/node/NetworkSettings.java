@@ -2,6 +2,7 @@ package io.hotshot4j.examples.sequencer.node;
 
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.program.internal.cli.Observers;
 import io.hotshot4j.program.internal.options.MeshSettings;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import java.nio.file.Path;
@@ -40,12 +41,14 @@ public record NetworkSettings(
    * @param urls the servers; a URL may contain a password
    * @param credentials a {@code .creds} or NKey seed file
    * @param authorities a PEM file with the certificates to trust
+   * @param observers the keys to admit besides the network's; empty for none
    */
   public record Nats(
       List<String> urls,
       Optional<Path> credentials,
       Optional<Path> authorities,
-      String subjectPrefix) {
+      String subjectPrefix,
+      Optional<Observers> observers) {
     @Override
     public String toString() {
       return "NATS";

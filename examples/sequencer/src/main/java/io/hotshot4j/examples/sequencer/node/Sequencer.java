@@ -87,7 +87,18 @@ public final class Sequencer implements AutoCloseable {
           state.map(StoredChain::heightOf).orElse(() -> 0),
           execution.isEmpty() || Retainer.needsSnapshots(settings, state));
       SequencerExtension participation =
-          new SequencerExtension(settings, identity, state, database, payloads, gateway, execution);
+          new SequencerExtension(
+              settings,
+              identity,
+              state,
+              database,
+              payloads,
+              gateway,
+              execution,
+              settings
+                  .network()
+                  .nats()
+                  .map(given -> Links.natsOptions(given, identity, parts::add)));
       identity.genesis().ifPresent(participation::learn);
       Node.Builder node = participation.builder();
       keepers.forEach(node::with);

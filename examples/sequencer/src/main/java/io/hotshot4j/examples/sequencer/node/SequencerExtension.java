@@ -80,7 +80,8 @@ final class SequencerExtension implements NodeExtension {
       QueryStore database,
       Optional<LogPayloads> payloads,
       SequencerGateway gateway,
-      Optional<Execution> execution) {
+      Optional<Execution> execution,
+      Optional<NatsOptions> nats) {
     this.settings = settings;
     this.identity = identity;
     this.state = state;
@@ -92,7 +93,7 @@ final class SequencerExtension implements NodeExtension {
       throw new SequencerException(
           "--deny-keys contains this node's own key: correct the list, or give the node a new key");
     }
-    this.nats = settings.network().nats().map(given -> Links.natsOptions(given, identity));
+    this.nats = nats;
     ChainFormat format = execution.isPresent() ? ChainFormat.EXECUTED : ChainFormat.BLOCK_TREE;
     this.members = Members.create(format, this::copyOfBlock);
     // Any inbox counts, because a node that does not read L1 cannot tell whether it is a bridge.

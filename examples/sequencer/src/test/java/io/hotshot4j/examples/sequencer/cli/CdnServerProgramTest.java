@@ -27,6 +27,14 @@ class CdnServerProgramTest {
   @TempDir Path directory;
 
   @Test
+  void beyondLoopbackNothingIsOpenOrUnencryptedByAccident() {
+    assertOneLine(run("-p1", "-n4", "--host=0.0.0.0", "--key=key.pem"), "needs --genesis");
+    assertOneLine(run("-p1", "-n4", "--host=0.0.0.0", "--observers=any"), "needs --key");
+    assertOneLine(run("-p1", "-n4", "--observers=list"), "needs --genesis");
+    assertOneLine(run("-p1", "-n4", "--key=missing.pem"), "missing.pem", "--key");
+  }
+
+  @Test
   void defaults() {
     CdnServerOptions options = options(Map.of(), "-p", "50000", "-n", "5");
     assertEquals(50_000, options.port());

@@ -25,7 +25,7 @@ import picocli.CommandLine;
 
 class ConfigFileTest {
   private static final String SAMPLE =
-      "# Who it is\nport = 8\nstorage = /var/my node\ncdn-url = tcp://a:1\n";
+      "# Who it is\nport = 8\nstorage = /var/my node\ncdn-url = tcp://localhost:1\n";
 
   @TempDir Path directory;
   private Path file;
@@ -136,7 +136,7 @@ class ConfigFileTest {
       })
   void whatIsWrongIsNamedWithFileAndLine(String line, String place, String what, String allowed)
       throws IOException {
-    Files.writeString(file, "port = 1\n" + line + "\ncdn-url = tcp://a:1\n");
+    Files.writeString(file, "port = 1\n" + line + "\ncdn-url = tcp://localhost:1\n");
     assertFault(file.toString(), place, what, allowed);
   }
 

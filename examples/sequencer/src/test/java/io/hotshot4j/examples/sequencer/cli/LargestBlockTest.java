@@ -101,13 +101,13 @@ class LargestBlockTest {
   @Test
   void crossesACdnServerAndIsServedVerifiedAndRestored() throws Exception {
     running.push(
-        CdnServer.start(
+        CdnServer.builder(
             CdnServerOptions.of(port, 2)
                 .withAddress(InetAddress.getLoopbackAddress())
                 .withGenesis(genesis())
                 .withStartDelay(Duration.ZERO)
                 .withTiming(Timing.defaults().withMinTransactions(FULL_BLOCK)),
-            Ed25519.verifier()));
+            Ed25519.verifier()).admitAnyKey().start());
     String[] options = {"--cdn-url=tcp://127.0.0.1:" + port, "--transport=cdn"};
     startWithFullPool(options);
     awaitFullBlock(node(1, options));

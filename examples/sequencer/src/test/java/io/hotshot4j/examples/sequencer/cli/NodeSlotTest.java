@@ -45,6 +45,6 @@ class NodeSlotTest {
   })
   void eachCdnServerHasItsOwnDirectory(String address, String name) {
     assertEquals(
-        DefaultDirectories.named(name), NodeSlot.network(CdnAddress.parse("tcp://" + address)));
+        DefaultDirectories.named(name), NodeSlot.network(CdnAddress.parse("plaintext://" + address)));
   }
 }

@@ -39,7 +39,7 @@ class OptionVariablesTest {
       Map.ofEntries(
           Map.entry("--block", List.of("a", "b")),
           Map.entry("--block-spacing", List.of("7ms", "8ms")),
-          Map.entry("--cdn-url", List.of("tcp://a:1", "tcp://b:2")),
+          Map.entry("--cdn-url", List.of("tcp://localhost:1", "tcp://localhost:2")),
           Map.entry("--chain-id", List.of("7", "8")),
           Map.entry("--checkpoint", List.of("7:0x" + "7".repeat(64), "8:0x" + "8".repeat(64))),
           Map.entry("--allow-uncertified-end", List.of("7", "8")),
@@ -70,6 +70,9 @@ class OptionVariablesTest {
           Map.entry("--namespace", List.of("7", "8")),
           Map.entry("--nats-ca", List.of("a", "b")),
           Map.entry("--nats-credentials", List.of("a", "b")),
+          Map.entry("--nats-observers", List.of("a", "any")),
+          Map.entry("--observers", List.of("a", "any")),
+          Map.entry("--allow-plaintext", List.of("true", "false")),
           Map.entry("--nats-subject-prefix", List.of("a", "b.c")),
           Map.entry("--nats-url", List.of("nats://a", "tls://b:1,tls://c:2")),
           Map.entry("--peers", List.of("a:1", "b:2,[::1]:3")),

@@ -38,6 +38,7 @@ class VariablesTest {
         --min-transactions=ESPRESSO_SEQUENCER_MIN_TRANSACTIONS
         --nats-ca=ESPRESSO_SEQUENCER_NATS_CA
         --nats-credentials=ESPRESSO_SEQUENCER_NATS_CREDENTIALS
+        --nats-observers=ESPRESSO_SEQUENCER_NATS_OBSERVERS
         --nats-subject-prefix=ESPRESSO_SEQUENCER_NATS_SUBJECT_PREFIX
         --nats-url=ESPRESSO_SEQUENCER_NATS_URL
         --next-view-timeout=ESPRESSO_SEQUENCER_NEXT_VIEW_TIMEOUT
@@ -72,12 +73,15 @@ class VariablesTest {
   void cdnServerArgumentsKeepTheirVariables() {
     assertVariables(
         """
+        --allow-plaintext=ESPRESSO_CDN_SERVER_ALLOW_PLAINTEXT
         --block-spacing=ESPRESSO_CDN_SERVER_BLOCK_SPACING
         --checkpoint=ESPRESSO_CDN_SERVER_CHECKPOINT
         --config=ESPRESSO_CDN_SERVER_CONFIG
         --da-committee=ESPRESSO_CDN_SERVER_DA_COMMITTEE
         --genesis=ESPRESSO_CDN_SERVER_GENESIS
         --host=ESPRESSO_CDN_SERVER_HOST
+        --key=ESPRESSO_CDN_SERVER_KEY
+        --key-password-file=ESPRESSO_CDN_SERVER_KEY_PASSWORD_FILE
         --log-file=ESPRESSO_CDN_SERVER_LOG_FILE
         --log-file-size=ESPRESSO_CDN_SERVER_LOG_FILE_SIZE
         --log-files=ESPRESSO_CDN_SERVER_LOG_FILES
@@ -90,6 +94,7 @@ class VariablesTest {
         --min-transactions=ESPRESSO_CDN_SERVER_MIN_TRANSACTIONS
         --next-view-timeout=ESPRESSO_CDN_SERVER_NEXT_VIEW_TIMEOUT
         --num-nodes=ESPRESSO_CDN_SERVER_NUM_NODES
+        --observers=ESPRESSO_CDN_SERVER_OBSERVERS
         --port=ESPRESSO_CDN_SERVER_PORT
         --round-start-delay=ESPRESSO_CDN_SERVER_ROUND_START_DELAY
         --start-delay=ESPRESSO_CDN_SERVER_START_DELAY

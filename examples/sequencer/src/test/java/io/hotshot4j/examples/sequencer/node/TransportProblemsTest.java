@@ -21,7 +21,9 @@ class TransportProblemsTest {
   private final RunState state = new RunState("starting", () -> 0);
 
   private TransportProblems using(String relay) {
-    var nats = new NetworkSettings.Nats(List.of(), Optional.empty(), Optional.empty(), "");
+    var nats =
+        new NetworkSettings.Nats(
+            List.of(), Optional.empty(), Optional.empty(), "", Optional.empty());
     TransportProblems obstacles =
         new TransportProblems(
             new NetworkSettings(

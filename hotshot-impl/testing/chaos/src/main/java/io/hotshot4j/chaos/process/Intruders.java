@@ -1,7 +1,7 @@
 package io.hotshot4j.chaos.process;
 
 import io.hotshot4j.harness.ScenarioException;
-import io.hotshot4j.transport.tcp.internal.tls.TlsContext;
+import io.hotshot4j.transport.netty.internal.tls.TlsContext;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -38,9 +38,10 @@ public final class CdnClient implements AutoCloseable {
    * new network starts once all members are connected; a member that restarts with stored state
    * does not wait for the others.
    *
-   * <p>If the server belongs to another network, the node's start fails with a {@link
-   * CdnRefusedException}. That is the cause of a {@code HotShotException} if the server appears
-   * only later during the start.
+   * <p>While the server does not admit this node's key, or has another key than the URL's, the node
+   * logs that and keeps trying. If the server belongs to another network, the node's start fails
+   * with a {@link CdnRefusedException}. That is the cause of a {@code HotShotException} if the
+   * server appears only later during the start.
    *
    * @param url the server's address, as for {@link CdnAddress#parse}
    * @return a transport that closes the client when it is closed

@@ -117,6 +117,7 @@ public record CdnClientOptions(
     return new ClientSettings(
         address.host(),
         address.port(),
+        address.serverKey(),
         signer,
         chainId,
         genesis,

@@ -1,19 +1,27 @@
 package io.hotshot4j.transport.cdn;
 
 import io.hotshot4j.api.crypto.QuorumScheme;
+import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.support.internal.transport.LocalAddresses;
 import io.hotshot4j.transport.cdn.internal.server.FrameMemory;
 import io.hotshot4j.transport.cdn.internal.server.HandshakeAndEpochVerifiers;
 import io.hotshot4j.transport.cdn.internal.server.RelayServer;
+import io.hotshot4j.transport.cdn.internal.server.ServerAccess;
 import io.hotshot4j.transport.cdn.internal.server.ServerStatus;
+import io.hotshot4j.transport.cdn.internal.server.ServerTls;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 
 /**
  * Sends the network configuration and the start signal to the nodes that connect, and relays their
@@ -25,8 +33,11 @@ public final class CdnServer implements AutoCloseable {
 
   private final RelayServer relay;
 
-  private CdnServer(RelayServer relay) {
+  private final Optional<PublicKey> key;
+
+  private CdnServer(RelayServer relay, Optional<PublicKey> key) {
     this.relay = relay;
+    this.key = key;
   }
 
   /**
@@ -53,10 +64,80 @@ public final class CdnServer implements AutoCloseable {
   public static final class Builder {
     private final CdnServerOptions options;
     private HandshakeAndEpochVerifiers verifiers;
+    private Optional<Signer> key = Optional.empty();
+    private Optional<Predicate<PublicKey>> observers = Optional.empty();
+    private boolean admitsAnyKey;
+    private boolean allowsPlainText;
 
     private Builder(CdnServerOptions options, HandshakeAndEpochVerifiers verifiers) {
       this.options = options;
       this.verifiers = verifiers;
+    }
+
+    /**
+     * Sets the server's own Ed25519 key, and so turns on TLS. Nodes name the public key in the
+     * server's {@linkplain CdnServer#address address}, so keep the key across restarts. Clients on
+     * loopback may still connect without TLS.
+     */
+    public Builder key(Signer signer) {
+      key = Optional.of(signer);
+      return this;
+    }
+
+    /**
+     * Also admits the keys that the predicate accepts, as observers. They can read the chain and
+     * submit transactions. The server keeps asking, on its own threads, and disconnects a key that
+     * is no longer accepted. So a concurrent set can change while it runs. The predicate must not
+     * block.
+     *
+     * @throws IllegalStateException if the options have no genesis
+     */
+    public Builder observers(Predicate<PublicKey> listed) {
+      if (options.genesis().isEmpty()) {
+        throw new IllegalStateException(
+            "a list of observers needs a genesis; set it with CdnServerOptions.withGenesis");
+      }
+      observers = Optional.of(listed);
+      admitsAnyKey = false;
+      return this;
+    }
+
+    /**
+     * Makes the chain public: anyone who reaches the server can read it and submit transactions.
+     * Without a genesis, they can also make the server serve another network.
+     */
+    public Builder admitAnyKey() {
+      admitsAnyKey = true;
+      return this;
+    }
+
+    /**
+     * Accepts connections without TLS from every address, and not only from loopback. Anyone on
+     * their path can read and alter them.
+     */
+    public Builder allowPlainText() {
+      allowsPlainText = true;
+      return this;
+    }
+
+    private ServerAccess access() {
+      if (options.address().filter(address -> !address.isLoopbackAddress()).isPresent()) {
+        if (options.genesis().isEmpty() && !admitsAnyKey) {
+          throw new IllegalArgumentException(
+              "beyond loopback, a CDN server needs the network's genesis: set it with"
+                  + " CdnServerOptions.withGenesis, or call admitAnyKey to serve anyone");
+        }
+        if (key.isEmpty() && !allowsPlainText) {
+          throw new IllegalArgumentException(
+              "beyond loopback, a CDN server needs a key for TLS: set it with"
+                  + " CdnServer.Builder.key, or call allowPlainText to encrypt nothing");
+        }
+      }
+      boolean isOpen = admitsAnyKey || options.genesis().isEmpty();
+      return new ServerAccess(
+          key.map(ServerTls::of),
+          allowsPlainText,
+          isOpen ? _ -> true : observers.orElse(_ -> false));
     }
 
     /** Sets the network's quorum scheme. The default is a list of the verifier's signatures. */
@@ -88,7 +169,8 @@ public final class CdnServer implements AutoCloseable {
      * Starts the server and returns once clients can connect.
      *
      * @throws IOException if the port cannot be bound; the message names the port and the cause
-     * @throws IllegalArgumentException if the verifier refuses a key of the genesis
+     * @throws IllegalArgumentException if the verifier refuses a key of the genesis, or the server
+     *     would listen beyond loopback without a key or a genesis
      */
     public CdnServer start() throws IOException {
       for (Member member :
@@ -105,13 +187,32 @@ public final class CdnServer implements AutoCloseable {
         }
       }
       long frameBytes = FRAME_BYTES + options.nodes() * FrameMemory.BYTES_PER_MEMBER;
-      return new CdnServer(RelayServer.start(options.settings(), verifiers, frameBytes));
+      return new CdnServer(
+          RelayServer.start(options.settings(access()), verifiers, frameBytes),
+          key.map(Signer::publicKey));
     }
   }
 
   /** Returns the port that the server listens on. */
   public int port() {
     return relay.port();
+  }
+
+  /**
+   * Returns the address for nodes, whose string is the URL. If the server listens on all
+   * interfaces, the host is one of this machine's addresses; any other that leads here works too.
+   */
+  public CdnAddress address() {
+    InetAddress bound = relay.address();
+    InetAddress host =
+        bound.isAnyLocalAddress()
+            ? LocalAddresses.all().stream()
+                .min(
+                    Comparator.comparing(InetAddress::isLoopbackAddress)
+                        .thenComparing(address -> address.getAddress().length))
+                .orElse(InetAddress.getLoopbackAddress())
+            : bound;
+    return new CdnAddress(LocalAddresses.text(host), port(), key);
   }
 
   /** Returns the current status. */

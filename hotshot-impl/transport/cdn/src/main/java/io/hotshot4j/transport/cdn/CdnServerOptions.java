@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.support.internal.file.FileDescriptorBudget;
+import io.hotshot4j.transport.cdn.internal.server.ServerAccess;
 import io.hotshot4j.transport.cdn.internal.server.ServerSettings;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -26,7 +27,7 @@ import java.util.function.Consumer;
  * @param connections the connection limits
  * @param threads the number of event loops; 1 is enough for small networks
  * @param application builds the application's part, if this server creates the genesis
- * @param address the address to listen on; if empty, all local addresses
+ * @param address the address to listen on; if empty, loopback
  */
 public record CdnServerOptions(
     int port,
@@ -78,7 +79,7 @@ public record CdnServerOptions(
     }
   }
 
-  /** Creates options with no application data in the genesis, listening on all addresses. */
+  /** Creates options with no application data in the genesis, listening on loopback. */
   public CdnServerOptions(
       int port,
       int nodes,
@@ -107,7 +108,7 @@ public record CdnServerOptions(
         Optional.empty());
   }
 
-  /** Creates options that listen on all local addresses. */
+  /** Creates options that listen on loopback. */
   public CdnServerOptions(
       int port,
       int nodes,
@@ -173,7 +174,10 @@ public record CdnServerOptions(
     return with(copy -> copy.availability = other);
   }
 
-  /** Returns a copy that serves only this genesis, which must have {@code nodes} members. */
+  /**
+   * Returns a copy that serves only this genesis, which must have {@code nodes} members. The server
+   * then admits no {@linkplain CdnServer.Builder#observers observers} unless it is told to.
+   */
   public CdnServerOptions withGenesis(Genesis fixed) {
     return with(copy -> copy.genesis = Optional.of(fixed));
   }
@@ -203,7 +207,11 @@ public record CdnServerOptions(
     return with(copy -> copy.application = other);
   }
 
-  /** Returns a copy that listens only on this local address. */
+  /**
+   * Returns a copy that listens on this local address, or with a wildcard address on all. Beyond
+   * loopback, the server needs a {@linkplain CdnServer.Builder#key key}, and a genesis unless it
+   * {@linkplain CdnServer.Builder#admitAnyKey admits any key}.
+   */
   public CdnServerOptions withAddress(InetAddress one) {
     return with(copy -> copy.address = Optional.of(one));
   }
@@ -246,7 +254,7 @@ public record CdnServerOptions(
     }
   }
 
-  ServerSettings settings() {
+  ServerSettings settings(ServerAccess access) {
     FileDescriptorBudget files = FileDescriptorBudget.ofProcess();
     return new ServerSettings(
         address,
@@ -260,6 +268,7 @@ public record CdnServerOptions(
         application::of,
         queues.with(timeouts),
         members -> connections.grown(nodes, members).limits(members, files),
-        threads);
+        threads,
+        access);
   }
 }

@@ -215,6 +215,8 @@ final class CdnStartupGate implements CdnClientListener {
       // Log without a warning during startup, because the server may start after the node. If it
       // stays unreachable, the client reports that again later.
       LOG.get().info("waiting for the CDN server at {}: {}", options.address(), text);
+    } else if (cause == Notice.NOT_ADMITTED) {
+      LOG.get().warn("CDN server at {}: {}. The node keeps trying", options.address(), text);
     } else {
       LOG.get()
           .warn(

@@ -4,9 +4,9 @@
  *
  * <p>After bootstrap the server is untrusted: it can delay and drop messages, but not forge them.
  *
- * <p>Threads: a server has the configured number of daemon threads, and a client has one. Their
- * names start with {@code hotshot-cdn-}, and they stop on {@code close}. Listeners and dependent
- * stages run on these threads and must not block.
+ * <p>Threads: a server has the configured number of daemon threads, and one more for TLS
+ * handshakes. A client has one. Their names start with {@code hotshot-cdn-}, and they stop on
+ * {@code close}. Listeners and dependent stages run on these threads and must not block.
  *
  * <p>The protocol is specified in {@code doc/spec/cdn-protocol.md}.
  */

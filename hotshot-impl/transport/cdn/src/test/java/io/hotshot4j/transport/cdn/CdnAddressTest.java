@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.types.PublicKey;
+import java.util.Locale;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,7 +18,33 @@ class CdnAddressTest {
     assertEquals(new CdnAddress("127.0.0.1", 1), CdnAddress.parse("tcp://127.0.0.1:1"));
     assertEquals(new CdnAddress("::1", 65_535), CdnAddress.parse(" TCP://[::1]:65535/ "));
     assertEquals("tcp://[::1]:7", new CdnAddress("::1", 7).toString());
-    assertEquals("tcp://cdn-server:7", CdnAddress.parse("tcp://cdn-server:7").toString());
+  }
+
+  @Test
+  void aServerElsewhereNeedsItsKeyOrAnExplicitScheme() {
+    PublicKey key = TestServer.KEY.publicKey();
+    String url = "tls://" + key + "@cdn.example:7";
+    assertEquals(new CdnAddress("cdn.example", 7, Optional.of(key)), CdnAddress.parse(url));
+    assertEquals(
+        url, CdnAddress.parse(url.toUpperCase(Locale.ROOT)).toString().toLowerCase(Locale.ROOT));
+    assertEquals("plaintext://[::2]:7", CdnAddress.parse("plaintext://[::2]:7").toString());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "cdn.example",
+        "10.0.0.1",
+        "0.0.0.0",
+        "[::]",
+        "localhost.example",
+        "127.0.0.1.example"
+      })
+  void tcpIsOnlyForLoopback(String host) {
+    IllegalArgumentException failure =
+        assertThrows(
+            IllegalArgumentException.class, () -> CdnAddress.parse("tcp://" + host + ":7"));
+    assertTrue(String.valueOf(failure.getMessage()).contains("tls://KEY@" + host + ":7"));
   }
 
   @ParameterizedTest
@@ -29,6 +58,9 @@ class CdnAddressTest {
         "tcp://::1:50000",
         "tcp://localhost:port",
         "tcp://user@localhost:1",
+        "tls://localhost:1",
+        "tls://abcd@localhost:1",
+        "tcp://0000000000000000000000000000000000000000000000000000000000000000@localhost:1",
         "tcp://localhost:1/path"
       })
   void otherFormsAreNamed(String url) {

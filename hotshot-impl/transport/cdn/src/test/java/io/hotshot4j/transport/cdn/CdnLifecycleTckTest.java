@@ -5,7 +5,7 @@ import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Transport;
 
 class CdnLifecycleTckTest extends TransportLifecycleTck {
-  private final TckNetwork network = new TckNetwork();
+  private final TckNetwork network = new TckNetwork(plain -> plain);
 
   @Override
   protected Transport endpoint(int number) {

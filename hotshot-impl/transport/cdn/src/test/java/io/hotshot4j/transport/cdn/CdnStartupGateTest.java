@@ -110,7 +110,9 @@ class CdnStartupGateTest {
   void anUnreachableServerIsAWarningOnlyAfterTheFirstMinute() {
     Probe node = new Probe(false);
     AtomicLong nanos = new AtomicLong();
-    var options = CdnClientOptions.of(new CdnAddress("late.invalid", 1), node.crypto().signer(), 0);
+    var options =
+        CdnClientOptions.of(
+            CdnAddress.parse("plaintext://late.invalid:1"), node.crypto().signer(), 0);
     CdnStartupGate connection = new CdnStartupGate(node, options, node, nanos::get);
     PrintStream before = System.err;
     ByteArrayOutputStream log = new ByteArrayOutputStream();

@@ -17,7 +17,7 @@ abstract class CdnTestBase {
     return resource;
   }
 
-  /** On a free port and without delay. */
+  /** On a free port, without delay, and open to any key. */
   CdnServer server(int nodes) {
     return server(nodes, options -> options);
   }
@@ -30,7 +30,8 @@ abstract class CdnTestBase {
     CdnServerOptions options =
         CdnServerOptions.of(port, nodes).withStartDelay(Duration.ZERO).withTimeouts(Node.QUICK);
     try {
-      return closing(CdnServer.start(change.apply(options), Ed25519.verifier()));
+      return closing(
+          CdnServer.builder(change.apply(options), Ed25519.verifier()).admitAnyKey().start());
     } catch (IOException e) {
       throw new AssertionError(e);
     }

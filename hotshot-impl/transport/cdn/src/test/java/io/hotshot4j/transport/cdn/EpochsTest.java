@@ -277,6 +277,7 @@ class EpochsTest extends CdnTestBase {
             CdnServer.builder(options.withGenesis(ends.genesis()), Ed25519.verifier())
                 .quorumScheme(Ed25519.quorumScheme())
                 .checkpoint(checkpoint)
+                .admitAnyKey()
                 .start());
     Node forger = restarted(8, server, new Ends(0, 1).then(2).then(8).then(8, 9).all);
     settle(forger, restarted(5, server, List.of()));

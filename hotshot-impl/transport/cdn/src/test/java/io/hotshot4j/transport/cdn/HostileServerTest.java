@@ -61,7 +61,7 @@ class HostileServerTest extends CdnTestBase {
         String none = CHALLENGE.replace("0100000001", "0100000000");
         socket.getOutputStream().write(Bytes.ofHex(none).toByteArray());
         String refusal = node.refusal();
-        assertTrue(refusal.contains("protocol version 0, but this node uses 2"), refusal);
+        assertTrue(refusal.contains("protocol version 0, but this node uses 3"), refusal);
       }
     }
   }

@@ -46,6 +46,10 @@ final class Node implements AutoCloseable, CdnClientListener {
     return new Node(seed, address, options -> options);
   }
 
+  static Node connect(int seed, CdnAddress address, UnaryOperator<CdnClientOptions> change) {
+    return new Node(seed, address, change);
+  }
+
   static PublicKey key(int seed) {
     return Ed25519.insecureKeyPair(seed).publicKey();
   }

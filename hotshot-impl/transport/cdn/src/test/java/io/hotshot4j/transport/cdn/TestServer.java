@@ -1,10 +1,12 @@
 package io.hotshot4j.transport.cdn;
 
+import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.transport.cdn.internal.client.ClientSettings;
 import io.hotshot4j.transport.cdn.internal.server.HandshakeAndEpochVerifiers;
 import io.hotshot4j.transport.cdn.internal.server.RelayServer;
+import io.hotshot4j.transport.cdn.internal.server.ServerAccess;
 import io.hotshot4j.transport.cdn.internal.server.ServerSettings;
 import java.io.IOException;
 import java.time.Duration;
@@ -14,8 +16,12 @@ import java.util.Optional;
 public final class TestServer {
   public static final CdnConnectionLimits ROOMY = new CdnConnectionLimits(200, 100, 64);
 
+  private static final ServerAccess OPEN = new ServerAccess(Optional.empty(), false, _ -> true);
   private static final long FRAME_BYTES = 1L << 30;
   private static final Duration MINUTE = Duration.ofMinutes(1);
+
+  /** The key of servers with TLS. */
+  public static final Signer KEY = Ed25519.signer(Ed25519.insecureKeyPair(1_000_000));
 
   private TestServer() {}
 
@@ -45,7 +51,7 @@ public final class TestServer {
       long frameBytes) {
     try {
       return RelayServer.start(
-          options(nodes, genesis, handshake, idle, admission).settings(),
+          options(nodes, genesis, handshake, idle, admission).settings(OPEN),
           HandshakeAndEpochVerifiers.of(Ed25519.verifier()),
           frameBytes);
     } catch (IOException e) {
@@ -55,7 +61,7 @@ public final class TestServer {
 
   /** Those of the server for eight nodes. */
   public static ServerSettings settings() {
-    return options().settings();
+    return options().settings(OPEN);
   }
 
   private static CdnServerOptions options() {
@@ -81,7 +87,9 @@ public final class TestServer {
   /** Those of a client that is as patient as the server. */
   public static CdnClientOptions client(String host, int port) {
     return CdnClientOptions.of(
-            new CdnAddress(host, port), Ed25519.signer(Ed25519.insecureKeyPair(1)), 0)
+            new CdnAddress(host, port, Optional.empty()),
+            Ed25519.signer(Ed25519.insecureKeyPair(1)),
+            0)
         .withTimeouts(options().timeouts());
   }
 

@@ -2,12 +2,14 @@ package io.hotshot4j.transport.nats;
 
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.transport.nats.internal.CaFileSslContextFactory;
 import io.hotshot4j.transport.nats.internal.ClusterAccessSettings;
 import io.hotshot4j.transport.nats.internal.LoginCredentials;
 import io.hotshot4j.transport.nats.internal.ServerUrl;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -22,9 +24,15 @@ public final class NatsOptions {
   private final CryptoSuite crypto;
   private final ClusterAccessSettings access;
   private final String subjectPrefix;
+  private final Predicate<PublicKey> observers;
 
   private NatsOptions(
-      Genesis genesis, CryptoSuite crypto, ClusterAccessSettings access, String subjectPrefix) {
+      Genesis genesis,
+      CryptoSuite crypto,
+      ClusterAccessSettings access,
+      String subjectPrefix,
+      Predicate<PublicKey> observers) {
+    this.observers = observers;
     this.genesis = genesis;
     this.crypto = crypto;
     this.access = access;
@@ -43,7 +51,7 @@ public final class NatsOptions {
    */
   public static NatsOptions of(Genesis genesis, CryptoSuite crypto, List<String> serverUrls) {
     return new NatsOptions(
-        genesis, crypto, ClusterAccessSettings.of(serverUrls), DEFAULT_SUBJECT_PREFIX);
+        genesis, crypto, ClusterAccessSettings.of(serverUrls), DEFAULT_SUBJECT_PREFIX, _ -> false);
   }
 
   /**
@@ -107,11 +115,21 @@ public final class NatsOptions {
               + prefix
               + "'");
     }
-    return new NatsOptions(genesis, crypto, access, prefix);
+    return new NatsOptions(genesis, crypto, access, prefix, observers);
+  }
+
+  /**
+   * Returns a copy that admits the keys that the predicate accepts, as observers. By default, a
+   * member ignores every key that is not a current, upcoming or leaving member's. The servers'
+   * credentials decide who can read. The transport keeps asking, on any thread, so a concurrent set
+   * can change while it runs. The predicate must not block.
+   */
+  public NatsOptions withObservers(Predicate<PublicKey> listed) {
+    return new NatsOptions(genesis, crypto, access, subjectPrefix, listed);
   }
 
   private NatsOptions with(ClusterAccessSettings other) {
-    return new NatsOptions(genesis, crypto, other, subjectPrefix);
+    return new NatsOptions(genesis, crypto, other, subjectPrefix, observers);
   }
 
   /** Returns the URLs of the servers, without credentials. */
@@ -122,6 +140,10 @@ public final class NatsOptions {
   /** Returns the prefix of all subjects. */
   public String subjectPrefix() {
     return subjectPrefix;
+  }
+
+  Predicate<PublicKey> observers() {
+    return observers;
   }
 
   Genesis genesis() {

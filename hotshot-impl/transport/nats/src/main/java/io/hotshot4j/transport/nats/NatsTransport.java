@@ -22,7 +22,11 @@ public final class NatsTransport extends ForwardingTransport {
   public static NatsTransport open(NatsOptions options) {
     return new NatsTransport(
         NatsTransportClient.open(
-            options.genesis(), options.crypto(), options.access(), options.subjectPrefix()));
+            options.genesis(),
+            options.crypto(),
+            options.access(),
+            options.subjectPrefix(),
+            options.observers()));
   }
 
   /** Opens a transport with the default options, for servers that need no credentials file. */

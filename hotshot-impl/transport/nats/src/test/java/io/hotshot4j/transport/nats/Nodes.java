@@ -122,7 +122,7 @@ public final class Nodes implements AfterEachCallback {
 
   /** Returns the options of a node in a network whose members are 0, 1 and 2. */
   static NatsOptions options(int number, String... urls) {
-    return NatsOptions.of(genesis(0, 1, 2), crypto(number), List.of(urls));
+    return NatsOptions.of(genesis(0, 1, 2), crypto(number), List.of(urls)).withObservers(_ -> true);
   }
 
   Node start(int number, String url) {

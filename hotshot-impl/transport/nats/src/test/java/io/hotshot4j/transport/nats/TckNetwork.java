@@ -19,6 +19,7 @@ final class TckNetwork implements AfterEachCallback, AfterAllCallback {
     }
     return NatsTransport.open(
         NatsOptions.of(Nodes.genesis(0, 2, 3, 4), Nodes.crypto(number), List.of(server.url()))
+            .withObservers(_ -> true)
             .withSubjectPrefix("tck." + test));
   }
 

@@ -182,6 +182,12 @@ public final class FallbackTransport implements ReportingTransport {
   }
 
   @Override
+  public void onFormerMembers(Set<PeerId> leaving) {
+    first.onFormerMembers(leaving);
+    second.onFormerMembers(leaving);
+  }
+
+  @Override
   public boolean maySubmit(PeerId observer) {
     FallbackTransportRouter running = router;
     return running != null && running.maySubmit(observer);

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
@@ -138,24 +137,23 @@ class MeshAdmissionTest {
     RawPeer.join(mesh.address(), genesis, 6, MeshTrafficLane.CONTROL).close();
     assertTrue(mesh.maySubmit(peer(5)), "a key stays named until the set is replaced");
     mesh.onMembersNamed(Set.of()); // As the engine does when the epoch begins.
-    // A former member stays for one epoch; a node that was only named does not.
+    // A former member stays until the node says otherwise; a key that was only named does not.
     inbox.awaitPeers(1);
-    mesh.onEpochEnd(endNaming(0, 7));
+    mesh.onFormerMembers(Set.of(peer(6)));
     inbox.awaitPeers();
     assertEquals("only members may connect", refusal(mesh, hello(1)));
   }
 
   @Test
-  void withADaCommitteeAFormerMemberStaysUntilTheNextRemoval() throws Exception {
-    Genesis dispersed = genesis.withAvailability(Availability.committee(2));
-    MeshTransport mesh =
-        network.open(MeshOptions.of(dispersed, Networks.crypto(0)).withHost("127.0.0.1"));
+  void aLeaverStaysAdmittedHoweverManyEpochsPass() throws Exception {
+    MeshTransport mesh = network.mesh(0);
+    mesh.onFormerMembers(Set.of(peer(1)));
     mesh.onEpochEnd(endNaming(0, 6));
     mesh.onEpochEnd(endNaming(6, 0));
-    mesh.onEpochEnd(endNaming(6, 0, 7));
+    mesh.onEpochEnd(endNaming(0, 7));
     Inbox.of(mesh);
-    try (RawPeer former = RawPeer.join(mesh.address(), dispersed, 1, MeshTrafficLane.CONTROL)) {
-      mesh.onEpochEnd(endNaming(0, 7));
+    try (RawPeer former = RawPeer.join(mesh.address(), genesis, 1, MeshTrafficLane.CONTROL)) {
+      mesh.onFormerMembers(Set.of());
       assertEquals("it is no longer a member", former.next(MeshWireFormat.CLOSE).utf8());
     }
   }

@@ -8,7 +8,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.Statement;
-import io.hotshot4j.transport.tcp.internal.tls.TlsContext;
+import io.hotshot4j.transport.netty.internal.tls.TlsContext;
 import io.hotshot4j.transport.tcp.internal.wire.Hello;
 import io.hotshot4j.transport.tcp.internal.wire.MeshTrafficLane;
 import io.hotshot4j.transport.tcp.internal.wire.MeshWireFormat;

@@ -44,7 +44,8 @@ public record NodeContext(
     NetworkComponents net,
     StepTimer steps,
     ParentLeafLookup parents,
-    StartFacts start) {
+    StartFacts start,
+    LeavingMembers leavers) {
 
   /**
    * Creates the context and takes ownership of the storage and the transport. The lifecycle closes
@@ -83,7 +84,8 @@ public record NodeContext(
             net,
             steps,
             new ParentLeafLookup(components.storage(), components.genesis()),
-            new StartFacts());
+            new StartFacts(),
+            new LeavingMembers(components.transport()::onFormerMembers, scheduling::wallMillis));
     epochs.onEnd(node::onEnd);
     return node;
   }
@@ -91,6 +93,10 @@ public record NodeContext(
   private void onEnd(EpochEnd end) {
     Committee next = end.next().committee();
     allowFramesOf(next);
+    leavers.onEnd(
+        epochs.history().membership(end.epoch()).orElseThrow().committee(),
+        next,
+        end.block().header().timestampMillis());
     components.transport().onEpochEnd(end.encoded().toFrame());
     net.members().update();
     net.peers().setCommittee(next);

@@ -146,6 +146,7 @@ public final class EpochSwitch implements EpochChangeMessageSink {
     repeatEnd(current.membership(), new Backoff(FIRST_REPEAT_NANOS, MAX_REPEAT_NANOS), 0);
     loop.step(new Input.Started());
     handover.onEpochBegun();
+    takeover.onEpochBegun();
     freshness.onEpochBegun();
   }
 

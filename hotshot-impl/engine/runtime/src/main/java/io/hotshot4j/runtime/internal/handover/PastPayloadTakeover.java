@@ -37,6 +37,7 @@ public final class PastPayloadTakeover {
   private static final long NANOS_PER_BYTE = 16;
 
   private static final long MIN_PAUSE_NANOS = 10_000_000L;
+  private static final long EXPIRY_NANOS = 60_000_000_000L;
 
   /**
    * The backoff for repeated requests that make no progress. It is half the backoff that {@link
@@ -60,6 +61,7 @@ public final class PastPayloadTakeover {
 
   private final Map<PeerId, Throttle> throttles = new HashMap<>();
   private boolean busy;
+  private boolean expiring;
 
   /**
    * Limits the rate of one former member's requests, each of which costs reads, a sync and a
@@ -102,6 +104,19 @@ public final class PastPayloadTakeover {
     this.loop = loop;
     this.scanner = scanner;
     this.attestationSender = attestationSender;
+  }
+
+  /** Begins to end the admission of former members on time, once an epoch has ended. */
+  public void onEpochBegun() {
+    if (!expiring && !node.epochs().latest().equals(Epoch.FIRST)) {
+      expiring = true;
+      expireLeavers();
+    }
+  }
+
+  private void expireLeavers() {
+    node.leavers().expire();
+    loop.after(EXPIRY_NANOS, this::expireLeavers);
   }
 
   public void onRequest(PeerId from, PayloadStorageReceipt request) {
@@ -148,6 +163,7 @@ public final class PastPayloadTakeover {
       long lowest = log.keeps(new BlockHeight(request.from())) ? 0 : history.offer(peer).orElse(0);
       if (lowest > request.from()) {
         throttle(peer).next = Long.MAX_VALUE;
+        node.leavers().need(peer);
         send(peer, request.stillFetching(node.components().self(), lowest));
         loop.after(MIN_PAUSE_NANOS, this::serveNext);
       } else {
@@ -171,7 +187,16 @@ public final class PastPayloadTakeover {
     scanner
         .get()
         .skipStored(
-            request.from(), last, peer, fetch, it -> loop.execute(() -> sync(peer, request, it)));
+            request.from(),
+            last,
+            peer,
+            fetch,
+            it -> {
+              if (fetch && it.until() <= last) {
+                node.leavers().need(peer);
+              }
+              loop.execute(() -> sync(peer, request, it));
+            });
   }
 
   /**

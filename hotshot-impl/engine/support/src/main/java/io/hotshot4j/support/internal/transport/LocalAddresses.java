@@ -40,6 +40,18 @@ public final class LocalAddresses {
     }
   }
 
+  /** Returns whether a host name or address literal means loopback. Resolves nothing. */
+  public static boolean isLoopback(String host) {
+    if (host.matches("(?i)(.+\\.)?localhost\\.?")) {
+      return true;
+    }
+    try {
+      return InetAddress.ofLiteral(host).isLoopbackAddress();
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
+  }
+
   /** Returns an address as text, without the scope, which means nothing on another machine. */
   public static String text(InetAddress address) {
     return address.getHostAddress().replaceFirst("%.*", "");

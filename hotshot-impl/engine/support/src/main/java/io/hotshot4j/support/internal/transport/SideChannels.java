@@ -30,6 +30,8 @@ public final class SideChannels extends ForwardingTransport {
   // Guarded by this.
   private Set<PeerId> named = Set.of();
   private Set<PeerId> admitted = Set.of();
+  private Set<PeerId> leaving = Set.of();
+  private Set<PeerId> kept = Set.of();
 
   private SideChannels(Transport transport) {
     super(transport);
@@ -94,9 +96,30 @@ public final class SideChannels extends ForwardingTransport {
   @Override
   public synchronized void onMembersNamed(Set<PeerId> members) {
     named = Set.copyOf(members);
-    Set<PeerId> all = new HashSet<>(members);
-    all.addAll(admitted);
-    super.onMembersNamed(all);
+    super.onMembersNamed(union(members, admitted));
+  }
+
+  /**
+   * Lets these former members connect, however long ago they left. Replaces the set from the
+   * previous call.
+   */
+  public synchronized void keep(Set<PeerId> peers) {
+    if (!peers.equals(kept)) {
+      kept = Set.copyOf(peers);
+      onFormerMembers(leaving);
+    }
+  }
+
+  @Override
+  public synchronized void onFormerMembers(Set<PeerId> members) {
+    leaving = Set.copyOf(members);
+    super.onFormerMembers(union(members, kept));
+  }
+
+  private static Set<PeerId> union(Set<PeerId> some, Set<PeerId> others) {
+    Set<PeerId> all = new HashSet<>(some);
+    all.addAll(others);
+    return all;
   }
 
   /**

@@ -64,6 +64,7 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
     CommandSpec spec = program.getCommandSpec();
     program.registerConverter(Path.class, value -> paths.path(written(spec, value)));
     program.registerConverter(Storage.class, value -> paths.storage(written(spec, value)));
+    program.registerConverter(Observers.class, value -> paths.observers(written(spec, value)));
   }
 
   private UserPaths.Written written(CommandSpec program, String value) {
@@ -79,7 +80,7 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
   }
 
   private static boolean isPath(OptionSpec option) {
-    return option.type().equals(Path.class) || option.type().equals(Storage.class);
+    return List.of(Path.class, Storage.class, Observers.class).contains(option.type());
   }
 
   /**

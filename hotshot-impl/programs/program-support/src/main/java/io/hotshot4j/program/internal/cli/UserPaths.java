@@ -72,9 +72,17 @@ final class UserPaths {
 
   /** Converts the user's text to a data directory, or to none if it is {@code memory}. */
   Storage storage(Written written) {
+    return new Storage(pathUnless("memory", written));
+  }
+
+  /** Converts the user's text to a list of observers, or to none if it is {@code any}. */
+  Observers observers(Written written) {
+    return new Observers(pathUnless("any", written));
+  }
+
+  private Optional<Path> pathUnless(String word, Written written) {
     String text = meaning(written);
-    return new Storage(
-        text.equals("memory") ? Optional.empty() : Optional.of(locate(text, written)));
+    return text.equals(word) ? Optional.empty() : Optional.of(locate(text, written));
   }
 
   /** Resolves a path. A relative one in a configuration file refers to that file's directory. */

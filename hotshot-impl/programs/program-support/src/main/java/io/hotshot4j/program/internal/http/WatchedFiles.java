@@ -21,13 +21,13 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Threads: its own thread polls the files.
  */
-final class WatchedFiles implements AutoCloseable {
+public final class WatchedFiles implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(WatchedFiles.class);
   private static final int MAX_BYTES = 1 << 20;
   private static final long SECONDS_BETWEEN_LOOKS = 5;
 
   /** The callback that receives the contents of the watched files, initially and after a change. */
-  interface Use {
+  public interface Use {
     /**
      * Puts the watched files' contents into effect, either completely or not at all.
      *
@@ -59,7 +59,7 @@ final class WatchedFiles implements AutoCloseable {
    *
    * @throws ProgramException if they cannot be used now
    */
-  WatchedFiles(List<Path> files, Use use) {
+  public WatchedFiles(List<Path> files, Use use) {
     this.files = List.copyOf(files);
     this.use = use;
     try {
@@ -74,7 +74,7 @@ final class WatchedFiles implements AutoCloseable {
   }
 
   /** Reloads the files if they have changed. */
-  synchronized void look() {
+  public synchronized void look() {
     List<String> now = List.of();
     try {
       now = read();

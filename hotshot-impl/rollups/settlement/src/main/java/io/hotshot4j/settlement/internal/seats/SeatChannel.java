@@ -2,19 +2,13 @@ package io.hotshot4j.settlement.internal.seats;
 
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.Epoch;
-import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
-import io.hotshot4j.settlement.internal.l1.StakeTableContract;
 import io.hotshot4j.support.internal.transport.SideChannels;
-import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.Transport;
-import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Carries the frames of an {@link Agreement} over the engine's transport. It also lets the keys in
@@ -24,9 +18,6 @@ import java.util.function.Function;
 public final class SeatChannel implements Agreement.Peers {
   /** The broadcast topic for {@link Frame}s. Nodes without a stake table do not subscribe to it. */
   private static final Topic TOPIC = new Topic("staked-members");
-
-  /** How long a former member may stay connected, to hand over its pending transactions. */
-  private static final long HANDOVER_MILLIS = 600_000;
 
   private final SeatMailbox mailbox = new SeatMailbox();
   private final SideChannels router;
@@ -56,31 +47,12 @@ public final class SeatChannel implements Agreement.Peers {
     router.broadcast(TOPIC, frame.encoded());
   }
 
-  /**
-   * Lets the keys in a stake table snapshot, and members that have just left, connect to the
-   * transport. The peer-to-peer transport by itself admits former members only for one more epoch,
-   * which may last only seconds.
-   *
-   * @param history finds the members of an earlier epoch
-   */
-  public void admit(
-      Optional<SealAtPosition> seal,
-      Membership latest,
-      Function<Epoch, Optional<Membership>> history,
-      long now) {
-    Set<PeerId> peers = new HashSet<>();
-    Membership in = latest;
-    while (!in.epoch().equals(Epoch.FIRST)
-        && now - in.root().header().timestampMillis() < HANDOVER_MILLIS) {
-      in = history.apply(new Epoch(in.epoch().value() - 1)).orElseThrow();
-      for (Member member : in.committee().members()) {
-        if (latest.committee().indexOf(member.key()).isEmpty()
-            && peers.size() < StakeTableContract.MAX_SEATS) {
-          peers.add(member.key().toPeerId());
-        }
-      }
-    }
-    seal.ifPresent(it -> it.keys().forEach(key -> peers.add(key.toPeerId())));
-    router.admit(peers);
+  /** Lets the keys in a stake table snapshot connect to the transport. */
+  public void admit(Optional<SealAtPosition> seal) {
+    router.admit(
+        seal.stream()
+            .flatMap(it -> it.keys().stream())
+            .map(PublicKey::toPeerId)
+            .collect(Collectors.toSet()));
   }
 }

@@ -208,6 +208,18 @@ final class EndCollector {
     }
   }
 
+  /**
+   * Returns the members of the epochs whose last block lacks its certificate. Only the thread that
+   * calls {@link #tick} may call this.
+   */
+  Set<PeerId> awaitedSigners() {
+    return lacking.stream()
+        .filter(end -> chain.committees().apply(end.next()).isPresent())
+        .flatMap(end -> membership(end).committee().members().stream())
+        .map(member -> member.key().toPeerId())
+        .collect(Collectors.toSet());
+  }
+
   private void followEpochs() {
     while (current.compareTo(epochs.latest().epoch()) < 0) {
       lacking.add(current);

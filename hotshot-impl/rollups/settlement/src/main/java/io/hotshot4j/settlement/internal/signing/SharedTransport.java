@@ -5,6 +5,7 @@ import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.Transport;
 import java.nio.ByteBuffer;
+import java.util.Set;
 import java.util.function.BiConsumer;
 
 /** Carries {@link Message}s over the engine's transport, and hides them from the engine. */
@@ -36,6 +37,11 @@ public final class SharedTransport implements Peers {
   /** Returns the wrapped transport for the consensus engine, which hides the {@link Message}s. */
   public Transport transport() {
     return router;
+  }
+
+  /** Keeps these former members admitted, because their signatures are needed. */
+  void keep(Set<PeerId> signers) {
+    router.keep(signers);
   }
 
   PeerMessageQueue inbox() {

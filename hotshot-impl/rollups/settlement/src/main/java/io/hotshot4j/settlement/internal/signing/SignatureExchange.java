@@ -42,7 +42,7 @@ public final class SignatureExchange implements AutoCloseable {
   private final Optional<ClientCertificates> clients;
   private final Optional<PrunedBlockSkipper> pruned;
   private final Supplier<Optional<EthereumKey>> usableKey;
-  private final Peers peers;
+  private final SharedTransport peers;
   private final BooleanSupplier maySign;
   private final RepeatingTaskThread worker;
   private boolean failing;
@@ -78,6 +78,7 @@ public final class SignatureExchange implements AutoCloseable {
     boolean signs = maySign.getAsBoolean();
     keys.tick(messages, chain.epochs().latest().epoch(), peers);
     ends.tick(messages, signs);
+    peers.keep(ends.awaitedSigners());
     certificates.tick(messages);
     clients.ifPresent(it -> it.tick(messages));
     pruned.ifPresent(it -> it.tick(messages));

@@ -2,6 +2,7 @@ package io.hotshot4j.transport.nats.internal;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.support.internal.transport.EndsFrames;
 import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.PeerId;
 import java.nio.ByteBuffer;
@@ -81,9 +82,11 @@ final class AuthenticatingReceiver {
           payload.length() == header.total()
               ? payload
               : session.unfinished(lane).add(envelope, isMember);
-      if (frame != null) {
+      if (frame != null && (!session.isHidden || EndsFrames.includes(frame.asReadOnlyBuffer()))) {
         deliver(session, frame, isMember);
       }
+    } else if (header.kind() == NatsEnvelope.Kind.REFUSAL) {
+      peers.refusedBy(session);
     } else {
       peers.limit(session, header.maxPayload());
     }

@@ -35,7 +35,9 @@ final class NatsEnvelope {
     FRAME,
     HEARTBEAT,
     HANDSHAKE,
-    GOODBYE
+    GOODBYE,
+    /** Tells the receiver that the sender ignores it. */
+    REFUSAL
   }
 
   /**

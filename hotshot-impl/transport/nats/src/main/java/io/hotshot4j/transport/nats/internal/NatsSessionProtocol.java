@@ -3,6 +3,7 @@ package io.hotshot4j.transport.nats.internal;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.support.internal.transport.ControlLaneDataBudget;
+import io.hotshot4j.support.internal.transport.EndsFrames;
 import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.SendResult;
@@ -69,7 +70,9 @@ final class NatsSessionProtocol {
   SendResult send(PeerId to, Bytes frame) {
     PeerSession session = peers.session(to);
     if (session != null) {
-      return send(NatsEnvelope.Kind.FRAME, session.contact, frame);
+      return session.isHidden && !EndsFrames.includes(frame.asReadOnlyBuffer())
+          ? SendResult.UNREACHABLE
+          : send(NatsEnvelope.Kind.FRAME, session.contact, frame);
     }
     // Send a heartbeat to start a handshake: observers do not receive each other's broadcast
     // heartbeats.
@@ -145,6 +148,15 @@ final class NatsSessionProtocol {
     handshakes.tick();
     inbound.tick();
     called.clear();
+    peers.sessions().stream().filter(session -> session.isIgnored).forEach(this::refuse);
+  }
+
+  /** Tells a peer that it is ignored. If it claims to be a member, asks for the proof. */
+  private void refuse(PeerSession session) {
+    send(NatsEnvelope.Kind.REFUSAL, session.contact, Bytes.EMPTY);
+    if (session.claimsMembership) {
+      send(NatsEnvelope.Kind.FRAME, session.contact, EndsFrames.request(peers.epoch()));
+    }
   }
 
   void heartbeat() {

@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.time.LongWaitLogger;
@@ -26,6 +27,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,6 +49,7 @@ public final class NatsTransportClient implements ReportingTransport {
   private final PeerId self;
   private final int maxFrame;
   private final Subjects subjects;
+  private final PeerAdmission admission;
   private final PeerSessionTable peers;
   private final NatsThreadPools threads = new NatsThreadPools();
   private final CallbackGate gate = new CallbackGate();
@@ -64,6 +67,7 @@ public final class NatsTransportClient implements ReportingTransport {
   private volatile Set<Topic> topics = Set.of();
   private volatile boolean announce;
   private volatile boolean isNamed;
+  private volatile Optional<String> refusal = Optional.empty();
 
   // Guarded by this.
   private long lastEnd;
@@ -80,13 +84,18 @@ public final class NatsTransportClient implements ReportingTransport {
   private long subscriptions;
 
   private NatsTransportClient(
-      Genesis genesis, CryptoSuite crypto, ClusterAccessSettings access, String prefix) {
+      Genesis genesis,
+      CryptoSuite crypto,
+      ClusterAccessSettings access,
+      String prefix,
+      Predicate<PublicKey> observers) {
     this.crypto = crypto;
     domain = genesis.domain();
     self = crypto.signer().publicKey().toPeerId();
     maxFrame = Math.max(genesis.maxBlockBytes(), 1 << 20) + (4 << 20);
     subjects = new Subjects(prefix, genesis.hash());
-    peers = new PeerSessionTable(maxFrame, PeerSessionTable.MAX_OBSERVERS, wiring::wake);
+    admission = new PeerAdmission(self, observers);
+    peers = new PeerSessionTable(maxFrame, PeerSessionTable.MAX_OBSERVERS, admission, wiring::wake);
     peers.follow(genesis.committee());
     dialer = new NatsDialer(self, access, threads);
     long frame = Math.max(maxFrame, 8 << 20);
@@ -103,8 +112,13 @@ public final class NatsTransportClient implements ReportingTransport {
 
   /** Returns a client that has begun to connect. */
   public static NatsTransportClient open(
-      Genesis genesis, CryptoSuite crypto, ClusterAccessSettings access, String prefix) {
-    NatsTransportClient client = new NatsTransportClient(genesis, crypto, access, prefix);
+      Genesis genesis,
+      CryptoSuite crypto,
+      ClusterAccessSettings access,
+      String prefix,
+      Predicate<PublicKey> observers) {
+    NatsTransportClient client =
+        new NatsTransportClient(genesis, crypto, access, prefix, observers);
     client.control.start();
     client.bulk.start();
     client.thread.start();
@@ -159,7 +173,23 @@ public final class NatsTransportClient implements ReportingTransport {
       permissionProbe.reset();
     }
     isNamed = members.contains(self);
+    admission.change(keys -> keys.naming(members));
     wiring.wake();
+  }
+
+  @Override
+  public void onFormerMembers(Set<PeerId> leaving) {
+    admission.change(keys -> keys.keeping(leaving));
+  }
+
+  @Override
+  public boolean maySubmit(PeerId observer) {
+    return admission.admits(observer);
+  }
+
+  @Override
+  public Optional<String> submissionProblem() {
+    return refusal;
   }
 
   private boolean isNewcomer() {
@@ -263,7 +293,8 @@ public final class NatsTransportClient implements ReportingTransport {
     }
     PublishingChannel.State first = control.state();
     PublishingChannel.State second = bulk.state();
-    Optional<String> now = first.problem().or(second::problem).or(() -> signerProblem);
+    Optional<String> now =
+        first.problem().or(second::problem).or(() -> signerProblem).or(() -> refusal);
     report(now);
     if (handler != null && (first.isRefused() || second.isRefused())) {
       PublishingChannel.State refused = first.isRefused() ? first : second;
@@ -281,6 +312,7 @@ public final class NatsTransportClient implements ReportingTransport {
     if (isTick) {
       current.tick();
       search.tick();
+      refusal = peers.isRefused() ? Optional.of(admission.refusal()) : Optional.empty();
     }
     if (isTick || announce || first.subscriptions() != subscriptions) {
       announce = false;

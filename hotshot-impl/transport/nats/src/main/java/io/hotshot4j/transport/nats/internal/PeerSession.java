@@ -24,6 +24,17 @@ final class PeerSession {
    */
   volatile long maxMessage = Long.MAX_VALUE;
 
+  /** Whether this node ignores the peer. */
+  volatile boolean isIgnored;
+
+  /** The tick until which the peer's last refusal of this node counts. */
+  volatile long refusesUntil = -1;
+
+  /**
+   * Whether either end ignores the other. The peer is then absent, and only ends of epochs pass.
+   */
+  volatile boolean isHidden;
+
   private final ReplayWindow[] windows;
   private final Reassembly[] unfinished;
   private boolean paused; // Guarded by delivery, like the next.

@@ -43,6 +43,9 @@ final class PeerSessionTable {
    */
   static final int OBSERVERS_MIN_MESSAGE = 32 << 10;
 
+  /** For how many ticks a refusal counts. Its sender repeats it at each tick. */
+  static final int REFUSAL_TICKS = 3;
+
   private static final int STAMP_BITS = 24;
 
   /**
@@ -75,6 +78,7 @@ final class PeerSessionTable {
   private final int maxFrame;
   private final int maxObservers;
   private final Semaphore observersRoom;
+  private final PeerAdmission admission;
   private final Runnable onChange;
   private volatile Set<PeerId> members = Set.of();
   private volatile @Nullable Committee committee;
@@ -83,7 +87,8 @@ final class PeerSessionTable {
   private volatile long tick;
   private long stamp;
 
-  PeerSessionTable(int maxFrame, int maxObservers, Runnable onChange) {
+  PeerSessionTable(int maxFrame, int maxObservers, PeerAdmission admission, Runnable onChange) {
+    this.admission = admission;
     this.maxFrame = maxFrame;
     this.maxObservers = maxObservers;
     this.observersRoom = new Semaphore(4 * maxFrame);
@@ -94,7 +99,43 @@ final class PeerSessionTable {
     committee = next;
     members =
         next.members().stream().map(each -> each.key().toPeerId()).collect(Collectors.toSet());
+    admission.change(keys -> keys.current().isEmpty() ? keys.with(next) : keys.followedBy(next));
+    review();
     chooseAudience();
+  }
+
+  /** Returns the number of the latest epoch. */
+  long epoch() {
+    return admission.epoch();
+  }
+
+  /** Hides or shows the peers whose admission has changed, at either end. */
+  synchronized void review() {
+    sessions.values().forEach(this::review);
+  }
+
+  private void review(PeerSession session) {
+    boolean isIgnored = admission.ignores(session.contact.peer());
+    boolean isHidden = isIgnored || tick <= session.refusesUntil;
+    if (isIgnored != session.isIgnored || isHidden != session.isHidden) {
+      session.isIgnored = isIgnored;
+      session.isHidden = isHidden;
+      note(session.contact.peer());
+    }
+  }
+
+  /** Records a peer's message that it ignores this node. */
+  synchronized void refusedBy(PeerSession session) {
+    session.refusesUntil = tick + REFUSAL_TICKS;
+    if (sessions.get(session.contact.session()) == session) {
+      review(session);
+    }
+  }
+
+  /** Returns whether this node hears members, and all of them ignore it. */
+  synchronized boolean isRefused() {
+    List<PeerSession> heard = members.stream().map(this::session).filter(Objects::nonNull).toList();
+    return !heard.isEmpty() && heard.stream().allMatch(session -> tick <= session.refusesUntil);
   }
 
   Committee committee() {
@@ -209,6 +250,8 @@ final class PeerSessionTable {
     PeerSession session = new PeerSession(contact, proof, entry, maxFrame, observersRoom);
     session.heardAt = tick;
     session.claimsMembership = claimsMembership;
+    session.isIgnored = admission.ignores(contact.peer());
+    session.isHidden = session.isIgnored;
     entry.openedAt = stamp();
     entry.session = session;
     sessions.put(contact.session(), session);
@@ -239,15 +282,17 @@ final class PeerSessionTable {
         tagged.add(session.contact);
       }
     }
-    if (sessions.size() - tagged.size() <= MAX_TAGGED_OBSERVERS) {
-      for (PeerSession session : sessions.values()) {
-        if (!isMember(session.contact.peer())) {
-          tagged.add(session.contact);
-        }
-      }
+    List<VerifiedPeer> others =
+        sessions.values().stream()
+            .filter(session -> !session.isIgnored && !isMember(session.contact.peer()))
+            .map(session -> session.contact)
+            .toList();
+    int receivers = tagged.size() + others.size();
+    if (others.size() <= MAX_TAGGED_OBSERVERS) {
+      tagged.addAll(others);
     }
     int count = Math.min(tagged.size(), NatsEnvelope.MAX_TAGS);
-    audience = new Audience(List.copyOf(tagged.subList(0, count)), count < sessions.size());
+    audience = new Audience(List.copyOf(tagged.subList(0, count)), count < receivers);
   }
 
   synchronized void tick() {
@@ -259,6 +304,7 @@ final class PeerSessionTable {
         close(session);
       }
     }
+    review();
     findMaxMessage();
     entries
         .entrySet()
@@ -276,10 +322,11 @@ final class PeerSessionTable {
     List<Change> changes = new ArrayList<>();
     for (PeerId peer : changed) {
       Entry entry = Objects.requireNonNull(entries.get(peer));
+      PeerSession now = entry.session;
       if (entry.reported != null) {
         changes.add(new Change(peer, false));
       }
-      entry.reported = entry.session;
+      entry.reported = now == null || now.isHidden ? null : now;
       if (entry.reported != null) {
         changes.add(new Change(peer, true));
       }

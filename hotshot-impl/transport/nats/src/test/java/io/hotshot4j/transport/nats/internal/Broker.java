@@ -38,7 +38,8 @@ final class Broker {
   final class Process implements NatsSessionProtocol.Host {
     final PeerId id;
     final LocalSessionKeys identity;
-    final PeerSessionTable peers = new PeerSessionTable(MAX_FRAME, maxObservers, () -> {});
+    final PeerAdmission admission;
+    final PeerSessionTable peers;
     final NatsSessionProtocol protocol;
     final List<Delivery> delivered = new ArrayList<>();
     Admission answer = Admission.ACCEPTED;
@@ -51,6 +52,8 @@ final class Broker {
       id = crypto.signer().publicKey().toPeerId();
       identity =
           LocalSessionKeys.create(crypto.signer(), genesis.domain()).toCompletableFuture().join();
+      admission = new PeerAdmission(id, key -> isListed.test(key.toPeerId()));
+      peers = new PeerSessionTable(MAX_FRAME, maxObservers, admission, () -> {});
       peers.follow(genesis.committee());
       Predicate<SessionCertificate> isGenuine =
           certificate -> {
@@ -125,6 +128,7 @@ final class Broker {
   final Queue<Message> pending = new ArrayDeque<>();
   final List<Message> history = new ArrayList<>();
   int maxObservers = PeerSessionTable.MAX_OBSERVERS;
+  Predicate<PeerId> isListed = _ -> true;
   long receptions;
   long nanos;
 

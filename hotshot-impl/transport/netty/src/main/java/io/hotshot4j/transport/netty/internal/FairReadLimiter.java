@@ -4,6 +4,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.util.UncheckedBooleanSupplier;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits how much is read from one connection before the event loop serves the others: many bytes,
@@ -36,11 +38,17 @@ public final class FairReadLimiter extends AdaptiveRecvByteBufAllocator {
   }
 
   private final Progress progress;
+  private @Nullable ByteBufAllocator readBuffers;
 
   public FairReadLimiter(Progress progress) {
     super(1 << 10, SMALL, LARGE);
     this.progress = progress;
     maxMessagesPerRead(READS);
+  }
+
+  /** Reads into this allocator's buffers from now on, or into the channel's own if it is null. */
+  public void readInto(@Nullable ByteBufAllocator allocator) {
+    readBuffers = allocator;
   }
 
   @Override
@@ -62,7 +70,8 @@ public final class FairReadLimiter extends AdaptiveRecvByteBufAllocator {
 
     @Override
     public ByteBuf allocate(ByteBufAllocator allocator) {
-      return allocator.ioBuffer(Math.min(guess(), Math.max(maxAtOnce, progress.missing())));
+      return Objects.requireNonNullElse(readBuffers, allocator)
+          .ioBuffer(Math.min(guess(), Math.max(maxAtOnce, progress.missing())));
     }
 
     @Override

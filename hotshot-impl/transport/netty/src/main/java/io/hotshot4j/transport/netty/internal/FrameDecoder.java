@@ -107,7 +107,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
   public void channelRead(ChannelHandlerContext context, Object message) {
     ByteBuf input = (ByteBuf) message;
     if (!waiting.isEmpty()) {
-      waiting.add(input);
+      keep(context, input);
       return;
     }
     boolean done = true;
@@ -119,9 +119,28 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
       }
     }
     if (!done) {
-      waiting.add(input);
+      keep(context, input);
       context.channel().config().setAutoRead(false);
       context.executor().schedule(() -> resume(context), WAIT_MILLIS, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  /**
+   * Queues input that must wait. An array may be one that the next read of any connection
+   * overwrites, so its bytes move into this connection's memory.
+   */
+  private void keep(ChannelHandlerContext context, ByteBuf input) {
+    if (!input.hasArray()) {
+      waiting.add(input);
+      return;
+    }
+    try {
+      int bytes = input.readableBytes();
+      waiting.add(context.alloc().buffer(bytes, bytes).writeBytes(input));
+    } catch (NoFrameMemoryException e) {
+      refuse(context, BUSY, String.valueOf(e.getMessage()));
+    } finally {
+      input.release();
     }
   }
 

@@ -3,12 +3,15 @@ package io.hotshot4j.transport.cdn.internal.client;
 import static io.hotshot4j.fuzz.Laws.require;
 
 import io.hotshot4j.api.Timing;
+import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.fuzz.Samples;
 import io.hotshot4j.transport.PeerId;
@@ -25,26 +28,32 @@ import io.hotshot4j.transport.cdn.internal.protocol.ConnectionRefusal;
 import io.hotshot4j.transport.cdn.internal.protocol.ControlMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.EpochMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.RelayHeader;
+import io.hotshot4j.transport.cdn.internal.protocol.ServerIdentity;
 import io.hotshot4j.transport.netty.internal.FrameDecoder;
 import io.hotshot4j.transport.netty.internal.InboundFrameAllocatorAndLimits;
+import io.hotshot4j.transport.netty.internal.tls.TlsReader;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * B-28: a lying server talks to a client's connection. The input is the stream. No defect is
- * logged, and the owner is told once that the connection is closed.
+ * logged, and the owner is told once that the connection is closed. The stream is also given to a
+ * client as what TLS has decrypted, which must accept it only after the server's proof.
  */
 public final class CdnClientFuzz {
   private static final UnpooledByteBufAllocator HEAP = new UnpooledByteBufAllocator(false);
-  private static final ClientSettings SETTINGS =
-      FuzzSettings.of(
-          CdnClientOptions.of(
-              new CdnAddress("localhost", 1), Ed25519.signer(Samples.KEYS.get(0)), 7));
-
+  private static final Signer SERVER = Ed25519.signer(Samples.KEYS.get(1));
+  private static final Hash TLS_KEY = Samples.hash(9);
+  private static final Bytes PROOF =
+      new ServerIdentity(
+              SERVER.publicKey(),
+              SERVER.sign(ServerIdentity.statement(TLS_KEY)).toCompletableFuture().join())
+          .encoded();
   private static final EpochEnd END = CdnMessagesFuzz.end(Membership.of(Samples.GENESIS), 1);
 
   private CdnClientFuzz() {}
@@ -97,6 +106,16 @@ public final class CdnClientFuzz {
 
   /** One execution. */
   public static void fuzzerTestOneInput(byte[] data) {
+    run(data, Optional.empty());
+    if (run(data, Optional.of(SERVER.publicKey())).accepted > 0) {
+      require(Bytes.wrap(data).toHex().contains(PROOF.toHex()), "accepted without the proof");
+    }
+  }
+
+  private static Owner run(byte[] data, Optional<PublicKey> serverKey) {
+    CdnAddress address = new CdnAddress("localhost", 1, serverKey);
+    ClientSettings settings =
+        FuzzSettings.of(CdnClientOptions.of(address, Ed25519.signer(Samples.KEYS.get(0)), 7));
     Defects.forget();
     Owner owner = new Owner();
     DuplexEmbeddedChannel channel = new DuplexEmbeddedChannel();
@@ -105,14 +124,25 @@ public final class CdnClientFuzz {
             InboundFrameAllocatorAndLimits.of(HEAP, Integer.MAX_VALUE),
             CdnWireFormat.LIMIT_BEFORE,
             () -> 0);
-    ClientLink link = new ClientLink(owner, SETTINGS, CdnTrafficLane.CONTROL, 0, channel, decoder);
+    ClientLink link =
+        new ClientLink(
+            owner,
+            settings,
+            CdnTrafficLane.CONTROL,
+            0,
+            channel,
+            decoder,
+            serverKey.map(_ -> Samples.hash(8)));
     channel.pipeline().addLast(decoder, link);
     channel.pipeline().fireChannelActive();
+    serverKey.ifPresent(
+        _ -> channel.pipeline().fireUserEventTriggered(new TlsReader.Established(TLS_KEY)));
     channel.writeInbound(Unpooled.wrappedBuffer(data));
     channel.runPendingTasks();
     channel.finishAndReleaseAll();
     require(owner.closed == 1, "told " + owner.closed + " times that it is closed");
     Defects.requireNone();
+    return owner;
   }
 
   /** Inputs to begin with. */
@@ -138,6 +168,9 @@ public final class CdnClientFuzz {
     frame(all, CdnWireFormat.DIRECT, Bytes.ofHex("02aabb01cc0102030405"));
     frame(all, CdnWireFormat.CLOSE, new ControlMessages.Close(CloseReason.BUSY, "busy").encoded());
     seeds.put("everything", all.toBytes().toByteArray());
+    CanonicalWriter proved = new CanonicalWriter(1024);
+    frame(proved, CdnWireFormat.IDENTITY, PROOF);
+    seeds.put("proof-of-the-server", proved.raw(greeting).toBytes().toByteArray());
     return seeds;
   }
 

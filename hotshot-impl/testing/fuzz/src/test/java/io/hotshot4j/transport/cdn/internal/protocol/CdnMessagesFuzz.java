@@ -72,6 +72,10 @@ public final class CdnMessagesFuzz {
           canonical(body, 64, EpochMessages.Ends::decode, EpochMessages.Ends::encoded);
       case CdnWireFormat.RESUME ->
           canonical(body, 64, EpochMessages.Resume::decode, EpochMessages.Resume::encoded);
+      case CdnWireFormat.NAMES ->
+          canonical(body, 64, EpochMessages.Names::decode, EpochMessages.Names::encoded);
+      case CdnWireFormat.IDENTITY ->
+          canonical(body, 64, ServerIdentity::decode, ServerIdentity::encoded);
       case CdnWireFormat.CLOSE ->
           Laws.stable(body, 64, ControlMessages.Close::decode, ControlMessages.Close::encoded)
               .ifPresent(close ->
@@ -142,6 +146,11 @@ public final class CdnMessagesFuzz {
         new EpochMessages.Ends(List.of(Bytes.ofHex("01"), Bytes.ofHex("0203")), false).encoded());
     put(seeds, CdnWireFormat.RESUME, new EpochMessages.Resume(Timing.defaults()).encoded());
     put(seeds, CdnWireFormat.DIRECT, Bytes.ofHex("02aabb01cc0102030405"));
+    put(seeds, CdnWireFormat.NAMES, new EpochMessages.Names(new Epoch(2), List.of(key)).encoded());
+    put(
+        seeds,
+        CdnWireFormat.IDENTITY,
+        new ServerIdentity(key, new Signature(Bytes.ofHex("dead"))).encoded());
     put(seeds, CdnWireFormat.BROADCAST, Bytes.ofHex("02aabb0161"));
     return seeds;
   }

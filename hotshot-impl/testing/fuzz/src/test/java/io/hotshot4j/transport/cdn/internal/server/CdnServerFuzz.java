@@ -78,7 +78,8 @@ public final class CdnServerFuzz {
                 CdnServerOptions.of(0, 2)
                     .withMaxTransactions(100)
                     .withQueues(new CdnQueues(1 << 20, 8 << 20))
-                    .withConnections(new CdnConnectionLimits(64, 64, 32))),
+                    .withConnections(new CdnConnectionLimits(64, 64, 32)),
+                key -> !key.equals(Samples.KEYS.get(3).publicKey())),
             HandshakeAndEpochVerifiers.of(CREDULOUS),
             MEMORY,
             Runnable::run);
@@ -121,6 +122,7 @@ public final class CdnServerFuzz {
       } else {
         send(to, Unpooled.wrappedBuffer(piece(input).toByteArray()));
       }
+      hub.evictUnadmitted();
       for (int i = 0; i < CONNECTIONS; i++) {
         listen(i);
       }
@@ -162,6 +164,7 @@ public final class CdnServerFuzz {
         case CdnWireFormat.ENDS_REQUEST ->
             EpochMessages.EndsRequest.decode(CdnWireFormat.body(said));
         case CdnWireFormat.RESUME -> EpochMessages.Resume.decode(CdnWireFormat.body(said));
+        case CdnWireFormat.NAMES_REQUEST -> require(CdnWireFormat.body(said).isEmpty(), "a body");
         case CdnWireFormat.CLOSE -> ControlMessages.Close.decode(CdnWireFormat.body(said));
         case CdnWireFormat.DIRECT, CdnWireFormat.BROADCAST -> {
           byte[] sender =
@@ -246,6 +249,25 @@ public final class CdnServerFuzz {
     }
     Bytes prefix = founding.toBytes();
     seeds.put("founding", prefix.toByteArray());
+    CanonicalWriter naming = new CanonicalWriter(1024).raw(prefix);
+    PublicKey unlisted = Samples.KEYS.get(3).publicKey();
+    frame(
+        naming,
+        0,
+        CdnWireFormat.NAMES,
+        new EpochMessages.Names(Epoch.FIRST, List.of(unlisted)).encoded());
+    frame(
+        naming,
+        2,
+        CdnWireFormat.HELLO,
+        CdnMessagesFuzz.hello(unlisted, CdnTrafficLane.CONTROL, 0).encoded());
+    frame(
+        naming,
+        2,
+        CdnWireFormat.REGISTER,
+        new ControlMessages.Register(Samples.hash(3), false, Optional.empty()).encoded());
+    seeds.put("named-key", naming.u8(192).toBytes().toByteArray());
+
     Bytes one = Samples.KEYS.get(0).publicKey().encoded();
     Bytes two = Samples.KEYS.get(1).publicKey().encoded();
     CanonicalWriter talk = new CanonicalWriter(1024).raw(prefix).u8(128 + 1).u8(0);

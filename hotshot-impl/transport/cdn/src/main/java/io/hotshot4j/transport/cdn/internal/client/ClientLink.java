@@ -2,6 +2,7 @@ package io.hotshot4j.transport.cdn.internal.client;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import io.hotshot4j.transport.cdn.internal.protocol.CdnTrafficLane;
@@ -10,9 +11,14 @@ import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
 import io.hotshot4j.transport.cdn.internal.protocol.ConnectionRefusal;
 import io.hotshot4j.transport.cdn.internal.protocol.ControlMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.EpochMessages;
+import io.hotshot4j.transport.cdn.internal.protocol.RelayHeader;
+import io.hotshot4j.transport.cdn.internal.protocol.ServerIdentity;
+import io.hotshot4j.transport.cdn.internal.protocol.TlsKeys;
 import io.hotshot4j.transport.netty.internal.CloseConnectionException;
 import io.hotshot4j.transport.netty.internal.FrameDecoder;
 import io.hotshot4j.transport.netty.internal.SendQueue;
+import io.hotshot4j.transport.netty.internal.tls.TlsReader;
+import io.hotshot4j.transport.netty.internal.tls.TlsSocket;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -22,6 +28,7 @@ import io.netty.channel.WriteBufferWaterMark;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +63,15 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
   private final SendQueue queue;
   private int version = CdnWireFormat.MIN_VERSION;
   private @Nullable ChannelFuture lastAnswer;
+
+  /** The hash of this client's TLS key, if the connection uses TLS. */
+  private final Optional<Hash> ownTlsKey;
+
+  private Optional<TlsKeys> tls = Optional.empty();
+
+  /** Whether the server has yet to prove its key. Until then, nothing that it says counts. */
+  private boolean awaitsIdentity;
+
   private boolean challenged;
   private boolean accepted;
   private ConnectionRefusal lastWord =
@@ -67,7 +83,10 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
       CdnTrafficLane lane,
       long session,
       Channel channel,
-      FrameDecoder decoder) {
+      FrameDecoder decoder,
+      Optional<Hash> ownTlsKey) {
+    this.ownTlsKey = ownTlsKey;
+    this.awaitsIdentity = ownTlsKey.isPresent();
     this.owner = owner;
     this.options = options;
     this.lane = lane;
@@ -78,7 +97,7 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
         new SendQueue(
             channel,
             options.link().queueBytes(lane),
-            CdnWireFormat.MAX_CONTROL_PAYLOAD,
+            awaitsIdentity ? ClientSockets.TLS_SHORTCUT_PAYLOAD : CdnWireFormat.MAX_CONTROL_PAYLOAD,
             System::nanoTime);
     int ahead = SendQueue.AHEAD_BYTES;
     channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(ahead / 2, ahead));
@@ -113,6 +132,20 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
   public void channelActive(ChannelHandlerContext context) {
     long nanos = options.link().handshake().toNanos();
     channel.eventLoop().schedule(this::endHandshake, nanos, TimeUnit.NANOSECONDS);
+    if (ownTlsKey.isEmpty()) {
+      send(CdnWireFormat.PING, Bytes.EMPTY); // A server that offers TLS waits for the first byte.
+    }
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext context, Object event) {
+    if (event instanceof TlsReader.Established(Hash serverKey)) {
+      tls = ownTlsKey.map(own -> new TlsKeys(serverKey, own));
+      channel.pipeline().addFirst(options.link().newHeartbeat());
+      if (channel instanceof TlsSocket socket) {
+        socket.openShortcut(RelayHeader.MAX_BYTES + ClientSockets.TLS_SHORTCUT_PAYLOAD);
+      }
+    }
   }
 
   private void endHandshake() {
@@ -138,7 +171,9 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
     if (type == CdnWireFormat.PING || !channel.isActive()) {
       return;
     }
-    if (type == CdnWireFormat.CLOSE) {
+    if (awaitsIdentity) {
+      identify(type, frame);
+    } else if (type == CdnWireFormat.CLOSE) {
       ControlMessages.Close close = ControlMessages.Close.decode(CdnWireFormat.body(frame));
       close(new ConnectionRefusal(close.reason(), close.text()));
     } else if (accepted) {
@@ -156,6 +191,17 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
     }
   }
 
+  private void identify(int type, ByteBuf frame) throws DecodeException {
+    if (type != CdnWireFormat.IDENTITY) {
+      throw new DecodeException("a frame of type " + type + " before the proof of its key");
+    }
+    ServerIdentity identity = ServerIdentity.decode(CdnWireFormat.body(frame));
+    // The client retries after this reason, so that an impostor cannot stop a starting node.
+    ClientHandshake.objection(identity, options.serverKey().orElseThrow(), tls.orElseThrow())
+        .ifPresentOrElse(
+            why -> close(ConnectionRefusal.protocol(why)), () -> awaitsIdentity = false);
+  }
+
   private void answer(ControlMessages.Challenge challenge) {
     if (challenge.version() < CdnWireFormat.MIN_VERSION) {
       String text = "the server uses protocol version %s, but this node uses %s";
@@ -165,7 +211,7 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
       return;
     }
     version = ClientHandshake.version(challenge);
-    ClientHandshake.answer(options, challenge, lane, session)
+    ClientHandshake.answer(options, challenge, tls, lane, session)
         .whenComplete((hello, failure) -> {
           if (failure == null) {
             send(CdnWireFormat.HELLO, hello.encoded());
@@ -202,6 +248,13 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
     lastAnswer = channel.writeAndFlush(CdnWireFormat.frame(CdnWireFormat.ENDS, ends.encoded()));
   }
 
+  /** Throws if so much is unsent that the server must be asking without reading the answers. */
+  void requireRoomForAnswer() throws DecodeException {
+    if (channel.bytesBeforeWritable() > options.link().queueBytes(lane)) {
+      throw new DecodeException("a request while earlier answers are unread");
+    }
+  }
+
   /**
    * Stops reading for the given time. Meanwhile, the server queues or drops the frames for this
    * client.
@@ -223,6 +276,10 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
+    if (ownTlsKey.isPresent() && tls.isEmpty()) {
+      String text = "the TLS handshake failed (%s); the server may be busy, or run without a key";
+      lastWord = ConnectionRefusal.protocol(text.formatted(lastWord.text()));
+    }
     owner.onClosed(this, lastWord);
   }
 

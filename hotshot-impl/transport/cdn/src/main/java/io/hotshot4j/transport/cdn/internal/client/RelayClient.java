@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.support.internal.time.Backoff;
 import io.hotshot4j.support.internal.time.LongWaitLogger;
+import io.hotshot4j.support.internal.transport.NetworkKeys;
 import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Transport;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,8 +42,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RelayClient implements AutoCloseable {
   private static final long OVERLOAD_PAUSE_MILLIS = 10;
-  private static final int SHORTCUT_BYTES =
-      RelayHeader.MAX_BYTES + CdnWireFormat.MAX_CONTROL_PAYLOAD;
 
   // Frames are handed to the engine, so each is a heap array of its own.
   private static final UnpooledByteBufAllocator HEAP = new UnpooledByteBufAllocator(false);
@@ -57,6 +57,8 @@ public final class RelayClient implements AutoCloseable {
      */
     REFUSED_LATE,
     KEY_IN_USE,
+    /** The server does not admit this key. The client keeps retrying. */
+    NOT_ADMITTED,
     /**
      * A server of the first release has dropped this process in favour of another one with the same
      * key.
@@ -87,6 +89,7 @@ public final class RelayClient implements AutoCloseable {
   private final Listener listener;
   private final EventLoops loops;
   private final EventLoop loop;
+  private final ClientSockets sockets;
   private final Dialer dialer;
   private final RelayTransport transport;
   private final Hash instance = Nonces.next();
@@ -105,6 +108,11 @@ public final class RelayClient implements AutoCloseable {
   private final Backoff replacedBackoff = new Backoff(5_000, 300_000);
 
   private final KnownEpochEnds ends = new KnownEpochEnds();
+  private final NamedKeys named = new NamedKeys();
+
+  /** The names last sent on the control connection, or null until the server asks for them. */
+  private EpochMessages.@Nullable Names sentNames;
+
   private ControlMessages.@Nullable Subscribe subscribed;
   private Optional<Genesis> genesis;
   private boolean hasRun;
@@ -121,9 +129,11 @@ public final class RelayClient implements AutoCloseable {
     this.listener = listener;
     this.genesis = options.genesis();
     this.hasRun = options.hasRun();
+    genesis.ifPresent(known -> named.begin(known.committee()));
+    this.sockets = new ClientSockets(options);
     this.loops = new EventLoops(1, "hotshot-cdn-client");
     this.loop = loops.next();
-    this.dialer = new Dialer(loop, resolver, options.host(), options.port(), SHORTCUT_BYTES);
+    this.dialer = sockets.dialer(loop, resolver);
     this.transport = new RelayTransport(this, options.signer().publicKey().toPeerId());
     transport.carry(CdnWireFormat.maxPayload(CdnWireFormat.MIN_VERSION, genesis));
   }
@@ -167,10 +177,34 @@ public final class RelayClient implements AutoCloseable {
    */
   void onEpochEnd(EpochEnd end, Bytes encoded) {
     onLoop(() -> {
-      if (ends.add(end, encoded) && control != null) {
-        announceEpoch(control);
+      if (ends.add(end, encoded)) {
+        named.onEpochEnd(end.next().committee());
+        // Name the leavers first, so that the server has them when it learns of their removal.
+        updateNames();
+        if (control != null) {
+          announceEpoch(control);
+        }
       }
     });
+  }
+
+  /** Changes the keys that this node asks the server to admit. */
+  void changeKeys(UnaryOperator<NetworkKeys> change) {
+    onLoop(() -> {
+      named.change(change);
+      updateNames();
+    });
+  }
+
+  private void updateNames() {
+    if (control != null && sentNames != null && !named.names().equals(sentNames)) {
+      sendNames(control);
+    }
+  }
+
+  private void sendNames(ClientLink link) {
+    sentNames = named.names();
+    link.send(CdnWireFormat.NAMES, sentNames.encoded());
   }
 
   private void onLoop(Runnable task) {
@@ -236,9 +270,9 @@ public final class RelayClient implements AutoCloseable {
         InboundFrameAllocatorAndLimits.of(HEAP, Integer.MAX_VALUE);
     FrameDecoder decoder = new FrameDecoder(room, CdnWireFormat.LIMIT_BEFORE, System::nanoTime);
     return List.of(
-        options.link().newHeartbeat(),
+        sockets.firstHandler(channel, decoder),
         decoder,
-        new ClientLink(owner, options, lane, forSession, channel, decoder));
+        new ClientLink(owner, options, lane, forSession, channel, decoder, sockets.tlsKey()));
   }
 
   private void retry(Notice cause, String why, Backoff wait) {
@@ -263,6 +297,7 @@ public final class RelayClient implements AutoCloseable {
         control = link;
         session = given;
         subscribed = null;
+        sentNames = null;
         warnedOfServer = false;
         carry(link);
         announceEpoch(link);
@@ -355,6 +390,10 @@ public final class RelayClient implements AutoCloseable {
           onResume(link, EpochMessages.Resume.decode(CdnWireFormat.body(frame)));
       case CdnWireFormat.ENDS_REQUEST ->
           link.send(ends.answer(EpochMessages.EndsRequest.decode(CdnWireFormat.body(frame))));
+      case CdnWireFormat.NAMES_REQUEST -> {
+        link.requireRoomForAnswer();
+        sendNames(link);
+      }
       case CdnWireFormat.PEERS ->
           transport.notePeers(ControlMessages.Peers.decode(CdnWireFormat.body(frame)).present());
       case CdnWireFormat.PEER -> {
@@ -374,6 +413,7 @@ public final class RelayClient implements AutoCloseable {
       sendSubscription();
       transport.connected(CdnTrafficLane.CONTROL, link.queue());
       transport.problem(Optional.empty());
+      transport.unadmitted(Optional.empty());
       connectBulk(session);
       listener.onConnected();
     }
@@ -401,6 +441,7 @@ public final class RelayClient implements AutoCloseable {
     } else if (!started) {
       started = true;
       genesis = Optional.of(offered);
+      named.begin(offered.committee());
       carry(link);
       hasRun = true;
       listener.onStart(start);
@@ -438,6 +479,9 @@ public final class RelayClient implements AutoCloseable {
     } else if (isRefused) {
       listener.onNotice(Notice.REFUSED, reason.text());
       listener.onRefused(reason.text());
+    } else if (reason.reason() == CloseReason.NOT_ADMITTED) {
+      transport.unadmitted(Optional.of(reason.text()));
+      retry(Notice.NOT_ADMITTED, reason.text(), backoff);
     } else if (reason.reason() == CloseReason.REPLACED) {
       retry(Notice.REPLACED, reason.text(), replacedBackoff);
     } else {

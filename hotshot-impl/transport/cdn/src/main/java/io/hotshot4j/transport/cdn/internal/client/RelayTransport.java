@@ -64,6 +64,7 @@ final class RelayTransport implements ReportingTransport {
   private volatile int maxPayload = CdnWireFormat.MAX_PAYLOAD;
   private volatile int carried = CdnWireFormat.MAX_PAYLOAD;
   private volatile boolean closed;
+  private volatile Optional<String> unadmitted = Optional.empty();
   private volatile @Nullable SendQueue control;
   private volatile @Nullable SendQueue bulk;
 
@@ -116,6 +117,29 @@ final class RelayTransport implements ReportingTransport {
     } catch (DecodeException e) {
       throw new IllegalArgumentException("not the end of an epoch: " + e.getMessage(), e);
     }
+  }
+
+  @Override
+  public void onMembersNamed(Set<PeerId> members) {
+    Set<PeerId> named = Set.copyOf(members);
+    client.changeKeys(keys -> keys.naming(named));
+  }
+
+  @Override
+  public void onFormerMembers(Set<PeerId> leaving) {
+    Set<PeerId> former = Set.copyOf(leaving);
+    client.changeKeys(keys -> keys.keeping(former));
+  }
+
+  @Override
+  public void deny(Set<PeerId> peers) {
+    Set<PeerId> denied = Set.copyOf(peers);
+    client.changeKeys(keys -> keys.denying(denied));
+  }
+
+  @Override
+  public Optional<String> submissionProblem() {
+    return unadmitted;
   }
 
   @Override
@@ -204,6 +228,11 @@ final class RelayTransport implements ReportingTransport {
   void carry(int bytes) {
     carried = bytes;
     maxPayload = Math.max(maxPayload, bytes);
+  }
+
+  /** Records the server's refusal of this node's key, or empty once it is admitted. */
+  void unadmitted(Optional<String> refusal) {
+    unadmitted = refusal;
   }
 
   boolean wantsFrames() {

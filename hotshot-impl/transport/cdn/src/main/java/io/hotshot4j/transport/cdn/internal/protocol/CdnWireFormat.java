@@ -14,7 +14,10 @@ public final class CdnWireFormat {
   /**
    * The highest supported protocol version. A connection uses the lower of its two ends' versions.
    */
-  public static final int VERSION = 2;
+  public static final int VERSION = 3;
+
+  /** The first version with TLS, and in which members name the keys that the server admits. */
+  public static final int ADMISSION_VERSION = 3;
 
   /** The first version with epochs, and with subscriptions that change. */
   public static final int EPOCHS_VERSION = 2;
@@ -62,6 +65,9 @@ public final class CdnWireFormat {
   public static final int RESUME = 15;
   public static final int DIRECT = 16;
   public static final int BROADCAST = 17;
+  public static final int IDENTITY = 18;
+  public static final int NAMES_REQUEST = 19;
+  public static final int NAMES = 20;
 
   private CdnWireFormat() {}
 

@@ -26,7 +26,9 @@ public enum CloseReason {
   /** The receiver does not keep up. */
   SLOW(9, false),
   /** The peer is shutting down or reconnecting, or the connection was lost. */
-  SHUTDOWN(10, false);
+  SHUTDOWN(10, false),
+  /** The key is not admitted. The client retries, because a list or a change may admit it. */
+  NOT_ADMITTED(11, false);
 
   private final int code;
   private final boolean retryUseless;

@@ -18,6 +18,12 @@ public record ConnectionRefusal(CloseReason reason, String text) {
     return new ConnectionRefusal(CloseReason.TIMEOUT, text);
   }
 
+  public static ConnectionRefusal plainText() {
+    return new ConnectionRefusal(
+        CloseReason.VERSION,
+        "this CDN server requires TLS: ask its operator for its URL, which begins with tls://");
+  }
+
   public static ConnectionRefusal chainId(long node, long network) {
     String text = "this node has chain id " + node + ", but the network's chain id is " + network;
     return new ConnectionRefusal(CloseReason.CHAIN_ID, text);

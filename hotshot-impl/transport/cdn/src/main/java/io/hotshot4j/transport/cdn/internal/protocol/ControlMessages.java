@@ -64,30 +64,35 @@ public final class ControlMessages {
       Hash nonce,
       Signature signature) {
     private static final String TAG = "hotshot4j/cdn-challenge";
+    private static final String TLS_TAG = "hotshot4j/cdn-tls-challenge";
 
-    /** Returns the statement to sign. It covers both nonces, so no answer can be replayed. */
+    /**
+     * Returns the statement to sign. It covers both nonces, so no answer can be replayed, and the
+     * connection's TLS keys, so none can be passed on to another server or to a plain connection.
+     */
     public static Statement statement(
         int version,
         Hash serverNonce,
+        Optional<TlsKeys> tls,
         long chainId,
         PublicKey key,
         CdnTrafficLane lane,
         long session,
         Hash clientNonce) {
-      Hash challenge =
-          CanonicalWriter.tagged(TAG, 160)
+      CanonicalWriter challenge =
+          CanonicalWriter.tagged(tls.isPresent() ? TLS_TAG : TAG, 224)
               .i32(version)
               .hash(serverNonce)
               .hash(clientNonce)
               .u8(lane.ordinal())
               .i64(session)
-              .bytes(key.encoded())
-              .sha256();
-      return Statement.transportChallenge(chainId, challenge);
+              .bytes(key.encoded());
+      tls.ifPresent(keys -> challenge.hash(keys.server()).hash(keys.client()));
+      return Statement.transportChallenge(chainId, challenge.sha256());
     }
 
-    public Statement statement(Hash serverNonce) {
-      return statement(version, serverNonce, chainId, key, lane, session, nonce);
+    public Statement statement(Hash serverNonce, Optional<TlsKeys> tls) {
+      return statement(version, serverNonce, tls, chainId, key, lane, session, nonce);
     }
 
     public Bytes encoded() {
@@ -307,7 +312,7 @@ public final class ControlMessages {
     }
   }
 
-  private static PublicKey keyFrom(CanonicalReader reader) throws DecodeException {
+  static PublicKey keyFrom(CanonicalReader reader) throws DecodeException {
     Bytes encoded = reader.bytes(PeerId.MAX_LENGTH, "length of a public key");
     if (encoded.isEmpty()) {
       throw new DecodeException("empty public key");

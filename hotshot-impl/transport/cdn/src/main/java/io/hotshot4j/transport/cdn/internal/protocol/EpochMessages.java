@@ -8,10 +8,11 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.PublicKey;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The messages with which a client gives the server the ends of epochs, from version 2 on. */
+/** The messages with which a client tells the server who belongs to the network. */
 public final class EpochMessages {
   /**
    * The maximum bytes of encoded epoch ends (proofs of an epoch's last block) in one message. One
@@ -120,6 +121,34 @@ public final class EpochMessages {
       Resume resume = new Resume(ControlMessages.timingFrom(reader));
       reader.end();
       return resume;
+    }
+  }
+
+  /**
+   * The keys that a member asks the server to admit besides the members.
+   *
+   * @param epoch the latest epoch that the member knows
+   */
+  public record Names(Epoch epoch, List<PublicKey> keys) {
+    /** The maximum number of keys: a next committee, and as many that have joined or left. */
+    public static final int MAX_KEYS = 3 * Committee.MAX_MEMBERS;
+
+    public Bytes encoded() {
+      CanonicalWriter writer = new CanonicalWriter(256).i64(epoch.value()).i32(keys.size());
+      keys.forEach(key -> writer.bytes(key.encoded()));
+      return writer.toBytes();
+    }
+
+    public static Names decode(Bytes body) throws DecodeException {
+      CanonicalReader reader = new CanonicalReader(body);
+      Epoch epoch = epochFrom(reader);
+      int count = reader.count(MAX_KEYS, "keys");
+      List<PublicKey> keys = new ArrayList<>();
+      for (int i = 0; i < count; i++) {
+        keys.add(ControlMessages.keyFrom(reader));
+      }
+      reader.end();
+      return new Names(epoch, keys);
     }
   }
 

@@ -11,11 +11,13 @@ import io.hotshot4j.transport.cdn.internal.protocol.ConnectionRefusal;
 import io.hotshot4j.transport.cdn.internal.protocol.ControlMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.EpochMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.Nonces;
+import io.hotshot4j.transport.cdn.internal.protocol.TlsKeys;
 import io.hotshot4j.transport.netty.internal.CloseConnectionException;
 import io.hotshot4j.transport.netty.internal.ConnectionLimiter;
 import io.hotshot4j.transport.netty.internal.FrameDecoder;
 import io.hotshot4j.transport.netty.internal.Heartbeat;
 import io.hotshot4j.transport.netty.internal.NoFrameMemoryException;
+import io.hotshot4j.transport.netty.internal.tls.TlsReader;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -29,6 +31,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +47,8 @@ final class AcceptedClientConnection extends ChannelInboundHandlerAdapter
   private static final long LINGER_MILLIS = 1_000;
 
   private enum State {
+    /** Nothing can be sent yet: it is unknown whether the client uses TLS, or TLS is not ready. */
+    OPENING,
     HELLO,
     REGISTER,
     /**
@@ -59,7 +66,8 @@ final class AcceptedClientConnection extends ChannelInboundHandlerAdapter
   private final ClientSendQueue outlet;
   private final FrameRelay relay;
   private final Hash nonce = Nonces.next();
-  private State state = State.HELLO;
+  private State state;
+  private long deadlineNanos;
   private CdnTrafficLane lane = CdnTrafficLane.CONTROL;
   private ControlMessages.@Nullable Hello hello;
   private long sessionId;
@@ -70,6 +78,7 @@ final class AcceptedClientConnection extends ChannelInboundHandlerAdapter
 
   // Set before other threads learn of this connection.
   private int version = CdnWireFormat.MIN_VERSION;
+  private Optional<TlsKeys> tls = Optional.empty();
   private ByteBuffer network = ByteBuffer.allocate(0);
 
   AcceptedClientConnection(SharedServerState hub, FrameDecoder decoder, Channel channel) {
@@ -78,6 +87,7 @@ final class AcceptedClientConnection extends ChannelInboundHandlerAdapter
     this.channel = channel;
     this.outlet = new ClientSendQueue(channel, hub.counters());
     this.relay = new FrameRelay(hub);
+    this.state = hub.options().access().tls().isPresent() ? State.OPENING : State.HELLO;
   }
 
   ClientSendQueue outlet() {
@@ -86,17 +96,60 @@ final class AcceptedClientConnection extends ChannelInboundHandlerAdapter
 
   @Override
   public void channelActive(ChannelHandlerContext context) {
-    InetAddress from = ((InetSocketAddress) channel.remoteAddress()).getAddress();
+    InetAddress from = remote().getAddress();
     network = ConnectionLimiter.network(from);
     hub.admissions().arrive(this, from);
     if (state == State.CLOSING) {
       return;
     }
+    extendHandshake();
+    endHandshake();
+    if (state == State.HELLO) {
+      challenge();
+    }
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext context, Object event) {
+    if (state != State.OPENING) {
+      return;
+    }
+    switch (event) {
+      case TlsReader.Established(Hash clientKey) -> {
+        ServerTls own = hub.options().access().tls().orElseThrow();
+        tls = Optional.of(new TlsKeys(own.context().fingerprint(), clientKey));
+        // Write directly, so that no refusal can overtake the frame that the client needs first.
+        channel.write(
+            CdnWireFormat.frame(CdnWireFormat.IDENTITY, own.identity().encoded()),
+            channel.voidPromise());
+        open();
+        challenge();
+      }
+      case TlsDetector.PlainText() -> {
+        open();
+        if (hub.options().access().allowsPlainTextFrom(remote().getAddress())) {
+          challenge();
+        } else {
+          refuseNow(ConnectionRefusal.plainText());
+        }
+      }
+      default -> {}
+    }
+  }
+
+  private void open() {
+    state = State.HELLO;
+    channel.pipeline().addFirst(hub.options().link().newHeartbeat());
+  }
+
+  private void challenge() {
     post(
         CdnWireFormat.CHALLENGE,
         new ControlMessages.Challenge(CdnWireFormat.VERSION, nonce).encoded());
-    long timeout = hub.options().link().handshake().toNanos();
-    channel.eventLoop().schedule(this::endHandshake, timeout, TimeUnit.NANOSECONDS);
+  }
+
+  private InetSocketAddress remote() {
+    return (InetSocketAddress) channel.remoteAddress();
   }
 
   @Override
@@ -116,6 +169,8 @@ final class AcceptedClientConnection extends ChannelInboundHandlerAdapter
   private void turnAwayNow(ConnectionRefusal refusal) {
     if (state == State.CLOSING) {
       close();
+    } else if (state == State.OPENING) {
+      abandon(refusal);
     } else {
       state = State.CLOSING;
       hub.counters().refusedConnections.increment();
@@ -131,8 +186,31 @@ final class AcceptedClientConnection extends ChannelInboundHandlerAdapter
     return CdnWireFormat.frame(CdnWireFormat.CLOSE, close.encoded());
   }
 
+  /** Closes a connection that cannot carry the reason yet. */
+  private void abandon(ConnectionRefusal refusal) {
+    state = State.CLOSING;
+    hub.counters().refusedConnections.increment();
+    LOG.get().debug("closing {}: {}", this, refusal.text());
+    close();
+  }
+
+  /** Gives the client the whole time for a handshake from now on. */
+  void extendHandshake() {
+    deadlineNanos = System.nanoTime() + hub.options().link().handshake().toNanos();
+  }
+
+  /** Closes the connection if it is not ready by its deadline. */
   private void endHandshake() {
-    if (state != State.READY) {
+    long left = deadlineNanos - System.nanoTime();
+    if (state == State.READY || state == State.CLOSING) {
+      return;
+    }
+    if (left > 0) {
+      Future<?> timer =
+          channel.eventLoop().schedule(this::endHandshake, left, TimeUnit.NANOSECONDS);
+      // A waiting timer would keep a closed connection's TLS state on the heap.
+      channel.closeFuture().addListener(_ -> timer.cancel(false));
+    } else {
       refuse(ConnectionRefusal.handshakeTimeout(hub.options().link()));
     }
   }
@@ -181,6 +259,8 @@ final class AcceptedClientConnection extends ChannelInboundHandlerAdapter
       relay.broadcast(sender, frame);
     } else if (type == CdnWireFormat.SUBSCRIBE && lane == CdnTrafficLane.CONTROL) {
       hub.subscribe(sender, ControlMessages.Subscribe.decode(CdnWireFormat.body(frame)).topics());
+    } else if (type == CdnWireFormat.NAMES && lane == CdnTrafficLane.CONTROL && hasAdmission()) {
+      hub.name(sender, EpochMessages.Names.decode(CdnWireFormat.body(frame)));
     } else {
       throw new DecodeException("frame of type " + type + " is not expected now");
     }
@@ -196,7 +276,7 @@ final class AcceptedClientConnection extends ChannelInboundHandlerAdapter
     }
     var verifier = hub.verifier();
     if (!verifier.isValidKey(claim.key())
-        || !verifier.verify(claim.key(), claim.statement(nonce), claim.signature())) {
+        || !verifier.verify(claim.key(), claim.statement(nonce, tls), claim.signature())) {
       String text = "the handshake signature is not valid for key " + claim.key();
       refuse(new ConnectionRefusal(CloseReason.AUTHENTICATION, text));
       return;
@@ -290,6 +370,11 @@ final class AcceptedClientConnection extends ChannelInboundHandlerAdapter
     return version >= CdnWireFormat.EPOCHS_VERSION;
   }
 
+  /** Returns whether the client's protocol version has frames about admission. */
+  boolean hasAdmission() {
+    return version >= CdnWireFormat.ADMISSION_VERSION;
+  }
+
   /** Returns the longest payload that the client sends and accepts. */
   int maxPayload() {
     return hub.maxPayload(version);
@@ -337,13 +422,13 @@ final class AcceptedClientConnection extends ChannelInboundHandlerAdapter
   }
 
   /**
-   * Copies the frames into this connection's memory pool, or onto the heap if that is full. Other
-   * connections may share the copy.
+   * Copies the frames into the members' or the non-members' memory pool, or onto the heap if that
+   * is full. Other connections may share the copy.
    */
-  ByteBuf copy(ByteBuf frames) {
+  ByteBuf copy(ByteBuf frames, boolean forMembers) {
     int length = frames.readableBytes();
     try {
-      return channel.alloc().directBuffer(length, length).writeBytes(frames);
+      return hub.memory().pool(forMembers).directBuffer(length, length).writeBytes(frames);
     } catch (NoFrameMemoryException e) {
       // Fall back to the heap. Each connection allocates again when it writes, and is closed if the
       // pool is still full.
@@ -354,7 +439,11 @@ final class AcceptedClientConnection extends ChannelInboundHandlerAdapter
   /** Switches this connection to the members' memory pool, or to the non-members'. Thread-safe. */
   void serve(boolean member) {
     decoder.moveTo(hub.memory().room(member));
-    channel.config().setAllocator(hub.memory().pool(member));
+    // TLS keeps up to one write and one read for a connection. A member's are on the heap, because
+    // its frames must drain from a full pool.
+    channel
+        .config()
+        .setAllocator(member && tls.isPresent() ? FrameMemory.HEAP : hub.memory().pool(member));
   }
 
   boolean isOpen() {
@@ -363,8 +452,7 @@ final class AcceptedClientConnection extends ChannelInboundHandlerAdapter
 
   /** Returns the client's IP address and port, for messages. */
   String address() {
-    InetSocketAddress remote = (InetSocketAddress) channel.remoteAddress();
-    return remote.getAddress().getHostAddress() + ":" + remote.getPort();
+    return remote().getAddress().getHostAddress() + ":" + remote().getPort();
   }
 
   /** Closes the connection unless the client sends something within the timeout. Thread-safe. */
@@ -386,13 +474,18 @@ final class AcceptedClientConnection extends ChannelInboundHandlerAdapter
     if (state == State.CLOSING || !channel.isActive()) {
       return;
     }
+    if (state == State.OPENING) {
+      abandon(refusal);
+      return;
+    }
     state = State.CLOSING;
     hub.counters().refusedConnections.increment();
-    if (refusal.reason() != CloseReason.BUSY && hub.strangers().allowsLine()) {
+    if (!EnumSet.of(CloseReason.BUSY, CloseReason.NOT_ADMITTED).contains(refusal.reason())
+        && hub.strangers().allowsLine()) {
       LOG.get().info("closing {}: {} ({})", this, refusal.text(), refusal.reason());
     } else {
       // Log only at debug level, to avoid a flood: a client that is refused for lack of capacity
-      // retries every two seconds.
+      // or admission retries every two seconds.
       LOG.get().debug("closing {}: {} ({})", this, refusal.text(), refusal.reason());
     }
     leave();
@@ -403,7 +496,8 @@ final class AcceptedClientConnection extends ChannelInboundHandlerAdapter
         .writeAndFlush(closing(refusal))
         .addListener(done -> ((DuplexChannel) channel).shutdownOutput());
     long linger = hub.admissions().refused(this) ? LINGER_MILLIS : 0;
-    channel.eventLoop().schedule(this::close, linger, TimeUnit.MILLISECONDS);
+    Future<?> timer = channel.eventLoop().schedule(this::close, linger, TimeUnit.MILLISECONDS);
+    channel.closeFuture().addListener(_ -> timer.cancel(false));
   }
 
   /** Closes the connection without sending a reason. Thread-safe. */
@@ -422,6 +516,10 @@ final class AcceptedClientConnection extends ChannelInboundHandlerAdapter
   /** Sends a shutdown notice and closes the connection. */
   void sayGoodbye() {
     onLoop(() -> {
+      if (state == State.OPENING) {
+        close();
+        return;
+      }
       state = State.CLOSING;
       channel
           .writeAndFlush(

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Decides whether to admit a client. Members are always admitted. Anyone can generate other keys,
- * so their number is limited, and that capacity is shared fairly among addresses.
+ * Decides whether there is a place for a client. Members always have one. Other keys may be
+ * anyone's, so their number is limited, and that capacity is shared fairly among addresses.
  *
  * <p>Threads: guarded by the lock of {@code SharedServerState}.
  */

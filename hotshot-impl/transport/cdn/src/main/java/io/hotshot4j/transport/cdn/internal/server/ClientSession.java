@@ -1,12 +1,17 @@
 package io.hotshot4j.transport.cdn.internal.server;
 
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.support.internal.transport.ControlLaneDataBudget;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.cdn.internal.protocol.CdnTrafficLane;
+import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
 import io.hotshot4j.transport.cdn.internal.protocol.RelayHeader;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A registered client: its control connection and, once there, its bulk connection. */
@@ -29,6 +34,10 @@ final class ClientSession {
   private volatile @Nullable List<Topic> topics;
   private volatile KeyRole keyRole = KeyRole.UNKNOWN;
   private boolean contested;
+
+  // What a member has last named. Guarded by the lock of SharedServerState.
+  private Set<PublicKey> named = Set.of();
+  private @Nullable Epoch namedIn;
 
   ClientSession(long id, ClientJoinRequest registrant, AcceptedClientConnection control) {
     this.id = id;
@@ -122,7 +131,27 @@ final class ClientSession {
       keyRole = now;
       control.serve(isMember());
       bulk(bulk);
+      named = Set.of();
+      namedIn = null;
+      if (isMember() && control.hasAdmission()) {
+        control.post(CdnWireFormat.NAMES_REQUEST, Bytes.EMPTY);
+      }
     }
+  }
+
+  /** Returns the keys that this member asks the server to admit. A non-member has none. */
+  Set<PublicKey> named() {
+    return named;
+  }
+
+  void name(Epoch epoch, Set<PublicKey> keys) {
+    namedIn = epoch;
+    named = keys;
+  }
+
+  /** Returns whether this member has named its keys with knowledge of an epoch. */
+  boolean hasNamedIn(Epoch epoch) {
+    return namedIn != null && namedIn.compareTo(epoch) >= 0;
   }
 
   /**

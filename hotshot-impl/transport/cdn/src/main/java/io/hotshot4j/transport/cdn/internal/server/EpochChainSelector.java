@@ -55,6 +55,17 @@ final class EpochChainSelector {
   }
 
   /**
+   * Returns whether the server would follow a chain in which this key is a member, if it connected.
+   */
+  boolean mayFollowFor(PublicKey key) {
+    return names(key)
+        || first != null
+            && second != null
+            && second.isMember(key)
+            && bootstrap.connected(first) == 0;
+  }
+
+  /**
    * Records a client's verified chain of epochs as a candidate for the server to follow, if it fits
    * the genesis and the checkpoint.
    *
@@ -74,7 +85,7 @@ final class EpochChainSelector {
                 "ignoring the epochs up to {} from {}: none of them began after the"
                     + " checkpoint {}. That client is behind, its chain is forged, or the"
                     + " checkpoint is wrong. If it is a current member, correct the server's"
-                    + " checkpoint; until then it counts as an observer",
+                    + " checkpoint; until then it does not count as one",
                 offered.epoch(),
                 from,
                 offered.missingCheckpoint().get());
@@ -138,7 +149,7 @@ final class EpochChainSelector {
     if (!followed.isSupported()) {
       LOG.get()
           .warn(
-              "epoch {} uses protocol version {}, which this CDN server does not support: it keeps relaying, but treats members that join later as observers. Upgrade the CDN server to the release that the nodes run",
+              "epoch {} uses protocol version {}, which this CDN server does not support: it keeps relaying, but does not verify the members that join later. Upgrade the CDN server to the release that the nodes run",
               now.epoch(),
               now.protocolVersion());
     }

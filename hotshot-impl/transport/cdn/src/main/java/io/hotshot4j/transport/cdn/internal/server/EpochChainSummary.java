@@ -1,6 +1,7 @@
 package io.hotshot4j.transport.cdn.internal.server;
 
 import io.hotshot4j.api.crypto.Epochs;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochEnd;
@@ -46,6 +47,9 @@ final class EpochChainSummary {
   private final Membership latest;
   private final Root roots;
 
+  /** The committee of the epoch before the latest, if there is one. */
+  private final Optional<Committee> previous;
+
   /**
    * The operator's trusted block hash (checkpoint) that this chain has yet to reach; empty if it
    * has, or if there is none.
@@ -53,11 +57,15 @@ final class EpochChainSummary {
   private final Optional<Hash> awaited;
 
   private EpochChainSummary(
-      Epochs verifier, Membership latest, @Nullable Root before, Optional<Hash> awaited) {
+      Epochs verifier,
+      Membership latest,
+      @Nullable EpochChainSummary before,
+      Optional<Hash> awaited) {
     Hash root = latest.root().commitment();
     this.verifier = verifier;
     this.latest = latest;
-    this.roots = new Root(root, before);
+    this.roots = new Root(root, before == null ? null : before.roots);
+    this.previous = Optional.ofNullable(before).map(chain -> chain.latest.committee());
     this.awaited = awaited.filter(checkpoint -> !checkpoint.equals(root));
   }
 
@@ -88,7 +96,7 @@ final class EpochChainSummary {
     if (objection.isPresent()) {
       throw new DecodeException(objection.get());
     }
-    return new EpochChainSummary(verifier, latest.next(end.block()), roots, awaited);
+    return new EpochChainSummary(verifier, latest.next(end.block()), this, awaited);
   }
 
   Membership latest() {
@@ -110,6 +118,11 @@ final class EpochChainSummary {
 
   boolean isMember(PublicKey key) {
     return latest.committee().indexOf(key).isPresent();
+  }
+
+  /** Returns whether a key was a member of the epoch before the latest. */
+  boolean wasMember(PublicKey key) {
+    return previous.filter(committee -> committee.indexOf(key).isPresent()).isPresent();
   }
 
   /** Returns whether this release can verify the end of the latest epoch. */
@@ -144,6 +157,7 @@ final class EpochChainSummary {
   int weight() {
     return ClientAdmission.weight(genesis())
         + ClientAdmission.weight(latest.committee())
+        + previous.map(ClientAdmission::weight).orElse(0)
         + latest.root().header().application().length()
         + latest.root().header().end().map(NextEpoch::encodedLength).orElse(0)
         + (int) epoch().value() * ROOT_BYTES;

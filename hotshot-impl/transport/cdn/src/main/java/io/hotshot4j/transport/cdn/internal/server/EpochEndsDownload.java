@@ -222,6 +222,10 @@ final class EpochEndsDownload implements PartialFrameLimiter.Holder {
 
   private void offer(EpochChainSummary reached) {
     chain = reached;
+    // A long chain may take longer than a handshake. Without a genesis, anyone can make one up.
+    if (hub.chain() != null) {
+      connection.extendHandshake();
+    }
     boolean isComplete = claimed != null && reached.epoch().compareTo(claimed.epoch()) >= 0;
     if (isComplete) {
       settled = reached.epoch().value();

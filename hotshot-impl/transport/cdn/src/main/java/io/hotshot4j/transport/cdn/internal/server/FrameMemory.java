@@ -4,6 +4,7 @@ import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
 import io.hotshot4j.transport.netty.internal.BoundedBufferPool;
 import io.hotshot4j.transport.netty.internal.ConnectionGroupCpuLimiter;
 import io.hotshot4j.transport.netty.internal.InboundFrameAllocatorAndLimits;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import java.util.Comparator;
 import java.util.List;
@@ -33,14 +34,16 @@ public final class FrameMemory {
   private static final int LARGEST_PART = 64 << 10;
   private static final long OTHERS_BYTES = 64L << 20;
 
+  /** Allocates on the heap, for what the number of connections limits. */
+  static final ByteBufAllocator HEAP = new UnpooledByteBufAllocator(false);
+
   /**
    * The frame memory of connections that have not authenticated yet. It is on the heap, so that
    * other traffic cannot use up the memory for a member's handshake. These frames are short, and
    * their number is limited.
    */
   static final InboundFrameAllocatorAndLimits HANDSHAKES =
-      InboundFrameAllocatorAndLimits.of(
-          new UnpooledByteBufAllocator(false), CdnWireFormat.LIMIT_BEFORE);
+      InboundFrameAllocatorAndLimits.of(HEAP, CdnWireFormat.LIMIT_BEFORE);
 
   /** The share of the threads' time that non-members may use. */
   private static final double OTHERS_TIME = 0.25;

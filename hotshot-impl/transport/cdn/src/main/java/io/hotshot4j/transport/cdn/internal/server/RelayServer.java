@@ -2,24 +2,24 @@ package io.hotshot4j.transport.cdn.internal.server;
 
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
-import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
 import io.hotshot4j.transport.netty.internal.EventLoops;
-import io.hotshot4j.transport.netty.internal.FairReadLimiter;
-import io.hotshot4j.transport.netty.internal.FrameDecoder;
+import io.hotshot4j.transport.netty.internal.tls.CipherWarmUp;
+import io.hotshot4j.transport.netty.internal.tls.TlsSocketFactory;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.internal.PlatformDependent;
 import java.io.IOException;
 import java.net.BindException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -33,17 +33,27 @@ public final class RelayServer implements AutoCloseable {
   /** How long close waits for the shutdown notice to be sent to the clients. */
   private static final long GOODBYE_MILLIS = 500;
 
+  private static final InetAddress IPV4_LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
+  private static final InetAddress IPV6_LOOPBACK = InetAddress.ofLiteral("::1");
+
   private final EventLoops loops;
+  private final Optional<EventLoops> handshakes;
   private final SharedServerState hub;
-  private final Channel listener;
   private final ChannelGroup connections;
+  private final List<Channel> listeners = new CopyOnWriteArrayList<>();
 
   private RelayServer(
-      EventLoops loops, SharedServerState hub, Channel listener, ChannelGroup connections) {
-    this.loops = loops;
-    this.hub = hub;
-    this.listener = listener;
-    this.connections = connections;
+      ServerSettings options, HandshakeAndEpochVerifiers verifiers, long frameBytes) {
+    FrameMemory memory =
+        FrameMemory.within(
+            PlatformDependent.maxDirectMemory(),
+            Runtime.getRuntime().maxMemory(),
+            frameBytes,
+            options.threads());
+    loops = new EventLoops(options.threads(), "hotshot-cdn-server");
+    handshakes = options.access().tls().map(_ -> new EventLoops(1, "hotshot-cdn-handshakes"));
+    hub = new SharedServerState(options, verifiers, memory, loops);
+    connections = new DefaultChannelGroup(loops.next());
   }
 
   /**
@@ -55,64 +65,68 @@ public final class RelayServer implements AutoCloseable {
   public static RelayServer start(
       ServerSettings options, HandshakeAndEpochVerifiers verifiers, long frameBytes)
       throws IOException {
-    EventLoops loops = new EventLoops(options.threads(), "hotshot-cdn-server");
-    FrameMemory memory =
-        FrameMemory.within(
-            PlatformDependent.maxDirectMemory(),
-            Runtime.getRuntime().maxMemory(),
-            frameBytes,
-            options.threads());
-    SharedServerState hub = new SharedServerState(options, verifiers, memory, loops);
-    ChannelGroup connections = new DefaultChannelGroup(loops.next());
-    ChannelFuture bound =
+    RelayServer server = new RelayServer(options, verifiers, frameBytes);
+    try {
+      server.listen(options);
+    } catch (IOException e) {
+      server.close();
+      throw e;
+    }
+    server.schedule(options);
+    return server;
+  }
+
+  private void listen(ServerSettings options) throws IOException {
+    ServerBootstrap bootstrap =
         new ServerBootstrap()
             .group(loops)
-            .channel(NioServerSocketChannel.class)
+            .channelFactory(TlsSocketFactory::listening)
             .option(ChannelOption.SO_REUSEADDR, true)
             .option(ChannelOption.SO_BACKLOG, 1024)
             .childOption(ChannelOption.TCP_NODELAY, true)
-            .childOption(ChannelOption.ALLOCATOR, memory.pool(false))
-            .childHandler(initializer(hub, connections))
-            .bind(new InetSocketAddress(options.address().orElse(null), options.port()))
+            .childOption(ChannelOption.ALLOCATOR, hub.memory().pool(false))
+            .childHandler(new ClientPipeline(hub, connections, handshakes.orElse(loops)));
+    ChannelFuture bound =
+        bootstrap
+            .bind(options.address().orElse(IPV4_LOOPBACK), options.port())
             .awaitUninterruptibly();
     if (!bound.isSuccess()) {
-      loops.stop();
       throw failure(options, bound.cause());
     }
+    listeners.add(bound.channel());
+    if (options.address().isEmpty()) {
+      // The name localhost may resolve to either loopback address. A host may lack IPv6, but if
+      // another process has the chosen port there, it would get this server's clients.
+      ChannelFuture second = bootstrap.bind(IPV6_LOOPBACK, port()).awaitUninterruptibly();
+      if (second.isSuccess()) {
+        listeners.add(second.channel());
+      } else if (options.port() != 0 && isTaken(second.cause())) {
+        throw failure(options, second.cause());
+      }
+    }
+  }
+
+  private void schedule(ServerSettings options) {
+    handshakes.ifPresent(CipherWarmUp::start);
     loops.schedule(hub::endDelay, options.startDelay().toNanos(), TimeUnit.NANOSECONDS);
     loops.scheduleWithFixedDelay(
         () -> {
-          memory.relieve(hub.sessions(), System.nanoTime());
+          hub.memory().relieve(hub.sessions(), System.nanoTime());
+          hub.evictUnadmitted();
           hub.publish();
         },
         ROUND_MILLIS,
         ROUND_MILLIS,
         TimeUnit.MILLISECONDS);
-    return new RelayServer(loops, hub, bound.channel(), connections);
   }
 
-  private static ChannelInitializer<Channel> initializer(
-      SharedServerState hub, ChannelGroup connections) {
-    return new ChannelInitializer<>() {
-      @Override
-      protected void initChannel(Channel channel) {
-        FrameDecoder decoder =
-            new FrameDecoder(FrameMemory.HANDSHAKES, CdnWireFormat.LIMIT_BEFORE, System::nanoTime);
-        channel.config().setRecvByteBufAllocator(new FairReadLimiter(decoder));
-        channel
-            .pipeline()
-            .addLast(
-                hub.options().link().newHeartbeat(),
-                decoder,
-                new AcceptedClientConnection(hub, decoder, channel));
-        connections.add(channel);
-      }
-    };
+  private static boolean isTaken(Throwable cause) {
+    return cause instanceof BindException && String.valueOf(cause.getMessage()).contains("in use");
   }
 
   private static IOException failure(ServerSettings options, Throwable cause) {
     String said = String.valueOf(cause.getMessage());
-    boolean taken = cause instanceof BindException && said.contains("in use");
+    boolean taken = isTaken(cause);
     return new IOException(
         "cannot listen on port "
             + options.port()
@@ -125,7 +139,12 @@ public final class RelayServer implements AutoCloseable {
 
   /** The port it listens on. */
   public int port() {
-    return ((InetSocketAddress) listener.localAddress()).getPort();
+    return ((InetSocketAddress) listeners.getFirst().localAddress()).getPort();
+  }
+
+  /** Returns the address that it listens on; by default, the IPv4 one of the two for loopback. */
+  public InetAddress address() {
+    return ((InetSocketAddress) listeners.getFirst().localAddress()).getAddress();
   }
 
   /** Returns the server's current state and counters. */
@@ -148,7 +167,7 @@ public final class RelayServer implements AutoCloseable {
 
   @Override
   public void close() {
-    listener.close().awaitUninterruptibly();
+    listeners.forEach(listener -> listener.close().awaitUninterruptibly());
     for (Channel channel : connections) {
       AcceptedClientConnection connection = channel.pipeline().get(AcceptedClientConnection.class);
       if (connection != null) {
@@ -159,6 +178,7 @@ public final class RelayServer implements AutoCloseable {
       connections.newCloseFuture().awaitUninterruptibly(GOODBYE_MILLIS);
     }
     loops.stop();
+    handshakes.ifPresent(EventLoops::stop);
     hub.close();
   }
 }

@@ -31,13 +31,22 @@ public record ServerSettings(
     BiFunction<Committee, List<Bytes>, Bytes> application,
     LinkSettings link,
     IntFunction<ConnectionLimiter.Limits> connections,
-    int threads) {
+    int threads,
+    ServerAccess access) {
+  /** Returns the connection limits for a committee of this size. */
+  ConnectionLimiter.Limits limits(int members) {
+    ConnectionLimiter.Limits wanted = connections.apply(members);
+    return access.tls().isEmpty()
+        ? wanted
+        : ServerTls.fit(wanted, members, Runtime.getRuntime().maxMemory());
+  }
+
   /**
    * Returns the maximum number of observers for a committee of this size. Every client needs two
    * connections.
    */
   int maxObservers(int members) {
-    ConnectionLimiter.Limits limits = connections.apply(members);
+    ConnectionLimiter.Limits limits = limits(members);
     return Math.max(0, (limits.total() - limits.handshakes()) / 2 - members);
   }
 }

@@ -20,7 +20,7 @@ final class SharedFrameBroadcast {
 
   private static void send(List<ClientSession> group, ByteBuf frames) {
     if (!group.isEmpty()) {
-      ByteBuf shared = group.get(0).control().copy(frames);
+      ByteBuf shared = group.get(0).control().copy(frames, group.get(0).isMember());
       group.forEach(client -> client.control().post(shared.retainedDuplicate()));
       shared.release();
     }

@@ -71,6 +71,7 @@ final class SharedServerState {
   private final Map<PublicKey, ClientSession> sessions = new LinkedHashMap<>();
   private final GenesisAndStartRules bootstrap;
   private final ClientAdmission admission;
+  private final AdmittedKeys keys;
   private final EpochChainSelector chainSelector;
   private final PresenceNotifier presence = new PresenceNotifier();
   private final Map<Boolean, ByteBuf> startSignals = new HashMap<>();
@@ -91,10 +92,13 @@ final class SharedServerState {
     this.verifiers = verifiers;
     this.memory = memory;
     this.executor = executor;
-    this.connectionLimiter = new ConnectionLimiter(options.connections().apply(options.nodes()));
+    this.connectionLimiter = new ConnectionLimiter(options.limits(options.nodes()));
     this.bootstrap = new GenesisAndStartRules(options, verifiers);
     this.admission = new ClientAdmission(options, bootstrap, sessions);
     this.chainSelector = new EpochChainSelector(bootstrap, strangers);
+    this.keys =
+        new AdmittedKeys(
+            options.access().observers(), bootstrap, chainSelector, sessions.values(), strangers);
     assignRoles();
   }
 
@@ -207,13 +211,16 @@ final class SharedServerState {
    * Registers or refuses a client whose connection has authenticated its key.
    *
    * @param mayWait whether the client is still sending epoch ends, which may prove it a member
-   * @return false if the caller must try again after more ends have arrived
+   * @return false if the client is refused, or the caller must try again after more ends have
+   *     arrived
    */
   synchronized boolean register(ClientSession session, boolean mayWait) {
     ClientJoinRequest registrant = session.registrant();
+    Optional<ConnectionRefusal> unadmitted = keys.objection(session);
     Optional<ConnectionRefusal> objection =
         bootstrap
             .objection(registrant)
+            .or(() -> unadmitted)
             .or(() ->
                 chainSelector.names(registrant.key())
                     ? Optional.empty()
@@ -221,6 +228,7 @@ final class SharedServerState {
     if (objection.isPresent() && mayWait) {
       return false;
     }
+    unadmitted.ifPresent(_ -> keys.logRefusal(session));
     connectionLimiter.registered(session.control());
     if (session.control().hasEpochs() && bootstrap.mayResume(registrant)) {
       session
@@ -228,7 +236,23 @@ final class SharedServerState {
           .post(CdnWireFormat.RESUME, new EpochMessages.Resume(options.timing()).encoded());
     }
     objection.ifPresentOrElse(session.control()::refuse, () -> admit(session));
-    return true;
+    return sessions.get(registrant.key()) == session;
+  }
+
+  /** Records the keys that a client asks the server to admit. */
+  synchronized void name(ClientSession session, EpochMessages.Names names) {
+    keys.name(session, names);
+  }
+
+  /** Disconnects the clients whose keys are no longer admitted. Call this periodically. */
+  synchronized void evictUnadmitted() {
+    for (ClientSession session : sessions()) {
+      keys.objection(session)
+          .ifPresent(refusal -> {
+            keys.logRefusal(session);
+            evict(session.registrant().key(), refusal);
+          });
+    }
   }
 
   private void admit(ClientSession session) {
@@ -359,7 +383,7 @@ final class SharedServerState {
       FrameMemory.shortage(PlatformDependent.maxDirectMemory(), blockBytes)
           .ifPresent(LOG.get()::warn);
     }
-    connectionLimiter.limit(options.connections().apply(members));
+    connectionLimiter.limit(options.limits(members));
     memory.growBy(members - options.nodes());
     sessions.values().forEach(this::assignRole);
   }

@@ -30,6 +30,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -89,9 +90,10 @@ class OtherServersTest {
     Hash nonce = Nonces.next();
     send(socket, CdnWireFormat.CHALLENGE, new ControlMessages.Challenge(version, nonce).encoded());
     ControlMessages.Hello hello = ControlMessages.Hello.decode(read(socket, CdnWireFormat.HELLO));
-    assertEquals(Math.min(2, version), hello.version());
+    assertEquals(Math.min(CdnWireFormat.VERSION, version), hello.version());
     assertTrue(
-        Ed25519.verifier().verify(hello.key(), hello.statement(nonce), hello.signature()),
+        Ed25519.verifier()
+            .verify(hello.key(), hello.statement(nonce, Optional.empty()), hello.signature()),
         "the signature is over the version that is spoken");
     send(socket, CdnWireFormat.ACCEPTED, new ControlMessages.Accepted(5).encoded());
     return socket;

@@ -94,7 +94,8 @@ class ControlMessagesTest {
   void signedStatementIsBoundToEverythingSaid() {
     Hash other = Sha256.hash(Bytes.ofUtf8("other"));
     Bytes statement =
-        ControlMessages.Hello.statement(1, NONCE, 9, KEY, CdnTrafficLane.CONTROL, 0, other)
+        ControlMessages.Hello.statement(
+                1, NONCE, Optional.empty(), 9, KEY, CdnTrafficLane.CONTROL, 0, other)
             .encoded();
     assertEquals(
         "0919a13315825424043a7e65aa9b11135e7a0e0001672989e2c107279a29f12c",
@@ -102,19 +103,26 @@ class ControlMessagesTest {
     PublicKey stranger = new PublicKey(Bytes.ofHex("aabbcd"));
     List<Bytes> others =
         List.of(
-            ControlMessages.Hello.statement(2, NONCE, 9, KEY, CdnTrafficLane.CONTROL, 0, other)
+            ControlMessages.Hello.statement(
+                    2, NONCE, Optional.empty(), 9, KEY, CdnTrafficLane.CONTROL, 0, other)
                 .encoded(),
-            ControlMessages.Hello.statement(1, other, 9, KEY, CdnTrafficLane.CONTROL, 0, other)
+            ControlMessages.Hello.statement(
+                    1, other, Optional.empty(), 9, KEY, CdnTrafficLane.CONTROL, 0, other)
                 .encoded(),
-            ControlMessages.Hello.statement(1, NONCE, 8, KEY, CdnTrafficLane.CONTROL, 0, other)
+            ControlMessages.Hello.statement(
+                    1, NONCE, Optional.empty(), 8, KEY, CdnTrafficLane.CONTROL, 0, other)
                 .encoded(),
-            ControlMessages.Hello.statement(1, NONCE, 9, stranger, CdnTrafficLane.CONTROL, 0, other)
+            ControlMessages.Hello.statement(
+                    1, NONCE, Optional.empty(), 9, stranger, CdnTrafficLane.CONTROL, 0, other)
                 .encoded(),
-            ControlMessages.Hello.statement(1, NONCE, 9, KEY, CdnTrafficLane.BULK, 0, other)
+            ControlMessages.Hello.statement(
+                    1, NONCE, Optional.empty(), 9, KEY, CdnTrafficLane.BULK, 0, other)
                 .encoded(),
-            ControlMessages.Hello.statement(1, NONCE, 9, KEY, CdnTrafficLane.CONTROL, 1, other)
+            ControlMessages.Hello.statement(
+                    1, NONCE, Optional.empty(), 9, KEY, CdnTrafficLane.CONTROL, 1, other)
                 .encoded(),
-            ControlMessages.Hello.statement(1, NONCE, 9, KEY, CdnTrafficLane.CONTROL, 0, NONCE)
+            ControlMessages.Hello.statement(
+                    1, NONCE, Optional.empty(), 9, KEY, CdnTrafficLane.CONTROL, 0, NONCE)
                 .encoded());
     others.forEach(changed -> assertTrue(!changed.equals(statement)));
   }

@@ -13,6 +13,7 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Topic;
+import io.hotshot4j.transport.netty.internal.tls.TlsContext;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -20,16 +21,25 @@ import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
+import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.SSLSocket;
 
 /** A peer that says exactly what a test wants it to say. */
 public final class RawPeer implements AutoCloseable {
   public record Frame(int type, Bytes body) {}
 
+  /** The TLS key of all peers. */
+  public static final TlsContext TLS = generate();
+
   public final KeyPair pair;
   public final Hash serverNonce;
   public final int spoken;
+
+  /** The TLS keys that its hello covers. */
+  public Optional<TlsKeys> tls = Optional.empty();
+
   public final Socket socket;
   private final DataInputStream input;
   public long session;
@@ -42,6 +52,24 @@ public final class RawPeer implements AutoCloseable {
   /** The same for a client of another version. */
   public RawPeer(int port, int seed, int version) throws IOException, DecodeException {
     this(new Socket("127.0.0.1", port), seed, version);
+  }
+
+  /** Connects over TLS, and takes the server's identity and the challenge. */
+  public static RawPeer overTls(int port, int seed) throws IOException, DecodeException {
+    SSLSocket socket =
+        (SSLSocket) TLS.sslContext().getSocketFactory().createSocket("127.0.0.1", port);
+    RawPeer peer = new RawPeer(socket, seed, CdnWireFormat.VERSION);
+    byte[] serverKey = socket.getSession().getPeerCertificates()[0].getPublicKey().getEncoded();
+    peer.tls = Optional.of(new TlsKeys(Sha256.hash(Bytes.wrap(serverKey)), TLS.fingerprint()));
+    return peer;
+  }
+
+  private static TlsContext generate() {
+    try {
+      return TlsContext.generate();
+    } catch (GeneralSecurityException e) {
+      throw new AssertionError(e);
+    }
   }
 
   /** The same on a socket that is connected. */
@@ -116,7 +144,7 @@ public final class RawPeer implements AutoCloseable {
         Ed25519.signer(pair)
             .sign(
                 ControlMessages.Hello.statement(
-                    spoken, serverNonce, 0, pair.publicKey(), lane, ofSession, nonce))
+                    spoken, serverNonce, tls, 0, pair.publicKey(), lane, ofSession, nonce))
             .toCompletableFuture()
             .join();
     return new ControlMessages.Hello(

@@ -22,25 +22,32 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A server in a JVM with 64 MiB of direct memory: whatever strangers do with it, full blocks go
  * from member to member.
  */
 @Tag("slow")
+@ParameterizedClass(name = "TLS: {0}")
+@ValueSource(booleans = {false, true})
 class DirectMemoryTest {
   private static final byte[] TOPIC = "all".getBytes(StandardCharsets.US_ASCII);
   private static final int STRANGERS = 80;
   private static final int MEMBERS = 16;
 
   private final List<AutoCloseable> open = new ArrayList<>();
-  private final ServerProcess server =
-      new ServerProcess(MEMBERS, "-Xmx256m", "-XX:MaxDirectMemorySize=64m");
+  private final boolean usesTls;
+  private final ServerProcess server;
   private final RawPeer sender;
   private final RawPeer receiver;
   private final RawPeer bulk;
 
-  DirectMemoryTest() throws IOException, DecodeException {
+  DirectMemoryTest(boolean usesTls) throws IOException, DecodeException {
+    this.usesTls = usesTls;
+    server =
+        new ServerProcess(MEMBERS, "-Xmx256m", "-XX:MaxDirectMemorySize=64m", "-Dtls=" + usesTls);
     open.add(server);
     sender = peer(1).register();
     receiver = peer(0).register().subscribe();
@@ -48,7 +55,7 @@ class DirectMemoryTest {
   }
 
   private RawPeer peer(int seed) throws IOException, DecodeException {
-    RawPeer peer = new RawPeer(server.port, seed);
+    RawPeer peer = usesTls ? RawPeer.overTls(server.port, seed) : new RawPeer(server.port, seed);
     open.add(0, peer);
     return peer;
   }

@@ -15,6 +15,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Sha256;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.transport.cdn.ApplicationGenesis;
+import io.hotshot4j.transport.cdn.TestServer;
 import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
 import io.hotshot4j.transport.cdn.internal.protocol.ConnectionRefusal;
 import io.hotshot4j.transport.cdn.internal.protocol.LinkSettings;
@@ -54,7 +55,8 @@ class GenesisAndStartRulesTest {
             application::of,
             new LinkSettings(Duration.ZERO, Duration.ZERO, Duration.ZERO, 0, 0),
             members -> new ConnectionLimiter.Limits(0, 0, 0, 0),
-            1),
+            1,
+            TestServer.settings().access()),
         TRUST);
   }
 

@@ -109,7 +109,7 @@ class HostilePeerTest {
   void n13_clientOfAHigherVersionSpeaksTheServers() throws IOException, DecodeException {
     try (RawPeer newer = new RawPeer(server.port(), 1, 7)) {
       newer.register().subscribe();
-      assertEquals(2, newer.spoken);
+      assertEquals(CdnWireFormat.VERSION, newer.spoken);
     }
   }
 
@@ -131,7 +131,7 @@ class HostilePeerTest {
                 .encoded());
         expect(
             CloseReason.VERSION,
-            "version " + version + " is not supported; this server uses 2",
+            "version " + version + " is not supported; this server uses 3",
             peer);
       }
     }

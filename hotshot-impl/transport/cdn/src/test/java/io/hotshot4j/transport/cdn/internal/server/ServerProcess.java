@@ -6,6 +6,7 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.transport.cdn.CdnServer;
 import io.hotshot4j.transport.cdn.CdnServerOptions;
 import io.hotshot4j.transport.cdn.CdnTimeouts;
+import io.hotshot4j.transport.cdn.TestServer;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -72,7 +73,9 @@ public final class ServerProcess implements AutoCloseable {
     process.destroyForcibly();
   }
 
-  /** Argument: the number of members. Runs until its input ends. */
+  /**
+   * Argument: the number of members. The property tls gives it a key. Runs until its input ends.
+   */
   public static void main(String[] arguments) throws IOException {
     int members = Integer.parseInt(arguments[0]);
     Duration timeout = Duration.ofMinutes(10);
@@ -80,7 +83,11 @@ public final class ServerProcess implements AutoCloseable {
         CdnServerOptions.of(0, members)
             .withGenesis(genesis(members))
             .withTimeouts(new CdnTimeouts(timeout, Duration.ofSeconds(1), timeout));
-    try (CdnServer server = CdnServer.start(options, Ed25519.verifier())) {
+    CdnServer.Builder builder = CdnServer.builder(options, Ed25519.verifier()).admitAnyKey();
+    if (Boolean.getBoolean("tls")) {
+      builder.key(TestServer.KEY);
+    }
+    try (CdnServer server = builder.start()) {
       System.out.println(PORT + server.port());
       System.in.readAllBytes();
     }

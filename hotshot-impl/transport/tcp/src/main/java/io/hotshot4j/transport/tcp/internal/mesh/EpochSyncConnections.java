@@ -1,6 +1,6 @@
 package io.hotshot4j.transport.tcp.internal.mesh;
 
-import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.support.internal.transport.EndsFrames;
 import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.PeerId;
@@ -19,12 +19,6 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class EpochSyncConnections {
   private static final long LONGEST_MILLIS = 3_000;
-
-  // The engine's frames that request or carry proofs of epoch changes keep this format in every
-  // version (doc/spec/epochs.md).
-  private static final int FRAME_VERSION = 1;
-  private static final int ENDS_REQUEST = 20;
-  private static final int ENDS = 21;
 
   private record SyncConnection(MeshLink link, long epoch, boolean isAhead) {}
 
@@ -45,8 +39,7 @@ final class EpochSyncConnections {
     long millis = link.purpose.isEmpty() ? LONGEST_MILLIS : 2 * LONGEST_MILLIS;
     link.refuseAfter(millis, whyRefused);
     if (peersEpoch > ownEpoch) {
-      CanonicalWriter request = new CanonicalWriter(32).u8(FRAME_VERSION).u8(ENDS_REQUEST);
-      link.write(MeshWireFormat.DATA, request.i64(ownEpoch).i64(0).toBytes());
+      link.write(MeshWireFormat.DATA, EndsFrames.request(ownEpoch));
     }
   }
 
@@ -69,7 +62,7 @@ final class EpochSyncConnections {
   void onFrame(MeshLink link, int type, ByteBuffer body, InboundHandler engine) {
     if (isVisit(link)
         && type == MeshWireFormat.DATA
-        && isAboutEnds(body)
+        && EndsFrames.includes(body)
         && engine.onFrame(link.peer(), body) != Admission.ACCEPTED) {
       link.refuse("it has sent more than the engine accepts");
     }
@@ -90,15 +83,10 @@ final class EpochSyncConnections {
 
   SendResult send(PeerId to, ByteBuffer frame) {
     SyncConnection syncConnection = epochSyncs.get(to);
-    if (syncConnection == null || !isAboutEnds(frame)) {
+    if (syncConnection == null || !EndsFrames.includes(frame)) {
       return SendResult.UNREACHABLE;
     }
     syncConnection.link().send(OutgoingFrame.data(frame));
     return SendResult.SENT;
-  }
-
-  private static boolean isAboutEnds(ByteBuffer frame) {
-    int kind = frame.remaining() > 1 ? frame.get(frame.position() + 1) : 0;
-    return (kind == ENDS_REQUEST || kind == ENDS) && frame.get(frame.position()) == FRAME_VERSION;
   }
 }

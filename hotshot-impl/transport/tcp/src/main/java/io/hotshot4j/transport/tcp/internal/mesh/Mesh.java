@@ -12,6 +12,9 @@ import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.TransportException;
 import io.hotshot4j.transport.netty.internal.EventLoops;
 import io.hotshot4j.transport.netty.internal.OutboundFrameChecks;
+import io.hotshot4j.transport.netty.internal.tls.CipherWarmUp;
+import io.hotshot4j.transport.netty.internal.tls.TlsContext;
+import io.hotshot4j.transport.netty.internal.tls.TlsSocketFactory;
 import io.hotshot4j.transport.tcp.internal.DisconnectReasonHolder;
 import io.hotshot4j.transport.tcp.internal.PeerDiscovery;
 import io.hotshot4j.transport.tcp.internal.address.AddressFile;
@@ -21,9 +24,6 @@ import io.hotshot4j.transport.tcp.internal.pieces.AsyncErasureCoder;
 import io.hotshot4j.transport.tcp.internal.pieces.ErasureCodedBroadcastSender;
 import io.hotshot4j.transport.tcp.internal.pieces.PieceExchangeMeshAccess;
 import io.hotshot4j.transport.tcp.internal.relay.DiffieHellmanKey;
-import io.hotshot4j.transport.tcp.internal.tls.CipherWarmUp;
-import io.hotshot4j.transport.tcp.internal.tls.TlsContext;
-import io.hotshot4j.transport.tcp.internal.tls.TlsSocketFactory;
 import io.hotshot4j.transport.tcp.internal.wire.MeshWireFormat;
 import io.hotshot4j.transport.tcp.internal.wire.OutgoingFrame;
 import io.hotshot4j.transport.tcp.internal.wire.TopicSubscriptionFrame;
@@ -129,7 +129,7 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
     Optional<AddressFile.Content> before = settings.addressFile().flatMap(AddressFile::read);
     TlsSocketFactory sockets = new TlsSocketFactory();
     SocketListener listener =
-        new SocketListener(settings, before.map(AddressFile.Content::listened), loop, sockets);
+        new SocketListener(settings, before.map(AddressFile.Content::listened), loop);
     List<AddressRecord> remembered = before.map(AddressFile.Content::records).orElse(List.of());
     Map<PeerId, Peer> peers = new ConcurrentHashMap<>();
     Counters counters = new Counters();
@@ -250,8 +250,7 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
   public void onEpochEnd(ByteBuffer end) {
     try {
       Committee next = EpochEnd.decode(Bytes.wrap(end)).next().committee();
-      boolean isDispersed = components.settings().genesis().availability().isDispersed();
-      changeRoster(before -> before.followedBy(next, isDispersed));
+      changeRoster(before -> before.followedBy(next));
     } catch (DecodeException e) {
       throw new IllegalArgumentException("not the end of an epoch: " + e.getMessage(), e);
     }
@@ -260,7 +259,13 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
   @Override
   public void onMembersNamed(Set<PeerId> members) {
     Set<PeerId> named = Set.copyOf(members);
-    changeRoster(before -> before.naming(named));
+    changeRoster(before -> before.with(keys -> keys.naming(named)));
+  }
+
+  @Override
+  public void onFormerMembers(Set<PeerId> leaving) {
+    Set<PeerId> former = Set.copyOf(leaving);
+    changeRoster(before -> before.with(keys -> keys.keeping(former)));
   }
 
   @Override
@@ -272,7 +277,7 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
   @Override
   public void deny(Set<PeerId> peers) {
     Set<PeerId> denied = Set.copyOf(peers);
-    changeRoster(before -> before.denying(denied));
+    changeRoster(before -> before.with(known -> known.denying(denied)));
   }
 
   @Override

@@ -83,7 +83,7 @@ final class MeshRelayAdapter implements RelayPathMeshAccess, RelayQueues.Links {
   @Override
   public Collection<PeerId> missing() {
     MeshMembership meshMembers = owner.roster();
-    return Stream.concat(meshMembers.current().stream(), meshMembers.named().stream())
+    return Stream.concat(meshMembers.keys().current().stream(), meshMembers.keys().named().stream())
         .filter(key -> !isAnswering(key) && isMember(key) && !parts.hasFallback().test(key))
         .toList();
   }

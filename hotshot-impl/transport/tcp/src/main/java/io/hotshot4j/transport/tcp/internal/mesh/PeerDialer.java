@@ -5,9 +5,10 @@ import io.hotshot4j.support.internal.time.Backoff;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.netty.internal.Dialer;
+import io.hotshot4j.transport.netty.internal.tls.TlsSocket;
+import io.hotshot4j.transport.netty.internal.tls.TlsSocketFactory;
 import io.hotshot4j.transport.tcp.internal.address.AddressRecord;
 import io.hotshot4j.transport.tcp.internal.address.Endpoint;
-import io.hotshot4j.transport.tcp.internal.tls.TlsSocket;
 import io.hotshot4j.transport.tcp.internal.wire.MeshTrafficLane;
 import io.netty.channel.EventLoop;
 import java.net.InetAddress;
@@ -240,7 +241,7 @@ final class PeerDialer {
             host -> allowed,
             purpose.at().host(),
             purpose.at().port(),
-            shared.sockets()::outgoing)
+            TlsSocketFactory::outgoing)
         .dial(
             channel -> {
               MeshLink link = new MeshLink(shared, (TlsSocket) channel, Optional.of(purpose));

@@ -265,7 +265,7 @@ final class PeerLinkManager implements MeshLink.Owner, MeshRelayAdapter.Owner {
 
   @Override
   public boolean isDenied(PeerId key) {
-    return meshMembers.denied().contains(key);
+    return meshMembers.keys().denied().contains(key);
   }
 
   @Override

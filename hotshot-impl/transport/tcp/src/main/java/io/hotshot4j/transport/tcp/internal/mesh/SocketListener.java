@@ -6,11 +6,11 @@ import io.hotshot4j.support.internal.transport.LocalAddresses;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import io.hotshot4j.transport.TransportException;
 import io.hotshot4j.transport.netty.internal.ConnectionLimiter;
+import io.hotshot4j.transport.netty.internal.tls.TlsSocket;
+import io.hotshot4j.transport.netty.internal.tls.TlsSocketFactory;
 import io.hotshot4j.transport.tcp.internal.address.AddressRecord;
 import io.hotshot4j.transport.tcp.internal.address.Endpoint;
 import io.hotshot4j.transport.tcp.internal.address.MeshAdviceNames;
-import io.hotshot4j.transport.tcp.internal.tls.TlsSocket;
-import io.hotshot4j.transport.tcp.internal.tls.TlsSocketFactory;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
@@ -53,7 +53,6 @@ final class SocketListener {
 
   private final MeshTransportSettings settings;
   private final EventLoop loop;
-  private final TlsSocketFactory sockets;
   private final boolean isFixed;
   private final LongWaitLogger waiting =
       new LongWaitLogger(System::nanoTime, LOG.get()::info, LOG.get()::warn);
@@ -73,18 +72,13 @@ final class SocketListener {
    * @param before where the node listened in its last run
    * @throws TransportException if that is impossible
    */
-  SocketListener(
-      MeshTransportSettings settings,
-      Optional<Endpoint> before,
-      EventLoop loop,
-      TlsSocketFactory sockets) {
+  SocketListener(MeshTransportSettings settings, Optional<Endpoint> before, EventLoop loop) {
     int most = Math.min(MAX_HANDSHAKES, settings.handshakes());
     this.admissions =
         new ConnectionLimiter(
             new ConnectionLimiter.Limits(Integer.MAX_VALUE, Integer.MAX_VALUE, most, most / 4));
     this.settings = settings;
     this.loop = loop;
-    this.sockets = sockets;
     Optional<InetAddress> given = settings.host().flatMap(DetectedLocalAddresses::literal);
     this.isFixed = given.isPresent();
     DetectedLocalAddresses localSourceAddresses =
@@ -132,7 +126,7 @@ final class SocketListener {
   }
 
   private ChannelFuture bind(InetAddress host, int port) {
-    ChannelFactory<ServerChannel> factory = sockets::listening;
+    ChannelFactory<ServerChannel> factory = TlsSocketFactory::listening;
     return new ServerBootstrap()
         .group(loop)
         .channelFactory(factory)

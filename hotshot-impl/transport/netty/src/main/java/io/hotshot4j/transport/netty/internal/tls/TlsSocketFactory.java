@@ -1,4 +1,4 @@
-package io.hotshot4j.transport.tcp.internal.tls;
+package io.hotshot4j.transport.netty.internal.tls;
 
 import io.netty.buffer.AbstractByteBufAllocator;
 import io.netty.buffer.ByteBuf;
@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.util.List;
 
-/** Creates the sockets of one event loop, which share its buffers. */
+/** Creates TLS sockets, and holds the buffers that those of one event loop share. */
 public final class TlsSocketFactory {
   /**
    * The most bytes that a socket reads at once, or writes before the event loop serves other
@@ -22,7 +22,7 @@ public final class TlsSocketFactory {
 
   // Buffers that all sockets share; each read or write overwrites them. They are backed by arrays,
   // because the JDK's ciphers are fastest on those.
-  private final ByteBuffer scratch = ByteBuffer.allocate(TURN_BYTES);
+  final ByteBuffer scratch = ByteBuffer.allocate(TURN_BYTES);
   private final byte[] received = new byte[TURN_BYTES];
   final byte[] decrypted = new byte[TlsReader.RECORD_BYTES + TURN_BYTES];
 
@@ -54,12 +54,12 @@ public final class TlsSocketFactory {
       };
 
   /** Returns a socket that is about to connect. */
-  public TlsSocket outgoing() {
-    return new TlsSocket(scratch);
+  public static TlsSocket outgoing() {
+    return new TlsSocket();
   }
 
   /** Returns a socket that accepts {@link TlsSocket}s. */
-  public ServerChannel listening() {
+  public static ServerChannel listening() {
     return new NioServerSocketChannel() {
       @Override
       protected int doReadMessages(List<Object> accepted) throws IOException {
@@ -67,13 +67,13 @@ public final class TlsSocketFactory {
         if (socket == null) {
           return 0;
         }
-        accepted.add(new TlsSocket(this, socket, scratch));
+        accepted.add(new TlsSocket(this, socket));
         return 1;
       }
     };
   }
 
-  /** Returns the allocator that the sockets must use. */
+  /** Returns the allocator that the sockets must use for their reads. */
   public ByteBufAllocator allocator() {
     return allocator;
   }

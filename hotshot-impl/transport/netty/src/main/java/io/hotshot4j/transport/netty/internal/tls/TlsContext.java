@@ -1,4 +1,4 @@
-package io.hotshot4j.transport.tcp.internal.tls;
+package io.hotshot4j.transport.netty.internal.tls;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The TLS key of one process. TLS proves only that the peer holds the key in its certificate; the
- * peer's first frame proves which node that key belongs to. Thread-safe.
+ * peer's first frame proves whom that key belongs to. Thread-safe.
  */
 public final class TlsContext {
   private final SSLContext context;

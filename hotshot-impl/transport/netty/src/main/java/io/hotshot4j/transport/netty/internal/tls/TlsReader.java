@@ -1,4 +1,4 @@
-package io.hotshot4j.transport.tcp.internal.tls;
+package io.hotshot4j.transport.netty.internal.tls;
 
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.transport.netty.internal.FrameDecoder;
@@ -28,6 +28,12 @@ public final class TlsReader extends ChannelInboundHandlerAdapter {
   /** The most bytes that may be buffered during a handshake. An honest peer sends about 1 KiB. */
   private static final int HANDSHAKE_BYTES = 32 << 10;
 
+  /** The longest handshake. The engine keeps the peer's certificates for the whole session. */
+  private static final int MESSAGES_BYTES = 16 << 10;
+
+  /** The content type of a handshake record, which is the first byte that a client sends. */
+  private static final int HANDSHAKE_RECORD = 22;
+
   /**
    * The number of records without application data that a peer may send, plus one per second of the
    * connection's age. Key updates and session tickets cost time that no other limit covers.
@@ -36,8 +42,8 @@ public final class TlsReader extends ChannelInboundHandlerAdapter {
 
   static final int RECORD_HEADER_BYTES = 5;
 
-  /** The longest record that a header can announce. */
-  static final int RECORD_BYTES = RECORD_HEADER_BYTES + 0xffff;
+  /** The longest record that TLS 1.3 allows. */
+  static final int RECORD_BYTES = RECORD_HEADER_BYTES + (1 << 14) + 256;
 
   private final TlsSocket socket;
   private final FrameDecoder decoder;
@@ -58,11 +64,15 @@ public final class TlsReader extends ChannelInboundHandlerAdapter {
   private ByteBuf waiting = Unpooled.EMPTY_BUFFER;
 
   private final long createdNanos = System.nanoTime();
+  private int messagesBytes;
   private long emptyRecords;
   private boolean isComputing;
   private boolean isEstablished;
 
-  /** Creates a reader for the socket. The decoder must be the next handler in the pipeline. */
+  /**
+   * Creates a reader for the socket, which encrypts from now on. The decoder must be the next
+   * handler in the pipeline, and {@code sockets} must be that of the socket's event loop.
+   */
   public TlsReader(
       TlsSocketFactory sockets,
       TlsSocket socket,
@@ -76,6 +86,12 @@ public final class TlsReader extends ChannelInboundHandlerAdapter {
     this.tls = tls;
     this.isClient = isClient;
     this.handshakes = handshakes;
+    socket.encryptWith(sockets.scratch);
+  }
+
+  /** Returns whether a client that sends this byte first begins a TLS handshake. */
+  public static boolean beginsHandshake(int firstByte) {
+    return firstByte == HANDSHAKE_RECORD;
   }
 
   /** Returns whether the handshake has begun. */
@@ -119,7 +135,10 @@ public final class TlsReader extends ChannelInboundHandlerAdapter {
     }
   }
 
-  private void keep(ChannelHandlerContext context, ByteBuf input, int bytes) {
+  private void keep(ChannelHandlerContext context, ByteBuf input, int bytes) throws SSLException {
+    if (isEstablished && waiting.readableBytes() + bytes > RECORD_BYTES) {
+      throw new SSLException("a record exceeds " + RECORD_BYTES + " bytes");
+    }
     if (bytes > 0) {
       if (waiting.capacity() == 0) {
         waiting = context.alloc().heapBuffer(bytes);
@@ -217,13 +236,7 @@ public final class TlsReader extends ChannelInboundHandlerAdapter {
     unwrapWhatFits(input, output);
     keep(context, input, input.readableBytes());
     if (output.position() > 0) {
-      ByteBuf plain = Unpooled.wrappedBuffer(decrypted).writerIndex(output.position());
-      context.fireChannelRead(plain.retain());
-      if (!plain.release()) {
-        // The frame decoder has retained the buffer, whose array the next read overwrites.
-        // Shrinking the buffer makes Netty copy the bytes into an array of their own.
-        plain.capacity(output.position());
-      }
+      context.fireChannelRead(Unpooled.wrappedBuffer(decrypted).writerIndex(output.position()));
     }
   }
 
@@ -270,6 +283,9 @@ public final class TlsReader extends ChannelInboundHandlerAdapter {
   private boolean unwrap(ByteBuf input, ByteBuffer output) throws IOException {
     SSLEngineResult result = engine().unwrap(input.nioBuffer(), output);
     input.skipBytes(result.bytesConsumed());
+    if (!isEstablished && (messagesBytes += result.bytesConsumed()) > MESSAGES_BYTES) {
+      throw new SSLException("the handshake exceeds " + MESSAGES_BYTES + " bytes");
+    }
     if (result.getStatus() == SSLEngineResult.Status.BUFFER_UNDERFLOW) {
       return false;
     }

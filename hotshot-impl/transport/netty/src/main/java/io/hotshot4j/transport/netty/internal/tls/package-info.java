@@ -3,6 +3,6 @@
  * process.
  */
 @NullMarked
-package io.hotshot4j.transport.tcp.internal.tls;
+package io.hotshot4j.transport.netty.internal.tls;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,6 @@
-package io.hotshot4j.transport.tcp.internal.tls;
+package io.hotshot4j.transport.netty.internal.tls;
 
+import io.hotshot4j.transport.netty.internal.NoFrameMemoryException;
 import io.hotshot4j.transport.netty.internal.SendQueue;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * A socket that encrypts what is written to it. Encryption happens at the moment of the socket
  * write and under one lock, so records stay in order although a sender's own thread may write a
  * small frame, and nothing is encrypted for a peer that does not read. {@link TlsReader} decrypts
- * incoming data.
+ * incoming data. A socket that has no reader is a plain one.
  */
 public final class TlsSocket extends NioSocketChannel
     implements SendQueue.DirectWriter, SendQueue.Copying {
@@ -36,13 +37,15 @@ public final class TlsSocket extends NioSocketChannel
 
   private static final int MAX_BUFFERS = 64;
 
-  private final ByteBuffer scratch;
   private final ReentrantLock writing = new ReentrantLock();
 
   // Guarded by the lock.
+  private @Nullable ByteBuffer scratch;
   private @Nullable SSLEngine engine;
   private int packetBytes;
-  private ByteBuffer unwritten = ByteBuffer.allocate(0);
+
+  /** The ciphertext that the socket has not taken yet, in memory of the channel's allocator. */
+  private ByteBuf unwritten = Unpooled.EMPTY_BUFFER;
 
   /**
    * The number of plain-text bytes of Netty's outbound queue whose ciphertext is in {@link
@@ -61,13 +64,20 @@ public final class TlsSocket extends NioSocketChannel
 
   private record DirectWriteBuffers(ByteBuf plain, ByteBuffer encrypted) {}
 
-  TlsSocket(ByteBuffer scratch) {
-    this.scratch = scratch;
+  TlsSocket() {}
+
+  TlsSocket(Channel parent, SocketChannel socket) {
+    super(parent, socket);
   }
 
-  TlsSocket(Channel parent, SocketChannel socket, ByteBuffer scratch) {
-    super(parent, socket);
-    this.scratch = scratch;
+  /** Encrypts all further writes, in a buffer that the sockets of one event loop share. */
+  void encryptWith(ByteBuffer shared) {
+    writing.lock();
+    try {
+      scratch = shared;
+    } finally {
+      writing.unlock();
+    }
   }
 
   void use(SSLEngine created) {
@@ -103,7 +113,7 @@ public final class TlsSocket extends NioSocketChannel
     }
     try {
       DirectWriteBuffers buffers = directWriteBuffers;
-      if (buffers == null || loopIsWriting || unwritten.hasRemaining() || !isActive()) {
+      if (buffers == null || loopIsWriting || unwritten.isReadable() || !isActive()) {
         return false;
       }
       frame.accept(buffers.plain().clear());
@@ -135,11 +145,11 @@ public final class TlsSocket extends NioSocketChannel
     boolean isWritten;
     writing.lock();
     try {
-      scratch.clear();
+      ByteBuffer messages = Objects.requireNonNull(scratch).clear();
       while (engine().getHandshakeStatus() == SSLEngineResult.HandshakeStatus.NEED_WRAP) {
-        wrap(new ByteBuffer[0], 0, scratch);
+        wrap(new ByteBuffer[0], 0, messages);
       }
-      isWritten = send(scratch.flip());
+      isWritten = send(messages.flip());
     } finally {
       writing.unlock();
     }
@@ -149,20 +159,26 @@ public final class TlsSocket extends NioSocketChannel
   }
 
   @Override
-  protected void doWrite(ChannelOutboundBuffer flushed) throws IOException {
+  protected void doWrite(ChannelOutboundBuffer flushed) throws Exception {
     writing.lock();
     try {
+      ByteBuffer encrypted = scratch;
+      if (encrypted == null) {
+        super.doWrite(flushed);
+        return;
+      }
       if (failure != null) {
         throw failure;
       }
       loopIsWriting = true;
-      if (unwritten.hasRemaining()) {
-        javaChannel().write(unwritten);
+      if (unwritten.isReadable()) {
+        unwritten.readBytes(javaChannel(), unwritten.readableBytes());
       } else {
-        encryptedBytes = encrypt(flushed);
-        send(scratch.flip());
+        encryptedBytes = encrypt(flushed, encrypted.clear());
+        send(encrypted.flip());
       }
-      if (!unwritten.hasRemaining()) {
+      if (!unwritten.isReadable()) {
+        replaceUnwritten(Unpooled.EMPTY_BUFFER);
         long written = encryptedBytes;
         encryptedBytes = 0;
         flushed.removeBytes(written);
@@ -179,16 +195,12 @@ public final class TlsSocket extends NioSocketChannel
     }
   }
 
-  /**
-   * Encrypts queued data into the scratch buffer, and returns the number of plain-text bytes
-   * consumed.
-   */
-  private long encrypt(ChannelOutboundBuffer flushed) throws SSLException {
+  /** Encrypts queued data, and returns the number of plain-text bytes consumed. */
+  private long encrypt(ChannelOutboundBuffer flushed, ByteBuffer encrypted) throws SSLException {
     ByteBuffer[] plain = flushed.nioBuffers(MAX_BUFFERS, Integer.MAX_VALUE);
     long consumed = 0;
-    scratch.clear();
-    while (consumed < flushed.nioBufferSize() && scratch.remaining() >= packetBytes) {
-      consumed += wrap(plain, flushed.nioBufferCount(), scratch);
+    while (consumed < flushed.nioBufferSize() && encrypted.remaining() >= packetBytes) {
+      consumed += wrap(plain, flushed.nioBufferCount(), encrypted);
     }
     return consumed;
   }
@@ -209,17 +221,38 @@ public final class TlsSocket extends NioSocketChannel
    * whether nothing is left to write.
    */
   private boolean send(ByteBuffer encrypted) throws IOException {
-    if (!unwritten.hasRemaining() && encrypted.hasRemaining()) {
+    if (!unwritten.isReadable() && encrypted.hasRemaining()) {
       javaChannel().write(encrypted);
     }
     if (encrypted.hasRemaining()) {
-      int length = unwritten.remaining() + encrypted.remaining();
+      int length = unwritten.readableBytes() + encrypted.remaining();
       if (length > MAX_UNWRITTEN_BYTES) {
         throw new IOException("the peer does not read");
       }
-      unwritten = ByteBuffer.allocate(length).put(unwritten).put(encrypted).flip();
+      try {
+        replaceUnwritten(
+            alloc().buffer(length, length).writeBytes(unwritten).writeBytes(encrypted));
+      } catch (NoFrameMemoryException e) {
+        throw new IOException(e.getMessage(), e); // Netty closes a socket only for this type.
+      }
     }
-    return !unwritten.hasRemaining();
+    return !unwritten.isReadable();
+  }
+
+  private void replaceUnwritten(ByteBuf other) {
+    unwritten.release();
+    unwritten = other;
+  }
+
+  @Override
+  protected void doClose() throws Exception {
+    writing.lock();
+    try {
+      super.doClose();
+    } finally {
+      replaceUnwritten(Unpooled.EMPTY_BUFFER);
+      writing.unlock();
+    }
   }
 
   private SSLEngine engine() {
