@@ -9,7 +9,8 @@ x-sequencer: &sequencer
   # The name on Docker Hub is not ours.
   pull_policy: never
   environment: &environment
-    ESPRESSO_SEQUENCER_CDN_URL: tcp://cdn-server:20000
+    # The URL of the CDN server, which names its key. The service "prepare" writes this file.
+    ESPRESSO_SEQUENCER_CONFIG: /state/cdn.conf
     ESPRESSO_SEQUENCER_API_PORT: "20001"
     # Listen on all interfaces of the container; "ports" controls access from outside.
     ESPRESSO_SEQUENCER_API_HOST: 0.0.0.0
@@ -37,13 +38,36 @@ x-sequencer: &sequencer
     start_period: 10m
 
 services:
+  # Creates the keys and the genesis of a new network, and gives the nodes the server's URL.
+  prepare:
+    image: hotshot4j/sequencer:latest
+    pull_policy: never
+    entrypoint: [/app/bin/prepare-volumes, "cdn-server:20000", /state]
+    command: [/nodes/1, /nodes/2, /nodes/3, /nodes/4, /nodes/5]
+    network_mode: none
+    read_only: true
+    tmpfs: [/tmp]
+    cap_drop: [ALL]
+    security_opt: ["no-new-privileges:true"]
+    volumes:
+      - cdn-server:/state
+      - sequencer-1:/nodes/1
+      - sequencer-2:/nodes/2
+      - sequencer-3:/nodes/3
+      - sequencer-4:/nodes/4
+      - sequencer-5:/nodes/5
+
   cdn-server:
     image: hotshot4j/sequencer:latest
     pull_policy: never
     command: [cdn-server]
     environment:
       ESPRESSO_CDN_SERVER_PORT: "20000"
+      ESPRESSO_CDN_SERVER_HOST: 0.0.0.0
       ESPRESSO_CDN_SERVER_NUM_NODES: "5"
+      ESPRESSO_CDN_SERVER_KEY: /state/key.pem
+      ESPRESSO_CDN_SERVER_GENESIS: /state/genesis.json
+      ESPRESSO_CDN_SERVER_OBSERVERS: /state/observers
       ESPRESSO_CDN_SERVER_START_DELAY: 1s
       ESPRESSO_CDN_SERVER_METRICS_PORT: "20010"
       # The server buffers frames for slow readers in direct memory.
@@ -51,7 +75,8 @@ services:
     restart: on-failure
     read_only: true
     tmpfs: [/tmp]
-    # It stays empty. The image declares it, and without a name each "up" would create another.
+    depends_on:
+      prepare: {condition: service_completed_successfully}
     volumes: ["cdn-server:/state"]
     cap_drop: [ALL]
     security_opt: ["no-new-privileges:true"]
@@ -60,7 +85,8 @@ services:
       <<: *healthcheck
       test: [CMD, /app/bin/answers, "20010", /metrics]
 
-  # Each volume holds a node's key. A node that loses its volume gets a new identity.
+  # Each volume holds a node's key. A node that loses its volume gets a new identity, which
+  # is not admitted until you list it.
   # Each node announces its service name, which outlasts its IP address.
   sequencer-1:
     <<: *sequencer

@@ -1,5 +1,4 @@
-# A CDN server and four members. The first four nodes to connect become the members. To define
-# the members in advance, see README.md.
+# A CDN server and four members. README.md creates the server's key, its URL and the genesis.
 apiVersion: v1
 kind: Service
 metadata:
@@ -40,7 +39,11 @@ spec:
           args: [cdn-server]
           env:
             - {name: ESPRESSO_CDN_SERVER_PORT, value: "20000"}
+            - {name: ESPRESSO_CDN_SERVER_HOST, value: 0.0.0.0}
             - {name: ESPRESSO_CDN_SERVER_NUM_NODES, value: "4"}
+            - {name: ESPRESSO_CDN_SERVER_KEY, value: /etc/cdn-key/key.pem}
+            - {name: ESPRESSO_CDN_SERVER_GENESIS, value: /etc/network/genesis.json}
+            - {name: ESPRESSO_CDN_SERVER_OBSERVERS, value: /etc/network/observers}
             - {name: ESPRESSO_CDN_SERVER_METRICS_PORT, value: "20010"}
             # The server buffers frames for slow readers in direct memory.
             - {name: HOTSHOT4J_JAVA_OPTS, value: -XX:MaxDirectMemorySize=1g}
@@ -62,8 +65,13 @@ spec:
             readOnlyRootFilesystem: true
             capabilities: {drop: [ALL]}
           volumeMounts:
+            - {name: key, mountPath: /etc/cdn-key, readOnly: true}
+            - {name: network, mountPath: /etc/network, readOnly: true}
             - {name: tmp, mountPath: /tmp}
       volumes:
+        - {name: key, secret: {secretName: hotshot-cdn-key, defaultMode: 0400}}
+        # The pod waits until this exists.
+        - {name: network, configMap: {name: hotshot-network}}
         - {name: tmp, emptyDir: {}}
 ---
 apiVersion: v1
@@ -133,7 +141,8 @@ spec:
           imagePullPolicy: Never # The name on Docker Hub is not ours.
           args: [sequencer]
           env:
-            - {name: ESPRESSO_SEQUENCER_CDN_URL, value: "tcp://hotshot-cdn:20000"}
+            - name: ESPRESSO_SEQUENCER_CDN_URL
+              valueFrom: {configMapKeyRef: {name: hotshot-cdn, key: url}}
             - {name: ESPRESSO_SEQUENCER_API_PORT, value: "20001"}
             - {name: ESPRESSO_SEQUENCER_API_HOST, value: 0.0.0.0}
             - {name: ESPRESSO_SEQUENCER_STORAGE, value: /state/sequencer}

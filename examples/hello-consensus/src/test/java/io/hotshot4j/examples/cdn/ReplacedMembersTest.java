@@ -1,7 +1,5 @@
 package io.hotshot4j.examples.cdn;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedClass;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
@@ -46,6 +44,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real nodes behind a real CDN server replace every member, and the server is then restarted. */
 @ParameterizedClass(name = "closed: {0}")
@@ -64,9 +64,9 @@ class ReplacedMembersTest {
   private CdnServer server;
 
   ReplacedMembersTest(boolean isClosed) throws IOException {
- this.isClosed = isClosed;
- server = startServer(FreePorts.next());
-}
+    this.isClosed = isClosed;
+    server = startServer(FreePorts.next());
+  }
 
   /** Names the successors from the start, so the epoch ends as soon as they are ready. */
   private record Succeeded(int seed, Set<String> decided) implements Application {
@@ -110,8 +110,14 @@ class ReplacedMembersTest {
     assertEquals(0, server.status().refusedConnections());
 
     restartServer();
-    await("the leavers' return", () -> server.status().observers() == FOUNDERS.size() && server.status().connected() == SUCCESSORS.size());
-    await("their leave", () -> FOUNDERS.stream().allMatch(seed -> node(seed).epochStatus().mayLeave()));
+    await(
+        "the leavers' return",
+        () ->
+            server.status().observers() == FOUNDERS.size()
+                && server.status().connected() == SUCCESSORS.size());
+    await(
+        "their leave",
+        () -> FOUNDERS.stream().allMatch(seed -> node(seed).epochStatus().mayLeave()));
     stop(FOUNDERS);
     restartServer();
     decide("after a restart of the server", SUCCESSORS);

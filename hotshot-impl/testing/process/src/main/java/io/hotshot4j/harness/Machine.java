@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>Absolute paths move below the machine's directory.
  *   <li>Hosts become the loopback address, and each port of each machine becomes a free port.
+ *   <li>The key in the CDN server's URL becomes that of the site's server.
  *   <li>{@code ssh NAME.example COMMAND} becomes the command, with that machine's paths.
  * </ul>
  *
@@ -139,7 +140,7 @@ public final class Machine {
 
   /** Returns the text of a block as this machine runs or stores it. */
   public String localize(Recipe recipe) {
-    String text = localize(recipe.text());
+    String text = localize(site.withCdnKey(recipe.text()));
     Matcher left = ELSEWHERE.matcher(text);
     if (left.find()) {
       throw new ScenarioException(

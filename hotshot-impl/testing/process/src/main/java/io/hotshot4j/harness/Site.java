@@ -9,6 +9,8 @@ public final class Site implements AutoCloseable {
   private final Path directory;
   private final Map<String, Machine> machines = new ConcurrentHashMap<>();
 
+  private volatile String cdnKey = "$1";
+
   public Site(Path directory) {
     this.directory = directory;
   }
@@ -17,6 +19,15 @@ public final class Site implements AutoCloseable {
   public Machine machine(String name) {
     return machines.computeIfAbsent(
         name.replace("-", ""), host -> new Machine(this, host, directory.resolve(host)));
+  }
+
+  /** Sets the public key of the CDN server, in hex. */
+  public void cdnKey(String key) {
+    cdnKey = key;
+  }
+
+  String withCdnKey(String text) {
+    return text.replaceAll("(?<=tls://)(\\p{XDigit}{64})(?=@cdn\\.example)", cdnKey);
   }
 
   @Override

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.crypto.Ed25519;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
@@ -38,13 +40,20 @@ class DeployFilesTest {
         "systemd/sequencer.env",
         "systemd/cdn-server.env"
       })
-  void itsSettingsAreAccepted(String file) throws IOException {
+  void itsSettingsAreAccepted(String file, @TempDir Path volume) throws IOException {
     Map<String, String> set = new TreeMap<>();
     SETTING
         .matcher(Files.readString(DEPLOY.resolve(file)))
         .results()
         .forEach(found -> set.put(found.group(1), found.group(2).replace("$(POD_NAME)", "pod-0")));
     assertTrue(set.size() >= 4, set::toString);
+    // The server's URL comes from a file with Compose, and from a ConfigMap with Kubernetes.
+    String url = "tls://" + Ed25519.insecureKeyPair(1).publicKey().encoded().toHex() + "@cdn:20000";
+    Path written = Files.writeString(volume.resolve("cdn.conf"), "cdn-url = " + url + "\n");
+    set.replace("ESPRESSO_SEQUENCER_CONFIG", written.toString());
+    if (Files.readString(DEPLOY.resolve(file)).contains("name: hotshot-cdn, key: url")) {
+      set.put("ESPRESSO_SEQUENCER_CDN_URL", url);
+    }
     int sequencers =
         accepted(
             set, "ESPRESSO_SEQUENCER", SequencerArguments.VARIABLES, SequencerProgram::commandLine);
@@ -81,8 +90,10 @@ class DeployFilesTest {
   @ValueSource(strings = {"compose.yaml", "kubernetes/network.yaml"})
   void theImageIsNeverPulled(String file) throws IOException {
     String text = Files.readString(DEPLOY.resolve(file));
-    assertEquals(2, Pattern.compile("(?m)^ *image: ").matcher(text).results().count());
-    assertEquals(2, Pattern.compile("(?i)pull_?policy: never").matcher(text).results().count());
+    long images = Pattern.compile("(?m)^ *image: ").matcher(text).results().count();
+    assertTrue(images >= 2);
+    assertEquals(
+        images, Pattern.compile("(?i)pull_?policy: never").matcher(text).results().count());
   }
 
   /** The image declares /state, so a container without a mount there leaves a volume behind. */

@@ -102,12 +102,14 @@ class LargestBlockTest {
   void crossesACdnServerAndIsServedVerifiedAndRestored() throws Exception {
     running.push(
         CdnServer.builder(
-            CdnServerOptions.of(port, 2)
-                .withAddress(InetAddress.getLoopbackAddress())
-                .withGenesis(genesis())
-                .withStartDelay(Duration.ZERO)
-                .withTiming(Timing.defaults().withMinTransactions(FULL_BLOCK)),
-            Ed25519.verifier()).admitAnyKey().start());
+                CdnServerOptions.of(port, 2)
+                    .withAddress(InetAddress.getLoopbackAddress())
+                    .withGenesis(genesis())
+                    .withStartDelay(Duration.ZERO)
+                    .withTiming(Timing.defaults().withMinTransactions(FULL_BLOCK)),
+                Ed25519.verifier())
+            .admitAnyKey()
+            .start());
     String[] options = {"--cdn-url=tcp://127.0.0.1:" + port, "--transport=cdn"};
     startWithFullPool(options);
     awaitFullBlock(node(1, options));

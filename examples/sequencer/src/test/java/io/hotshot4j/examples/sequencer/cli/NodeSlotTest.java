@@ -45,6 +45,7 @@ class NodeSlotTest {
   })
   void eachCdnServerHasItsOwnDirectory(String address, String name) {
     assertEquals(
-        DefaultDirectories.named(name), NodeSlot.network(CdnAddress.parse("plaintext://" + address)));
+        DefaultDirectories.named(name),
+        NodeSlot.network(CdnAddress.parse("plaintext://" + address)));
   }
 }

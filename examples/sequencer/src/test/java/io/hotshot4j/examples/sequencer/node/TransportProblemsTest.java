@@ -27,7 +27,7 @@ class TransportProblemsTest {
     TransportProblems obstacles =
         new TransportProblems(
             new NetworkSettings(
-                Optional.of(new CdnAddress("cdn.invalid", 1)).filter(any -> relay.equals("cdn")),
+                Optional.of(new CdnAddress("localhost", 1)).filter(any -> relay.equals("cdn")),
                 Optional.of(MeshSettings.DEFAULTS),
                 Optional.of(nats).filter(any -> relay.equals("nats")),
                 Timing.defaults()));

@@ -26,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,6 +57,8 @@ class ProductionRecipesTest {
   /** A transaction in one of the first blocks. */
   private String oldest = "";
 
+  private Optional<Program> server = Optional.empty();
+
   ProductionRecipesTest(@TempDir Path directory) {
     site = new Site(directory);
     first = site.machine("member1");
@@ -83,7 +86,9 @@ class ProductionRecipesTest {
   private void setUp() {
     members.addAll(prepareMembers(site));
     Program cdn = prepare(site, "cdn").start(Recipe.of("network/deploy.md", "-n 4 --genesis"));
-    cdn.awaitLog("listening");
+    cdn.awaitLog("nodes connect with");
+    site.cdnKey(cdn.log().replaceFirst("(?s).*--cdn-url tls://(\\w+)@.*", "$1"));
+    server = Optional.of(cdn);
     bootstrap(members, Recipe.of("network/deploy.md", "--peer-port 20020"));
     assertNoWarning(cdn);
     String answers = first.run(Recipe.of("network/deploy.md", "example:20001/readyz")).output();
@@ -94,6 +99,17 @@ class ProductionRecipesTest {
     }
   }
 
+  /** Lists the first public key in a text as an observer at the CDN server. */
+  private void admit(String entry) {
+    Machine cdn = site.machine("cdn");
+    String key = entry.replaceFirst("(?s).*?\\b(" + SAMPLE_KEY + ")\\b.*", "$1");
+    Program running = server.orElseThrow();
+    int reloads = running.log().split("reloaded", -1).length;
+    cdn.write("observers", cdn.read("observers") + key + "\n");
+    running.await(
+        "the list is reloaded", () -> running.log().split("reloaded", -1).length > reloads);
+  }
+
   private static void configure(Machine member) {
     member.write("sequencer.conf", member.localize(Recipe.file("network/deploy.md", "ini")));
   }
@@ -102,7 +118,9 @@ class ProductionRecipesTest {
   private void addAnObserver() {
     Machine observer = prepare(site, "api");
     first.run(Recipe.of("network/deploy.md", "sequencer export"));
-    startHealthy(observer, Recipe.of("network/deploy.md", "keygen /var/lib/sequencer/key.pem"));
+    Recipe both = Recipe.of("network/deploy.md", "keygen /var/lib/sequencer/key.pem");
+    admit(observer.run(both.with("(?s)\\nsequencer .*", "\n")).output());
+    startHealthy(observer, both.with("keygen .*\\n", ""));
     assertDecides(List.of(observer, first));
     String key = observer.read("/var/lib/sequencer/key.pem");
     observer.run(backup);
@@ -117,6 +135,10 @@ class ProductionRecipesTest {
   private void usePostgresql() throws Exception {
     Machine observer = prepare(site, "queries");
     certify(observer, "db-ca.pem", "db.key");
+    admit(
+        observer
+            .run(new Recipe("network/deploy.md", "keygen /var/lib/sequencer/key.pem\n"))
+            .output());
     try (PostgresServer server = PostgresServer.own()) {
       server.offerTls(observer.path("db-ca.pem"), observer.path("db.key"));
       site.machine("db").serve(5432, URI.create("//" + server.host()).getPort());
@@ -238,6 +260,7 @@ class ProductionRecipesTest {
   private void join(String name, Recipe proposal) {
     Machine newcomer = prepare(site, name);
     newcomer.run(Recipe.of("network/members.md", "keygen --member"));
+    admit(newcomer.read("entry.json"));
     Program node = startHealthy(newcomer, Recipe.of("network/members.md", "sequencer --cdn-url"));
     assertFalse(node.log().contains("in views above"), node::log);
     first.write("entry.json", newcomer.read("entry.json"));

@@ -9,7 +9,9 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.support.internal.transport.LocalAddresses;
 import io.hotshot4j.transport.cdn.internal.protocol.CdnTrafficLane;
 import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
@@ -28,6 +30,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
 
@@ -72,6 +75,25 @@ class TlsTest extends CdnTestBase {
   private static String failure(CdnServer.Builder builder) {
     return String.valueOf(
         assertThrows(IllegalArgumentException.class, builder::start).getMessage());
+  }
+
+  @Test
+  void nodesReachAServerOnAllInterfacesByTheUrlThatItGives() throws IOException {
+    CdnServerOptions options = fixed;
+    KeyPair serverKey = Ed25519.generate();
+    Set<PublicKey> listed = Set.of(Node.key(9));
+    // snippet:public
+    CdnServer server =
+        CdnServer.builder(options.withAddress(InetAddress.ofLiteral("0.0.0.0")), Ed25519.verifier())
+            .key(Ed25519.signer(serverKey))
+            .observers(listed::contains)
+            .start();
+    String url = server.address().toString();
+    // end:public
+    closing(server);
+    assertTrue(url.startsWith("tls://" + serverKey.publicKey() + "@"), url);
+    Node member = closing(Node.connect(0, CdnAddress.parse(url))).start();
+    member.awaitPeers(closing(Node.connect(9, CdnAddress.parse(url))).start());
   }
 
   @Test

@@ -115,7 +115,7 @@ class HostilePeerTest {
 
   @Test
   void n13_versionThatTheServerDoesNotSpeak() throws IOException, DecodeException {
-    for (int version : new int[] {0, 3, -1}) {
+    for (int version : new int[] {0, CdnWireFormat.VERSION + 1, -1}) {
       try (RawPeer peer = new RawPeer(server.port(), 1)) {
         ControlMessages.Hello right = peer.hello(CdnTrafficLane.CONTROL, 0);
         peer.send(
