@@ -64,6 +64,7 @@
     <slf4j.version>2.0.20</slf4j.version>
     <jspecify.version>1.0.1</jspecify.version>
     <netty.version>4.2.22.Final</netty.version>
+    <!-- JUnit 6 needs a later jqwik, which the enforcer below refuses. -->
     <junit.version>5.14.5</junit.version>
     <jqwik.version>1.9.3</jqwik.version>
     <archunit.version>1.5.1</archunit.version>
@@ -74,7 +75,7 @@
     <jetty.version>12.1.16</jetty.version>
     <picocli.version>4.7.7</picocli.version>
     <logback.version>1.6.10</logback.version>
-    <jackson.version>2.23.1</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <sqlite.version>3.55.0.0</sqlite.version>
     <postgresql.version>42.7.15</postgresql.version>
     <hikari.version>7.1.0</hikari.version>
@@ -162,8 +163,9 @@
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><version>${micrometer.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>
-      <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${jackson.version}</version></dependency>
-      <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version></dependency>
+      <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${jackson.version}</version></dependency>
+      <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version></dependency>
+      <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.23</version></dependency>
       <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId><version>${sqlite.version}</version></dependency>
       <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${postgresql.version}</version></dependency>
       <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>${hikari.version}</version></dependency>
@@ -171,7 +173,7 @@
       <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>${jqwik.version}</version></dependency>
       <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer</artifactId><version>${jazzer.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${archunit.version}</version></dependency>
-      <!-- Jetty's websocket jars ask for 2.1.0 and 2.1.1. -->
+      <!-- Jetty's websocket jars ask for 2.1.0 and 2.1.1; version 3 belongs to a later Jakarta EE than Javalin's. -->
       <dependency><groupId>jakarta.annotation</groupId><artifactId>jakarta.annotation-api</artifactId><version>2.1.1</version></dependency>
     </dependencies>
   </dependencyManagement>
@@ -294,12 +296,13 @@
                 </excludes>
               </filter>
               <filter>
-                <artifact>com.fasterxml.jackson.core:*</artifact>
+                <artifact>tools.jackson.core:*</artifact>
                 <excludes>
                   <exclude>META-INF/*.MF</exclude>
                   <exclude>META-INF/LICENSE</exclude>
                   <exclude>META-INF/services/**</exclude>
                   <exclude>META-INF/versions/**</exclude>
+                  <exclude>module-info.class</exclude>
                 </excludes>
               </filter>
               <filter>

@@ -19,7 +19,7 @@
       <artifactId>hotshot-api</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
+      <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
       <optional>${copied}</optional>
     </dependency>
@@ -52,12 +52,12 @@
                 <configuration>
                   <artifactSet>
                     <includes>
-                      <include>com.fasterxml.jackson.core:jackson-core</include>
+                      <include>tools.jackson.core:jackson-core</include>
                     </includes>
                   </artifactSet>
                   <relocations>
                     <relocation>
-                      <pattern>com.fasterxml.jackson.core</pattern>
+                      <pattern>tools.jackson.core</pattern>
                       <shadedPattern>io.hotshot4j.support.internal.jackson</shadedPattern>
                     </relocation>
                   </relocations>

@@ -17,17 +17,6 @@
     <maven.install.skip>true</maven.install.skip>
   </properties>
 
-  <dependencyManagement>
-    <dependencies>
-      <!-- As in the sequencer: Jetty's websocket jars ask for 2.1.0 and 2.1.1. -->
-      <dependency>
-        <groupId>jakarta.annotation</groupId>
-        <artifactId>jakarta.annotation-api</artifactId>
-        <version>2.1.1</version>
-      </dependency>
-    </dependencies>
-  </dependencyManagement>
-
   <dependencies>
     <dependency>
       <groupId>io.hotshot4j</groupId>

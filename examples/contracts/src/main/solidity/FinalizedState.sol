@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-pragma solidity 0.8.37;
+pragma solidity 0.8.39;
 
 /// What the members of a HotShot network sign about a block that is final.
 /// @param epoch whose committee decided the block, and signs this

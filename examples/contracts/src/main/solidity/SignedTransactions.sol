@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-pragma solidity 0.8.37;
+pragma solidity 0.8.39;
 
 /// Reads signed Ethereum transactions of types 0, 1 and 2, in canonical RLP only.
 ///

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-pragma solidity 0.8.37;
+pragma solidity 0.8.39;
 
 import {StateBridge} from "../../main/solidity/StateBridge.sol";
 import {Machine, Settled} from "./Machine.sol";

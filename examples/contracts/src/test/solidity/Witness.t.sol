@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-pragma solidity 0.8.37;
+pragma solidity 0.8.39;
 
 import {FinalizedState} from "../../main/solidity/FinalizedState.sol";
 import {HotShotProofs} from "../../main/solidity/HotShotProofs.sol";

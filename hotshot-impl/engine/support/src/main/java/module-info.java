@@ -4,7 +4,7 @@ module io.hotshot4j.support {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.api;
   // The published jar contains its own copy.
-  requires static com.fasterxml.jackson.core;
+  requires static tools.jackson.core;
   // Only for the modules that use a database, which require it themselves.
   requires static java.sql;
   // Only for the modules that log, which require it themselves.

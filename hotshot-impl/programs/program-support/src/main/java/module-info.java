@@ -4,7 +4,7 @@ open module io.hotshot4j.program {
   requires static transitive org.jspecify;
   requires ch.qos.logback.classic;
   requires ch.qos.logback.core;
-  requires com.fasterxml.jackson.databind;
+  requires tools.jackson.databind;
   requires com.google.common;
   requires info.picocli;
   requires io.hotshot4j.client;

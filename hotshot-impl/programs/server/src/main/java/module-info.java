@@ -2,7 +2,7 @@
 open module io.hotshot4j.server {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.rollup;
-  requires com.fasterxml.jackson.databind;
+  requires tools.jackson.databind;
   requires com.google.common;
   requires info.picocli;
   requires io.hotshot4j.micrometer;

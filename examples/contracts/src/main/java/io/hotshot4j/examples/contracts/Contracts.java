@@ -1,10 +1,10 @@
 package io.hotshot4j.examples.contracts;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotshot4j.api.types.Bytes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Creation bytecode. A transaction that deploys a contract has it as its data, followed by the
@@ -42,7 +42,7 @@ public final class Contracts {
       if (in == null) {
         throw new IllegalStateException(file + " is missing next to " + Contracts.class);
       }
-      return Bytes.ofHex(new ObjectMapper().readTree(in).required("bytecode").textValue());
+      return Bytes.ofHex(new ObjectMapper().readTree(in).required("bytecode").stringValue());
     } catch (IOException e) {
       throw new UncheckedIOException(file + " is not readable", e);
     }

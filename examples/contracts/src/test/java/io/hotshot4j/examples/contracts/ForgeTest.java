@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotshot4j.support.internal.file.NpmPackageInstaller;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The contracts do what their own tests say, and what is committed is what they compile to. */
 @Tag("slow")
@@ -84,7 +84,7 @@ class ForgeTest {
     for (JsonNode entry : compiled.required("abi")) {
       abi.add("    " + entry);
     }
-    String bytecode = compiled.required("bytecode").required("object").textValue();
+    String bytecode = compiled.required("bytecode").required("object").stringValue();
     String text =
         "{\n  \"abi\": [\n%s\n  ],\n  \"bytecode\": \"%s\"\n}\n"
             .formatted(String.join(",\n", abi), bytecode);

@@ -138,7 +138,7 @@ class HostedProviderTest {
     assertEquals(UNDERPRICED, send(transfer(0, 1, 30 * GWEI)));
     time.sleep(SECOND);
     assertEquals(
-        Json.quantity(20 * GWEI), l1.anvil().block("latest").path("baseFeePerGas").asText());
+        Json.quantity(20 * GWEI), l1.anvil().block("latest").path("baseFeePerGas").asString());
     assertEquals(0, l1.anvil().block("latest").path("transactions").size());
     assertEquals("0x2", ask("eth_getTransactionCount", ACCOUNT, "pending"));
     assertTrue(rpc.call("eth_getTransactionByHash", stuck.hash()).field("blockNumber").isNull());

@@ -4,7 +4,6 @@ import static io.hotshot4j.examples.contracts.SettledChain.GENESIS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
@@ -35,6 +34,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Proofs and claims made in Java, on a real EVM. {@code -Dgolden.update=true} builds the state of
@@ -191,6 +191,7 @@ class StateGasTest {
   }
 
   private static Bytes code(Path file) throws IOException {
-    return Bytes.ofHex(new ObjectMapper().readTree(file.toFile()).required("bytecode").textValue());
+    return Bytes.ofHex(
+        new ObjectMapper().readTree(file.toFile()).required("bytecode").stringValue());
   }
 }

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +12,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** What is installed and found, and what is said if nothing is. npm is played by a script. */
 class ToolsTest {
@@ -87,7 +87,7 @@ class ToolsTest {
       assertFalse(each.has("resolved"), each::toString);
       if (each.has("version")) {
         packages++;
-        assertTrue(each.path("integrity").asText().startsWith("sha512-"), each::toString);
+        assertTrue(each.path("integrity").asString("").startsWith("sha512-"), each::toString);
       }
     }
     assertTrue(packages > 5, packages + " packages");

@@ -2,7 +2,6 @@ package io.hotshot4j.engine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.engine.scripted.Answer;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A network that continues the three blocks of an earlier one. */
 class AnchorTest {
@@ -93,7 +93,8 @@ class AnchorTest {
   void soIsOneWhoseOldConsensusHasGoneOn(int anchor) {
     DrivenMember member = withBlocks(3, defaults -> {});
     member.client.always(
-        call -> call.is("ByNumber") && call.params().path(0).asText().equals("0x" + (anchor + 1)),
+        call ->
+            call.is("ByNumber") && call.params().path(0).asString("").equals("0x" + (anchor + 1)),
         (call, usual) -> {
           Answer answer = usual.get();
           ((ObjectNode) answer.result()).put("difficulty", "0x1");

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
@@ -27,6 +26,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import tools.jackson.databind.JsonNode;
 
 /** The traps that the specification and the production clients hold for a consensus client. */
 class ClientTrapsTest {
@@ -138,7 +138,7 @@ class ClientTrapsTest {
       each.call()
           .params()
           .path(0)
-          .forEach(hash -> assertNotEquals(Hash.ZERO.toString(), hash.asText()));
+          .forEach(hash -> assertNotEquals(Hash.ZERO.toString(), hash.asString("")));
     }
   }
 

@@ -367,7 +367,7 @@ final class DrivenMember implements AutoCloseable {
     action.run();
     return client.log("forkchoice").stream()
         .skip(before)
-        .map(each -> Hash.parse(each.call().params().path(0).path(field).asText()))
+        .map(each -> Hash.parse(each.call().params().path(0).path(field).asString("")))
         .distinct()
         .toList();
   }

@@ -109,12 +109,12 @@ class FollowerTest {
     restartAt(1, false);
     Hook error = (call, usual) -> Answer.error(call, -32603, "Internal error");
     for (String label : List.of("safe", "finalized")) {
-      var unused = client.once(call -> call.params().path(0).asText().equals(label), error);
+      var unused = client.once(call -> call.params().path(0).asString("").equals(label), error);
     }
     follower.synchronize();
     assertLabels(2, 2);
 
-    client.always(call -> call.params().path(0).asText().matches("safe|finalized"), error);
+    client.always(call -> call.params().path(0).asString("").matches("safe|finalized"), error);
     follower.synchronize();
     assertLabels(2, 2);
   }

@@ -2,8 +2,6 @@ package io.hotshot4j.engine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.engine.scripted.Answer;
 import io.hotshot4j.engine.scripted.Setup;
 import java.time.Instant;
@@ -13,6 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Times are seconds from now, and -1 is never. A client's fork is a name and its time. */
 class ForkCheckTest {

@@ -75,7 +75,7 @@ class PeerSyncTest {
 
   private List<Long> sentNumbers() {
     return member.client.log("newPayload").stream()
-        .map(each -> Long.decode(each.call().params().path(0).path("blockNumber").asText()))
+        .map(each -> Long.decode(each.call().params().path(0).path("blockNumber").asString("")))
         .distinct()
         .sorted()
         .toList();
@@ -266,7 +266,7 @@ class PeerSyncTest {
                     .params()
                     .path(0)
                     .path("finalizedBlockHash")
-                    .asText()
+                    .asString("")
                     .equals(hashOf(last()).toString())));
     member.client.syncFrom(leader.client);
     member.awaitRecovery();
@@ -319,7 +319,7 @@ class PeerSyncTest {
         };
     result(
         member.client.once(
-            call -> call.is("ByNumber") && call.params().path(0).asText().equals("latest"),
+            call -> call.is("ByNumber") && call.params().path(0).asString("").equals("latest"),
             Hook.before(imports)));
     await(
         "a verdict", () -> !member.application.status().trouble().orElse("").contains("must sync"));

@@ -2,7 +2,6 @@ package io.hotshot4j.engine;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.engine.scripted.Answer;
 import io.hotshot4j.engine.scripted.Hook;
@@ -11,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A member whose client's clock is behind. The answers are Besu's. */
 class SlowClockTest {

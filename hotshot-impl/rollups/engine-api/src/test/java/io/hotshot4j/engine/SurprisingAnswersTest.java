@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.engine.scripted.Answer;
@@ -30,6 +29,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Behaviour of EthereumJS that the specification allows, but that is easy to overlook. */
 class SurprisingAnswersTest {

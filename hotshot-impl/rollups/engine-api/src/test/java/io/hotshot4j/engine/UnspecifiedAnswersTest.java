@@ -8,8 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
@@ -32,6 +30,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The answers of EthereumJS that differ from the Engine API's specification. */
 class UnspecifiedAnswersTest {
@@ -51,7 +51,7 @@ class UnspecifiedAnswersTest {
     member.assertLabels(2, 0, 0);
     assertFalse(member.client.hasExecuted(second.hash()));
     member.client.always(
-        call -> isAlsoSafe && call.params().path(0).asText().equals("safe"),
+        call -> isAlsoSafe && call.params().path(0).asString("").equals("safe"),
         (call, usual) -> {
           ((ArrayNode) call.params()).set(0, "latest");
           return usual.get();
@@ -195,7 +195,7 @@ class UnspecifiedAnswersTest {
     DrivenMember member = members.start(ETHEREUMJS);
     member.build(1);
     Bytes id =
-        Bytes.ofHex(member.client.log("getPayloadV4").get(0).call().params().path(0).asText());
+        Bytes.ofHex(member.client.log("getPayloadV4").get(0).call().params().path(0).asString(""));
     EngineApi api = member.connection.api();
 
     ExecutionBlock block =

@@ -6,7 +6,6 @@ import static io.hotshot4j.engine.DrivenMembers.foreign;
 import static io.hotshot4j.engine.Expect.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Rules X1 to X6 of doc/spec/evm.md, and answers that make no sense. */
 class ValidityRulesTest {
@@ -171,7 +171,7 @@ class ValidityRulesTest {
     DrivenMember member = members.start(Quirk.HEAD_BELOW_FINALIZED_REWINDS);
     member.decide(foreign(1), foreign(2));
     member.client.once(
-        call -> call.params().path(0).asText().equals("latest"),
+        call -> call.params().path(0).asString("").equals("latest"),
         (call, usual) ->
             Answer.http(200, "{\"id\":" + call.id() + (hasNull ? ",\"result\":null}" : "}")));
 

@@ -19,7 +19,7 @@ enum Part {
       "hotshot-impl/engine/support",
       "support..",
       List.of(API, TRANSPORT),
-      List.of("com.fasterxml.jackson.core..", "org.slf4j..")),
+      List.of("tools.jackson.core..", "org.slf4j..")),
   CORE(
       "hotshot-impl/engine/core",
       "core..",
@@ -157,7 +157,8 @@ enum Part {
           ETHEREUM_SUPPORT),
       List.of(
           "ch.qos.logback..",
-          "com.fasterxml.jackson..",
+          "com.fasterxml.jackson.annotation..",
+          "tools.jackson..",
           "com.google.common..",
           "io.javalin..",
           "io.micrometer..",
@@ -187,7 +188,8 @@ enum Part {
           SUPPORT,
           ETHEREUM_SUPPORT),
       List.of(
-          "com.fasterxml.jackson..",
+          "com.fasterxml.jackson.annotation..",
+          "tools.jackson..",
           "com.google.common..",
           "io.javalin..",
           "io.micrometer..",

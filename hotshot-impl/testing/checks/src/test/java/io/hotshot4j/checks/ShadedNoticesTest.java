@@ -34,7 +34,7 @@ class ShadedNoticesTest {
     assertEquals(
         List.of(
             "runtime com.google.protobuf:*",
-            "support com.fasterxml.jackson.core:jackson-core",
+            "support tools.jackson.core:jackson-core",
             "netty io.netty:*"),
         shaded,
         REVIEW);

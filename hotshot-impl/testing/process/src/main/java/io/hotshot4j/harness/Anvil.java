@@ -1,6 +1,5 @@
 package io.hotshot4j.harness;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.ethereum.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.json.Json;
@@ -16,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** An anvil process on a free port of loopback. */
 public final class Anvil implements AutoCloseable, ProxyProvider.Backend {
@@ -144,7 +144,7 @@ public final class Anvil implements AutoCloseable, ProxyProvider.Backend {
     String hash = rpc.call("eth_sendTransaction", transaction).text();
     // Automatic mining is asynchronous. If this method mined as well, the automatic block could
     // arrive after it has returned, and move the head under the caller.
-    if (!call("anvil_getAutomine").asBoolean()) {
+    if (!call("anvil_getAutomine").asBoolean(false)) {
       rpc.call("evm_mine");
     }
     Json receipt =

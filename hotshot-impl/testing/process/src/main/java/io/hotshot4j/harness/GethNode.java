@@ -2,8 +2,6 @@ package io.hotshot4j.harness;
 
 import static io.hotshot4j.harness.ProxyProvider.result;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
@@ -21,6 +19,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 
 /**
  * Makes anvil answer like a full node of Geth. Anvil only executes blocks; the pool, the fees and
@@ -87,7 +87,7 @@ final class GethNode {
   /** Answers as a node that lacks the newest {@code lag} blocks. */
   JsonNode answer(JsonNode request, int lag) throws IOException {
     long known = Math.max(0, head - lag);
-    String first = request.at("/params/0").asText();
+    String first = request.at("/params/0").asString("");
     String method = ProxyProvider.method(request);
     return switch (method) {
       case "eth_chainId" -> anvil.answer(request);
@@ -99,7 +99,7 @@ final class GethNode {
           state(request, 1, known);
       case "eth_getStorageAt" -> state(request, 2, known);
       case "eth_getTransactionCount" ->
-          request.at("/params/1").asText().equals("pending")
+          request.at("/params/1").asString("").equals("pending")
               ? result(Json.quantity(pool(first).pendingNonce(nonce(first, known))))
               : state(request, 1, known);
       case "eth_getBlockByNumber" -> upTo(known, "number", at(request, 0, number(first, known)));
@@ -124,13 +124,13 @@ final class GethNode {
   }
 
   private JsonNode state(JsonNode request, int position, long known) throws IOException {
-    long number = number(request.path("params").path(position).asText(), known);
+    long number = number(request.path("params").path(position).asString(""), known);
     if (number > known) {
       return error("header not found");
     }
     if (number <= known - STATES) {
       troubles.accept(Trouble.PRUNED_STATE);
-      String root = anvil.block(number).path("stateRoot").asText();
+      String root = anvil.block(number).path("stateRoot").asString("");
       return error(
           "missing trie node %s (path ) state %s is not available"
               .formatted(root.substring(2), root));
@@ -148,7 +148,7 @@ final class GethNode {
 
   private JsonNode upTo(long known, String field, JsonNode request) throws IOException {
     JsonNode response = anvil.answer(request);
-    return Long.decode(response.path("result").path(field).asText("0")) > known
+    return Long.decode(response.path("result").path(field).asString("0")) > known
         ? result(null)
         : response;
   }
@@ -156,7 +156,7 @@ final class GethNode {
   private JsonNode logs(JsonNode request, long known) throws IOException {
     JsonNode response = anvil.answer(request);
     if (response.get("result") instanceof ArrayNode logs) {
-      logs.removeIf(log -> Long.decode(log.path("blockNumber").asText()) > known);
+      logs.removeIf(log -> Long.decode(log.path("blockNumber").asString("")) > known);
     }
     return response;
   }

@@ -1,6 +1,5 @@
 package io.hotshot4j.harness;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * An L1 with a block each second, behind a provider that limits, lags, prunes and loses answers.

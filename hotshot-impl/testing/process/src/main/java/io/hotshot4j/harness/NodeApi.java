@@ -1,7 +1,5 @@
 package io.hotshot4j.harness;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -14,6 +12,9 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.OptionalLong;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The HTTP API of a sequencer or another server of JSON, which need not be up. Thread-safe. */
 public final class NodeApi {
@@ -122,7 +123,7 @@ public final class NodeApi {
     if (answer.filter(Answer::isOk).isEmpty()) {
       throw new ScenarioException("node " + node + " did not accept a transaction: " + answer);
     }
-    return answer.get().body().asText();
+    return answer.get().body().asString("");
   }
 
   /** Looks up a transaction. The response is 200 with its position, or 404. */
@@ -142,7 +143,7 @@ public final class NodeApi {
   private static Optional<Answer> parse(HttpResponse<String> response) {
     try {
       return Optional.of(new Answer(response.statusCode(), JSON.readTree(response.body())));
-    } catch (IOException e) {
+    } catch (JacksonException e) {
       return Optional.empty();
     }
   }

@@ -1,7 +1,5 @@
 package io.hotshot4j.harness;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -21,6 +19,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * The real Prometheus with a copy of our alert rules. Every time in them, and how often it looks,
@@ -137,8 +138,8 @@ public final class Prometheus implements AutoCloseable {
     for (JsonNode alert : ask("alerts").path("alerts")) {
       alerts.add(
           new Alert(
-              alert.path("labels").path("alertname").asText(),
-              alert.path("state").asText().equals("firing"),
+              alert.path("labels").path("alertname").asString(""),
+              alert.path("state").asString("").equals("firing"),
               alert.path("labels"),
               alert.path("annotations").toString()));
     }
@@ -157,7 +158,7 @@ public final class Prometheus implements AutoCloseable {
         .path(0)
         .path("value")
         .path(1)
-        .asDouble();
+        .asDouble(0);
   }
 
   private JsonNode ask(String what) {
@@ -165,7 +166,7 @@ public final class Prometheus implements AutoCloseable {
     try {
       var request = HttpRequest.newBuilder(uri).timeout(Duration.ofSeconds(10)).build();
       return JSON.readTree(http.send(request, BodyHandlers.ofString()).body()).path("data");
-    } catch (IOException e) {
+    } catch (IOException | JacksonException e) {
       if (!program.isAlive()) {
         throw new ScenarioException("prometheus has ended:\n" + program.log(), e);
       }

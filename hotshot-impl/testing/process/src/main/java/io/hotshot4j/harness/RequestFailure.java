@@ -1,6 +1,5 @@
 package io.hotshot4j.harness;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.ethereum.internal.http.Rpc;
 import io.hotshot4j.ethereum.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
@@ -8,6 +7,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Fails one chosen request to a provider. {@link #eachInTurn} chooses every request of an

@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.evmnode.demo;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
@@ -21,6 +20,7 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
 
 /** The members of an EVM chain as local processes, connected by the mesh. */
 public final class Chain {

@@ -1,8 +1,8 @@
 package io.hotshot4j.examples.evmnode.demo;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
 
 /** Shows how transactions become final, also while a client or a member is down. */
 public final class EvmDemo {
@@ -58,7 +58,7 @@ public final class EvmDemo {
     print("transaction", trace.hash() + ", sent to client " + trace.via().number());
     print(
         "EVM block",
-        trace.block() + ", built by member " + (decision.at("/proposer/index").asInt() + 1));
+        trace.block() + ", built by member " + (decision.at("/proposer/index").asInt(0) + 1));
     print(
         "HotShot block",
         "height %s, view %s; decided by %s %s in view %s"
@@ -66,7 +66,7 @@ public final class EvmDemo {
                 decision.path("height"),
                 decision.path("view"),
                 decision.at("/finality/signers").size(),
-                decision.at("/finality/certificate").asText().equals("commit")
+                decision.at("/finality/certificate").asString("").equals("commit")
                     ? "commit votes"
                     : "votes",
                 decision.at("/finality/view")));

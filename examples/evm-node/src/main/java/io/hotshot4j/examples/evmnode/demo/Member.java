@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.evmnode.demo;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.ethereum.internal.http.JsonRpc;
 import io.hotshot4j.ethereum.internal.http.RpcErrorException;
 import io.hotshot4j.examples.sequencer.demo.DemoException;
@@ -9,6 +8,7 @@ import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A member and its execution client.

@@ -1,10 +1,10 @@
 package io.hotshot4j.examples.evmnode.demo;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.examples.sequencer.demo.DemoException;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
+import tools.jackson.databind.JsonNode;
 
 /** Sends one transaction at a time, follows it until it is final, and knows the state to expect. */
 public final class Traffic {
@@ -36,7 +36,7 @@ public final class Traffic {
   /** Deploys a new counter, which the following calls use. */
   public Trace deploy(Wallet.Library library, Member via) {
     Trace trace = send(library, via, "deploy", "", "deploys a counter");
-    counter = trace.receipt().path("contractAddress").asText();
+    counter = trace.receipt().path("contractAddress").asString("");
     calls = 0;
     return trace;
   }
@@ -59,7 +59,7 @@ public final class Traffic {
     for (Member member : chain.members()) {
       long balance = Long.decode(member.call("eth_getBalance", recipient, "finalized"));
       for (Wallet.Library library : Wallet.Library.values()) {
-        long count = wallet.ask(library, member, "count", counter).result().asLong();
+        long count = wallet.ask(library, member, "count", counter).result().asLong(0);
         if (count != calls || balance != transfers) {
           throw new DemoException(
               "client %s shows %s calls and %s transfers instead of %s and %s"
@@ -81,12 +81,12 @@ public final class Traffic {
     chain.awaitFinalized(via, lastBlock);
     long before = via.finalized();
     Wallet.Answer sent = wallet.ask(library, via, action, to);
-    String hash = sent.result().asText();
+    String hash = sent.result().asString("");
     ClientBlock block = awaitFinal(via, hash, before + 1);
     long millis = System.currentTimeMillis() - sent.sentMillis();
     JsonNode receipt = wallet.ask(library, via, "receipt", hash).result();
-    if (!receipt.path("succeeded").asBoolean()
-        || !receipt.path("blockHash").asText().equals(block.hash())) {
+    if (!receipt.path("succeeded").asBoolean(false)
+        || !receipt.path("blockHash").asString("").equals(block.hash())) {
       throw new DemoException(
           "transaction %s should have succeeded in block %s, but its receipt is %s"
               .formatted(hash, block.hash(), receipt));

@@ -1,7 +1,5 @@
 package io.hotshot4j.examples.evmnode.demo;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotshot4j.examples.sequencer.demo.Demo;
 import io.hotshot4j.examples.sequencer.demo.DemoException;
 import java.io.IOException;
@@ -14,6 +12,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The libraries viem and ethers in a Node.js process, which exits when its input ends. */
 public final class Wallet implements AutoCloseable {
@@ -52,7 +52,9 @@ public final class Wallet implements AutoCloseable {
   /** Signs the account's next transfers without sending them. */
   public List<String> sign(Member via, int count) {
     List<String> signed = new ArrayList<>();
-    ask(Library.VIEM, via, "sign", "" + count).result().forEach(raw -> signed.add(raw.asText()));
+    ask(Library.VIEM, via, "sign", "" + count)
+        .result()
+        .forEach(raw -> signed.add(raw.asString("")));
     return signed;
   }
 
@@ -72,9 +74,9 @@ public final class Wallet implements AutoCloseable {
     if (answer.has("error")) {
       throw new DemoException(
           "'%s' of %s failed on client %s: %s"
-              .formatted(action, library, via.number(), answer.path("error").asText()));
+              .formatted(action, library, via.number(), answer.path("error").asString("")));
     }
-    return new Answer(answer.path("result"), answer.path("sentMillis").asLong());
+    return new Answer(answer.path("result"), answer.path("sentMillis").asLong(0));
   }
 
   private JsonNode exchange(Map<String, String> request) throws IOException {

@@ -112,7 +112,7 @@ class FailedRequestsTest {
   private void requireCloseEstimate(long estimated) throws IOException {
     long used = 0;
     for (long block = l1.rpc().call("eth_blockNumber").counter(); block > 0; block--) {
-      used += Long.decode(l1.block(block).path("gasUsed").asText());
+      used += Long.decode(l1.block(block).path("gasUsed").asString(""));
     }
     assertTrue(
         used < estimated && estimated < 1.5 * used, estimated + " estimated, " + used + " used");

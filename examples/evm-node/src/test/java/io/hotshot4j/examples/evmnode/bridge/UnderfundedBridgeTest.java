@@ -3,8 +3,6 @@ package io.hotshot4j.examples.evmnode.bridge;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.engine.scripted.Answer;
 import io.hotshot4j.ethereum.internal.http.JsonRpc;
@@ -22,6 +20,8 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A running member of a chain with 7 ether in its genesis. */
 @Tag("slow")
@@ -70,7 +70,7 @@ class UnderfundedBridgeTest {
     String root = "0x" + Allocation.read(file).stateRoot().toHex();
     member.client.clearHooks();
     member.client.always(
-        call -> call.is("eth_getBlockByNumber") && call.params().path(0).asText().equals("0x0"),
+        call -> call.is("eth_getBlockByNumber") && call.params().path(0).asString("").equals("0x0"),
         (call, client) -> {
           Answer answer = client.get();
           ((ObjectNode) answer.result()).put("stateRoot", root);

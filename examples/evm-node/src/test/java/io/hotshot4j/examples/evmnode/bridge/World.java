@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.evmnode.bridge;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.hash.Hashing;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
@@ -32,6 +31,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** An L1, a node and an execution client that give fixed answers, which a test can change. */
 final class World implements AutoCloseable {
@@ -113,9 +113,9 @@ final class World implements AutoCloseable {
   }
 
   private Object answer(Map<String, Object> results, JsonNode request) {
-    String method = request.path("method").asText();
+    String method = request.path("method").asString("");
     if (method.equals("eth_sendRawTransaction")) {
-      String raw = request.path("params").path(0).asText();
+      String raw = request.path("params").path(0).asString("");
       sent.add(raw);
       results.put("eth_getTransactionCount", "0x1");
       results.put(

@@ -39,7 +39,7 @@ class FeesAndForksTest {
       Node node = chain.node(0);
       node.start("--fee-address=" + COLD);
 
-      assertEquals(COLD, node.get("/v0/evm/block/1").path("fee_recipient").asText());
+      assertEquals(COLD, node.get("/v0/evm/block/1").path("fee_recipient").asString());
     }
   }
 

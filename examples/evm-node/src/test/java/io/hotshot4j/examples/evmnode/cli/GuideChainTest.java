@@ -3,8 +3,6 @@ package io.hotshot4j.examples.evmnode.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotshot4j.engine.Fork;
 import io.hotshot4j.engine.ForkSchedule;
 import io.hotshot4j.harness.GuideCommands;
@@ -19,6 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The commands and the genesis in the guides. Besu and Geth themselves are not run. */
 class GuideChainTest {
@@ -51,8 +51,8 @@ class GuideChainTest {
     Path file = Files.writeString(directory.resolve("genesis"), genesis.toString());
     assertEquals(Fork.PRAGUE, ForkSchedule.read(file).at(0));
     for (String kind : List.of("withdrawal", "consolidation")) {
-      String address = genesis.at("/config/" + kind + "RequestContractAddress").asText();
-      assertEquals("0x00", genesis.at("/alloc/" + address + "/code").asText(), kind);
+      String address = genesis.at("/config/" + kind + "RequestContractAddress").asString("");
+      assertEquals("0x00", genesis.at("/alloc/" + address + "/code").asString(), kind);
     }
   }
 
@@ -72,7 +72,7 @@ class GuideChainTest {
       throws Exception {
     List<String> words =
         GuideCommands.of(client, "rollups/evm.md").stream().flatMap(List::stream).toList();
-    long limit = Long.decode(genesis().path("gasLimit").asText());
+    long limit = Long.decode(genesis().path("gasLimit").asString(""));
     assertTrue(words.containsAll(List.of(target + limit, secret, sync)), words::toString);
   }
 

@@ -1,7 +1,5 @@
 package io.hotshot4j.examples.evmnode.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
@@ -47,6 +45,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assertions;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** An EVM chain in this process: nodes that are started from their options, on scripted clients. */
 public final class LocalChain implements AutoCloseable {
@@ -150,7 +150,8 @@ public final class LocalChain implements AutoCloseable {
     private Node(int index) throws IOException, KeyFileException {
       this.index = index;
       client.always(
-          call -> call.is("eth_getBlockByNumber") && call.params().path(0).asText().equals("0x0"),
+          call ->
+              call.is("eth_getBlockByNumber") && call.params().path(0).asString("").equals("0x0"),
           LocalChain::withoutAccounts);
       KeyFiles.write(keyFile(), key, Optional.empty());
       Files.writeString(

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.io.MoreFiles;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Bytes;
@@ -29,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Networks of nodes in this process. */
 @Tag("slow")
@@ -64,7 +64,7 @@ class NetworkTest {
       assertEquals(2, paid.path("epoch").asInt());
       for (ToyBlock block : fifth.client.chain().subList(1, paid.path("number").asInt() + 1)) {
         JsonNode said = fifth.get("/v0/evm/block/" + block.number());
-        assertEquals(block.hash().toString(), said.path("hash").asText());
+        assertEquals(block.hash().toString(), said.path("hash").asString());
         assertEquals(
             chain.node(said.at("/proposer/index").asInt()).address(), block.feeRecipient());
       }
@@ -89,9 +89,9 @@ class NetworkTest {
     BlockTree tree = BlockTree.EMPTY;
     for (long below = 0; below < height; below++) {
       JsonNode leaf = node.get("/v0/availability/leaf/" + below);
-      tree = tree.append(Hash.parse(leaf.at("/leaf/commitment").asText()));
+      tree = tree.append(Hash.parse(leaf.at("/leaf/commitment").asString("")));
     }
-    assertEquals(tree.root().toString(), state.path("blocks").asText());
+    assertEquals(tree.root().toString(), state.path("blocks").asString());
     assertEquals(state, chain.node(0).get("/v0/state-signature/block/" + height).path("state"));
   }
 

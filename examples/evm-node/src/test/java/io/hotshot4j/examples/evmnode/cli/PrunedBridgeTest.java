@@ -3,7 +3,6 @@ package io.hotshot4j.examples.evmnode.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
@@ -27,6 +26,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** A chain with a bridge whose nodes prune. */
 @Tag("slow")
@@ -121,13 +121,19 @@ class PrunedBridgeTest {
     // A sequencer's header has the root, which is where the verifier looks for it.
     BlockHeader header =
         new BlockHeader(
-            Hash.ZERO, 0, 0, Hash.ZERO, 0, Hash.parse(state.path("blocks").asText()), Bytes.EMPTY);
+            Hash.ZERO,
+            0,
+            0,
+            Hash.ZERO,
+            0,
+            Hash.parse(state.path("blocks").asString("")),
+            Bytes.EMPTY);
     Block root = block;
     while (root.height().value() < state.path("height").asLong()) {
       root = Block.extending(root.leaf(), root.view().next(), Epoch.FIRST, header);
     }
 
-    assertEquals("0x" + entry.bytes().toHex(), answers.get(0).path("entry").asText());
+    assertEquals("0x" + entry.bytes().toHex(), answers.get(0).path("entry").asString());
     assertTrue(
         TransactionProof.read(field(answers.get(0), "proof"))
             .verify(entry.hash(), block.header().payloadCommitment()));
@@ -135,6 +141,6 @@ class PrunedBridgeTest {
   }
 
   private static CanonicalReader field(JsonNode answer, String name) {
-    return new CanonicalReader(Bytes.ofHex(answer.path(name).asText()));
+    return new CanonicalReader(Bytes.ofHex(answer.path(name).asString("")));
   }
 }

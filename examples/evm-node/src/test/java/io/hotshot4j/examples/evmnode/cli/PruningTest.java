@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.io.MoreFiles;
 import io.hotshot4j.api.storage.StoredBlock;
 import io.hotshot4j.api.types.BlockHeight;
@@ -23,6 +22,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Members that prune, and a node that joins them after a change of members. */
 @Tag("slow")
@@ -63,7 +63,8 @@ class PruningTest {
       assertFollows(chain, third);
       assertFalse(
           third.client.log("newPayload").stream()
-              .anyMatch(it -> Long.decode(it.call().params().at("/0/blockNumber").asText()) < 10));
+              .anyMatch(
+                  it -> Long.decode(it.call().params().at("/0/blockNumber").asString("")) < 10));
 
       // All three must vote, and sign the same block tree.
       chain.await(
@@ -199,6 +200,6 @@ class PruningTest {
     JsonNode latest = node.get("/v0/evm/block/latest");
     int served = latest.path("number").asInt();
     chain.await("the client has it", () -> node.client.safe().number() >= served);
-    assertEquals(node.client.chain().get(served).hash().toString(), latest.path("hash").asText());
+    assertEquals(node.client.chain().get(served).hash().toString(), latest.path("hash").asString());
   }
 }

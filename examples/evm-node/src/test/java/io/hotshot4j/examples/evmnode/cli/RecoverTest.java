@@ -49,7 +49,8 @@ class RecoverTest {
       Command.run("restore", late, observer.storage().toString()).output();
       String route = "/v0/status/recovery";
 
-      chain.await("a new block", () -> !member.get(route).path("decided").asText().equals(start));
+      chain.await(
+          "a new block", () -> !member.get(route).path("decided").asString("").equals(start));
       advice = recover(observer, member);
       assertTrue(advice.contains("the members continue another chain"), advice);
       assertEquals(1, advice.lines().filter(it -> it.contains("an execution client may")).count());

@@ -142,7 +142,7 @@ class SetupTest {
     for (long number = anchor + 1; number <= anchor + 4; number++) {
       assertEquals(
           first.client.chain().get((int) number).hash().toString(),
-          first.get("/v0/evm/block/" + number).path("hash").asText());
+          first.get("/v0/evm/block/" + number).path("hash").asString());
     }
     String refusal = first.ask("/v0/evm/block/" + anchor).orElseThrow().toString();
     assertTrue(refusal.contains("genesis_block"), refusal);

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.engine.scripted.ToyBlock;
 import io.hotshot4j.engine.scripted.Transactions;
@@ -27,6 +26,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** The routes, metrics and log of a chain with one member. */
 class RunningNodeTest {
@@ -86,20 +86,20 @@ class RunningNodeTest {
   private void assertDescribed(ToyBlock block) {
     JsonNode said = node.get(BLOCK + block.number());
     assertEquals(block.number(), said.path("number").asLong());
-    assertEquals(block.hash().toString(), said.path("hash").asText());
-    assertEquals(block.parentHash().toString(), said.path("parent_hash").asText());
-    assertEquals(block.stateRoot().toString(), said.path("state_root").asText());
+    assertEquals(block.hash().toString(), said.path("hash").asString());
+    assertEquals(block.parentHash().toString(), said.path("parent_hash").asString());
+    assertEquals(block.stateRoot().toString(), said.path("state_root").asString());
     assertEquals(block.timestamp(), said.path("timestamp").asLong());
     assertEquals(block.transactions().size(), said.path("transaction_count").asInt());
-    assertEquals("0x" + node.address().toHex(), said.path("fee_recipient").asText());
-    assertEquals("0x" + node.key.publicKey(), said.at("/proposer/key").asText());
+    assertEquals("0x" + node.address().toHex(), said.path("fee_recipient").asString());
+    assertEquals("0x" + node.key.publicKey(), said.at("/proposer/key").asString());
     JsonNode leaf = node.get("/v0/availability/leaf/" + said.path("height")).path("leaf");
     assertEquals(leaf.required("commitment"), said.path("leaf"));
     assertEquals(leaf.required("view_number"), said.path("view"));
     assertTrue(said.at("/finality/height").asLong() > said.path("height").asLong());
-    assertEquals("quorum", said.at("/finality/certificate").asText());
+    assertEquals("quorum", said.at("/finality/certificate").asString());
     assertEquals("[0]", said.at("/finality/signers").toString());
-    said.fieldNames().forEachRemaining(name -> assertTrue(guide.contains("`" + name + "`"), name));
+    said.propertyNames().forEach(name -> assertTrue(guide.contains("`" + name + "`"), name));
   }
 
   private void assertOpenApi() {
@@ -107,9 +107,7 @@ class RunningNodeTest {
     assertTrue(paths.has("/readyz"));
     assertTrue(paths.has("/v0/evm/exit/{number}/{index}/{height}"));
     JsonNode described = paths.required(BLOCK + "{number}").findPath("properties");
-    assertIterableEquals(
-        (Iterable<String>) node.get(BLOCK + 1)::fieldNames,
-        (Iterable<String>) described::fieldNames);
+    assertIterableEquals(node.get(BLOCK + 1).propertyNames(), described.propertyNames());
   }
 
   private void assertErrors() {
@@ -157,7 +155,7 @@ class RunningNodeTest {
   private void assertError(String route, int status, String code) {
     NodeClient.Answer answer = node.ask(route).orElseThrow();
     assertEquals(status, answer.status(), answer::toString);
-    assertEquals(code, answer.body().path("code").asText());
+    assertEquals(code, answer.body().path("code").asString());
   }
 
   private long metric(String name) {

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.examples.contracts.Tools;
 import io.hotshot4j.examples.evmnode.cli.Command;
@@ -31,6 +30,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** The real Prometheus watches a chain with a bridge and a stake table on anvil. */
 @Tag("slow")
@@ -80,17 +80,17 @@ class SettlementAlertsTest {
           "HotShotBridgeOverdue",
           "HotShotSettlementStale");
       JsonNode status = node.get("/v0/status/l1");
-      assertEquals("1", status.at("/payer/balance_wei").textValue());
+      assertEquals("1", status.at("/payer/balance_wei").stringValue());
       // The status names a failure only after 5 s, and the accelerated alert needs less.
       Eventually.until(
           "the status names the writer",
-          () -> node.get("/v0/status/l1").findValuesAsText("cause").contains("writer_failing"),
+          () -> node.get("/v0/status/l1").findValuesAsString("cause").contains("writer_failing"),
           () -> node.ask("/v0/status/l1"));
 
       // Only these reads fail, so that the chain's position moves and the table must be read again.
       provider.set((request, next) ->
           ProxyProvider.method(request).equals("eth_call")
-                  && !request.at("/params/0/to").asText().equalsIgnoreCase(bridge)
+                  && !request.at("/params/0/to").asString("").equalsIgnoreCase(bridge)
               ? ProxyProvider.result("0x00")
               : next.answer(request));
       await(prometheus, node, "HotShotSettlementUnverified", "HotShotStakesFail");

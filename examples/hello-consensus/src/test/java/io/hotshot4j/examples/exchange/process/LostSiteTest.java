@@ -100,7 +100,7 @@ class LostSiteTest {
     }
     assertEquals(
         (restored + 3) * 1_000_000_000,
-        Long.decode(l1.call("eth_getBalance", bridge, "latest").asText()),
+        Long.decode(l1.call("eth_getBalance", bridge, "latest").asString()),
         "the bridge keeps only the fees");
   }
 

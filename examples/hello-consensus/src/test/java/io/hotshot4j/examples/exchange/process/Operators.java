@@ -2,7 +2,6 @@ package io.hotshot4j.examples.exchange.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotshot4j.ethereum.internal.http.Http;
 import io.hotshot4j.ethereum.internal.types.Mnemonic;
 import io.hotshot4j.examples.exchange.AuditedExchange;
@@ -32,6 +31,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
 
 /** Operators who use only the program's commands, each as a process. */
 final class Operators implements AutoCloseable {
@@ -199,8 +200,8 @@ final class Operators implements AutoCloseable {
             .POST(HttpRequest.BodyPublishers.ofString(request.encoded().toHex()));
     try {
       Http.Response answer = http.send(post, Duration.ofSeconds(3));
-      return Optional.ofNullable(JSON.readTree(answer.body()).path("height").textValue());
-    } catch (IOException e) {
+      return Optional.ofNullable(JSON.readTree(answer.body()).path("height").stringValue(null));
+    } catch (IOException | JacksonException e) {
       return Optional.empty();
     }
   }

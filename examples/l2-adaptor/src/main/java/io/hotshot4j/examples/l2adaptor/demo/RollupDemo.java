@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.l2adaptor.demo;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.adaptor.RollupContract;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
@@ -27,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A rollup on this machine: L1, a HotShot network, a rollup node, the adaptor between them, and a
@@ -92,7 +92,7 @@ public final class RollupDemo {
                 demo.sequencers()
                     .get(0)
                     .get("/v0/config/genesis")
-                    .map(answer -> Hash.parse(answer.body().path("hash").asText())));
+                    .map(answer -> Hash.parse(answer.body().path("hash").asString(""))));
     EthereumAddress contract = deploy(chain, genesis, sequencers);
     URI adaptor = adaptor(first + 2, genesis, sequencers, chain, rollup, contract);
     show(wallet, adaptor, chain, rollup, contract);
@@ -181,19 +181,19 @@ public final class RollupDemo {
       throws IOException, InterruptedException {
     EthereumAddress receiver = Mnemonic.account(MNEMONIC, 1).address();
     JsonNode sent = wallet.transfer(adaptor, CHAIN, MNEMONIC, receiver);
-    Position place = new AnvilNode(rollup).positionOf(sent.path("block").longValue());
+    Position place = new AnvilNode(rollup).positionOf(sent.path("block").longValue(0));
     long view = view(place.height());
     demo.say("a wallet sends 1 ether to " + receiver);
-    say("L2 transaction", sent.path("hash").asText());
+    say("L2 transaction", sent.path("hash").asString(""));
     say("HotShot block", place.height() + ", view " + view);
     say(
         "L2 receipt",
         "%s in L2 block %s; recipient's balance %s (was %s)"
             .formatted(
-                sent.path("status").asText(),
+                sent.path("status").asString(""),
                 sent.path("block"),
-                sent.path("after").asText(),
-                sent.path("before").asText()));
+                sent.path("after").asString(""),
+                sent.path("before").asString("")));
     FixedBlocks.Fixed fixed =
         demo.await("batch on L1", () -> fixed(new FixedBlocks(chain, contract), place.height()));
     say("L1 transaction", fixed.transaction() + ", " + fixed.what());
@@ -204,7 +204,7 @@ public final class RollupDemo {
     return demo.sequencers()
         .get(0)
         .get("/v0/availability/header/" + height)
-        .map(answer -> answer.body().path("view").longValue())
+        .map(answer -> answer.body().path("view").longValue(0))
         .orElse(0L);
   }
 

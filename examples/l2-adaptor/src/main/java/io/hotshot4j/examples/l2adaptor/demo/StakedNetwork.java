@@ -164,7 +164,7 @@ final class StakedNetwork {
   Optional<String> pruned(int member, long height) {
     return new NodeClient(firstPort + member)
         .get("/v0/availability/header/" + height)
-        .map(answer -> answer.body().path("message").asText())
+        .map(answer -> answer.body().path("message").asString(""))
         .filter(message -> message.contains("pruned"));
   }
 }

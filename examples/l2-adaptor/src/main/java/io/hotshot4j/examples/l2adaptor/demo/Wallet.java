@@ -1,7 +1,5 @@
 package io.hotshot4j.examples.l2adaptor.demo;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.examples.contracts.Tools;
 import io.hotshot4j.examples.sequencer.demo.DemoException;
@@ -12,6 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** An ordinary wallet library, in a process of Node.js. */
 final class Wallet {

@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.l2adaptor.rpc;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.ethereum.internal.l1.BatchWriter;
 import io.hotshot4j.ethereum.internal.l1.FinalityPoller;
 import io.hotshot4j.examples.l2adaptor.feed.Progress;
@@ -15,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
+import tools.jackson.databind.JsonNode;
 
 /** The adaptor's metrics. Reading them calls neither the rollup node nor L1. Thread-safe. */
 final class AdaptorMeters implements AutoCloseable {
@@ -104,7 +104,7 @@ final class AdaptorMeters implements AutoCloseable {
         tags = List.of(method, "ok");
         return result;
       } catch (RpcError e) {
-        if (e.body().path("code").intValue() != RpcError.METHOD_NOT_FOUND) {
+        if (e.body().path("code").intValue(0) != RpcError.METHOD_NOT_FOUND) {
           tags = List.of(method, "error");
         }
         throw e;

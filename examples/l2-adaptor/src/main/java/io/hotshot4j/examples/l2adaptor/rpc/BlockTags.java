@@ -1,21 +1,21 @@
 package io.hotshot4j.examples.l2adaptor.rpc;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.hotshot4j.examples.l2adaptor.feed.Progress;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Translates block tags for the rollup node, which knows neither HotShot nor L1 and whose pending
  * block is the one that the feed is building. Thread-safe.
  */
 final class BlockTags {
-  private static final TextNode LATEST = TextNode.valueOf("latest");
+  private static final StringNode LATEST = StringNode.valueOf("latest");
 
   private final Progress progress;
   private final SyncState sync;
@@ -41,7 +41,7 @@ final class BlockTags {
   }
 
   private JsonNode translateTag(JsonNode block) throws RpcError {
-    return switch (block.asText().toLowerCase(Locale.ROOT)) {
+    return switch (block.asString("").toLowerCase(Locale.ROOT)) {
       case "latest", "pending", "safe" -> LATEST;
       case "earliest" -> Values.hex(0);
       case "finalized" -> finalizedUntil.isEmpty() ? LATEST : Values.hex(finalized());

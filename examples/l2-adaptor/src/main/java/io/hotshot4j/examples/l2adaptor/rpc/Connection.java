@@ -1,8 +1,5 @@
 package io.hotshot4j.examples.l2adaptor.rpc;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -12,6 +9,9 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.BooleanNode;
+import tools.jackson.databind.node.StringNode;
 
 /** One WebSocket client: queues its requests and limits the memory that it holds. Thread-safe. */
 final class Connection {
@@ -122,10 +122,10 @@ final class Connection {
       case "eth_subscribe" -> {
         Subscriptions.Subscription subscription = subscriptions.add(this, parameters);
         added.add(subscription);
-        yield TextNode.valueOf(subscription.id());
+        yield StringNode.valueOf(subscription.id());
       }
       case "eth_unsubscribe" ->
-          BooleanNode.valueOf(subscriptions.remove(this, parameters.path(0).asText()));
+          BooleanNode.valueOf(subscriptions.remove(this, parameters.path(0).asString("")));
       default -> methods.call(method, parameters);
     };
   }

@@ -1,12 +1,12 @@
 package io.hotshot4j.examples.l2adaptor.rpc;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import java.time.Duration;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.BooleanNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Log queries and polled filters. A filter is only a position in the chain, kept here: the node's
@@ -79,7 +79,7 @@ final class Filters {
     long from = tags.number(criteria.from(), head);
     long to = tags.number(criteria.to(), head);
     // Pollers ask from the block after their last one to a tag that may not have moved.
-    if (from > to && criteria.to().asText().startsWith("0x")) {
+    if (from > to && criteria.to().asString("").startsWith("0x")) {
       throw Values.invalid("invalid block range: fromBlock " + from + " is above toBlock " + to);
     }
     long last = Math.min(to, head);
@@ -101,7 +101,7 @@ final class Filters {
     }
     long head = node.head();
     long next = last(criteria, head) + 1;
-    if (criteria.from().asText().startsWith("0x")) {
+    if (criteria.from().asString("").startsWith("0x")) {
       next = Math.max(next, tags.number(criteria.from(), head));
     }
     return install(new Filter(Kind.LOGS, criteria, next));
@@ -118,11 +118,11 @@ final class Filters {
   private JsonNode install(Filter filter) {
     String id = Values.newId();
     installed.put(id, filter);
-    return TextNode.valueOf(id);
+    return StringNode.valueOf(id);
   }
 
   JsonNode uninstall(JsonNode id) {
-    return BooleanNode.valueOf(installed.asMap().remove(id.asText()) != null);
+    return BooleanNode.valueOf(installed.asMap().remove(id.asString("")) != null);
   }
 
   JsonNode allLogs(JsonNode id) throws RpcError {
@@ -191,7 +191,7 @@ final class Filters {
   }
 
   private Filter find(JsonNode id) throws RpcError {
-    Filter filter = installed.getIfPresent(id.asText());
+    Filter filter = installed.getIfPresent(id.asString(""));
     if (filter == null) {
       throw notFound();
     }

@@ -1,7 +1,5 @@
 package io.hotshot4j.examples.l2adaptor.rpc;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -9,6 +7,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * The criteria of eth_getLogs, eth_newFilter and log subscriptions.
@@ -52,7 +52,7 @@ record LogFilter(JsonNode from, JsonNode to, Set<String> addresses, List<Set<Str
 
   private static JsonNode block(JsonNode filter, String name) throws RpcError {
     JsonNode block = filter.path(name);
-    if (!Values.isAbsent(block) && !BLOCK.matcher(block.asText()).matches()) {
+    if (!Values.isAbsent(block) && !BLOCK.matcher(block.asString("")).matches()) {
       throw Values.invalid(
           name + " must be a hex number, earliest, finalized, safe, latest or pending");
     }
@@ -69,10 +69,10 @@ record LogFilter(JsonNode from, JsonNode to, Set<String> addresses, List<Set<Str
       if (Values.isAbsent(value)) {
         return Set.of();
       }
-      if (!form.matcher(value.asText()).matches()) {
-        throw Values.invalid(rule + ", not " + Methods.shown(value.asText()));
+      if (!form.matcher(value.asString("")).matches()) {
+        throw Values.invalid(rule + ", not " + Methods.shown(value.asString("")));
       }
-      values.add(value.asText().toLowerCase(Locale.ROOT));
+      values.add(value.asString("").toLowerCase(Locale.ROOT));
     }
     return values;
   }
@@ -92,7 +92,7 @@ record LogFilter(JsonNode from, JsonNode to, Set<String> addresses, List<Set<Str
   }
 
   private static boolean allows(Set<String> allowed, JsonNode value) {
-    return allowed.isEmpty() || allowed.contains(value.asText().toLowerCase(Locale.ROOT));
+    return allowed.isEmpty() || allowed.contains(value.asString("").toLowerCase(Locale.ROOT));
   }
 
   /** Returns the parameter of eth_getLogs for an inclusive range of blocks. */

@@ -1,9 +1,5 @@
 package io.hotshot4j.examples.l2adaptor.rpc;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.ethereum.internal.types.SignedTransaction;
@@ -12,6 +8,10 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Carries out the calls that concern the pool, and hands on all others. */
 public final class Methods {
@@ -52,7 +52,7 @@ public final class Methods {
   JsonNode call(String method, JsonNode parameters) throws RpcError {
     return switch (method) {
       case "eth_sendRawTransaction" ->
-          TextNode.valueOf(submissions.send(text(method, parameters)).toString());
+          StringNode.valueOf(submissions.send(text(method, parameters)).toString());
       case "eth_getTransactionCount" -> count(method, parameters);
       case "eth_fillTransaction" -> fill(method, parameters.path(0));
       case "eth_getTransactionByHash" -> transaction(method, parameters);
@@ -72,7 +72,7 @@ public final class Methods {
    * The pending nonce follows the transactions in the pool, which the rollup node does not know.
    */
   private JsonNode count(String method, JsonNode parameters) throws RpcError {
-    return parameters.path(1).asText().equals("pending")
+    return parameters.path(1).asString("").equals("pending")
         ? pendingNonce(parameters.path(0))
         : reading.call(method, parameters);
   }
@@ -80,7 +80,7 @@ public final class Methods {
   private JsonNode pendingNonce(JsonNode address) throws RpcError {
     EthereumAddress account;
     try {
-      account = EthereumAddress.parse(address.asText());
+      account = EthereumAddress.parse(address.asString(""));
     } catch (IllegalArgumentException e) {
       throw Values.invalid(String.valueOf(e.getMessage()));
     }
@@ -93,7 +93,7 @@ public final class Methods {
    * fees: it does not know the pool's nonces, and its own gas estimate has no limit.
    */
   private JsonNode fill(String method, JsonNode request) throws RpcError {
-    if (!request.path("from").isTextual()) {
+    if (!request.path("from").isString()) {
       throw Values.invalid(method + " takes a transaction object with a 'from' address");
     }
     if (!request.path("authorizationList").isEmpty()
@@ -102,7 +102,7 @@ public final class Methods {
       throw new RpcError(
           RpcError.REFUSED, "transaction type not supported: supported types are 0, 1 and 2");
     }
-    ObjectNode filled = request.<ObjectNode>deepCopy().retain(FIELDS).removeNulls();
+    ObjectNode filled = request.deepCopy().asObject().retain(FIELDS).removeNulls();
     if (!filled.has("gas")) {
       filled.set("gas", reading.call("eth_estimateGas", Values.JSON.arrayNode().add(filled)));
     }
@@ -121,7 +121,7 @@ public final class Methods {
   }
 
   private Optional<SignedTransaction> inOutbox(JsonNode parameters) {
-    String hash = parameters.path(0).asText();
+    String hash = parameters.path(0).asString("");
     return hash.matches("0x[0-9a-fA-F]{64}") ? outbox.find(Hash.parse(hash)) : Optional.empty();
   }
 
@@ -147,10 +147,10 @@ public final class Methods {
   }
 
   private static String text(String method, JsonNode parameters) throws RpcError {
-    if (!parameters.isArray() || parameters.size() != 1 || !parameters.get(0).isTextual()) {
+    if (!parameters.isArray() || parameters.size() != 1 || !parameters.get(0).isString()) {
       throw new RpcError(
           RpcError.INVALID_PARAMS, method + " takes one parameter, a hex-encoded transaction");
     }
-    return parameters.get(0).textValue();
+    return parameters.get(0).stringValue(null);
   }
 }

@@ -1,9 +1,5 @@
 package io.hotshot4j.examples.l2adaptor.rpc;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.ethereum.internal.http.JsonRpc;
 import io.hotshot4j.ethereum.internal.http.JsonRpc.Call;
 import io.hotshot4j.ethereum.internal.http.RpcException;
@@ -18,6 +14,11 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Sends reads to the rollup node, a limited number at a time. Thread-safe. */
 final class NodeReader {
@@ -111,7 +112,7 @@ final class NodeReader {
       throw e.kind() == RpcException.Kind.TOO_LARGE
           ? new RpcError(RpcError.LIMIT, TOO_LARGE)
           : unavailable();
-    } catch (IOException e) {
+    } catch (IOException | JacksonException e) {
       throw unavailable();
     } finally {
       permits.release();
@@ -173,7 +174,7 @@ final class NodeReader {
 
   /** Returns whether a read failed without the node having judged it. */
   static boolean isUnanswered(RpcError error) {
-    int code = error.body().path("code").intValue();
+    int code = error.body().path("code").intValue(0);
     return code == RpcError.UNAVAILABLE || code == RpcError.LIMIT;
   }
 

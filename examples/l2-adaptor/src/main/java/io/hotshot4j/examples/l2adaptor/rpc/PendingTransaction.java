@@ -1,8 +1,5 @@
 package io.hotshot4j.examples.l2adaptor.rpc;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.ethereum.internal.types.AccessEntry;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
@@ -12,6 +9,9 @@ import io.hotshot4j.ethereum.internal.types.SignedTransaction;
 import io.hotshot4j.support.internal.json.Json;
 import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A transaction without a block, as Ethereum nodes show it. */
 final class PendingTransaction {

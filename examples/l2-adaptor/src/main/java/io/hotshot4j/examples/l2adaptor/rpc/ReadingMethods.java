@@ -1,13 +1,13 @@
 package io.hotshot4j.examples.l2adaptor.rpc;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.hotshot4j.ethereum.internal.http.JsonRpc;
 import io.hotshot4j.examples.l2adaptor.feed.Progress;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.NullNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Answers the methods that change nothing. Only listed methods reach the rollup node, which also
@@ -18,7 +18,7 @@ final class ReadingMethods {
   private static final int MAX_PROOF_KEYS = 1024;
 
   /** Clients that see the node's own name use its development methods. */
-  private static final TextNode CLIENT = TextNode.valueOf("hotshot4j-l2-adaptor");
+  private static final StringNode CLIENT = StringNode.valueOf("hotshot4j-l2-adaptor");
 
   private final long chainId;
   private final SyncState sync;
@@ -58,7 +58,7 @@ final class ReadingMethods {
     JsonNode first = parameters.path(0);
     return switch (method) {
       case "eth_chainId" -> Values.hex(chainId);
-      case "net_version" -> TextNode.valueOf(Long.toString(chainId));
+      case "net_version" -> StringNode.valueOf(Long.toString(chainId));
       case "web3_clientVersion" -> CLIENT;
       case "eth_syncing" -> sync.json();
       case "eth_blobBaseFee",
@@ -122,7 +122,7 @@ final class ReadingMethods {
       throw Values.invalid("missing value for required argument " + parameters.size());
     }
     ArrayNode copy = Values.JSON.arrayNode();
-    parameters.forEach(each -> copy.add(each.<JsonNode>deepCopy()));
+    parameters.forEach(each -> copy.add(each.deepCopy()));
     JsonNode block = tags.translate(copy.path(index));
     if (copy.has(index)) {
       copy.set(index, block);

@@ -1,18 +1,16 @@
 package io.hotshot4j.examples.l2adaptor.rpc;
 
-import com.fasterxml.jackson.core.JacksonException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.StringJoiner;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.NullNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** JSON-RPC 2.0 requests, batches and responses, for both transports. */
 final class Requests {
@@ -23,8 +21,7 @@ final class Requests {
   private static final int MAX_BATCH_RESPONSE = 16 << 20;
   private static final Duration MAX_BATCH_TIME = Duration.ofSeconds(30);
 
-  private static final JsonMapper JSON =
-      JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
+  private static final JsonMapper JSON = new JsonMapper();
 
   /** Carries out one call. */
   @FunctionalInterface
@@ -39,7 +36,7 @@ final class Requests {
     JsonNode request;
     try {
       request = JSON.readTree(body);
-    } catch (IOException e) {
+    } catch (JacksonException e) {
       return refusal(RpcError.PARSE, "the body is not JSON");
     }
     if (request.isMissingNode()) {
@@ -84,7 +81,7 @@ final class Requests {
   private static Optional<ObjectNode> answerTo(JsonNode request, Handler methods) {
     JsonNode id = request.path("id");
     try {
-      if (!request.path("method").isTextual() || !isId(id)) {
+      if (!request.path("method").isString() || !isId(id)) {
         throw new RpcError(
             RpcError.INVALID_REQUEST,
             "a request is {\"jsonrpc\": \"2.0\", \"id\": 1, \"method\": \"...\", \"params\": [...]}");
@@ -95,14 +92,14 @@ final class Requests {
       }
       JsonNode result =
           methods.call(
-              request.path("method").textValue(),
+              request.path("method").stringValue(null),
               Values.isAbsent(parameters) ? JsonNodeFactory.instance.arrayNode() : parameters);
       ObjectNode answer = JsonNodeFactory.instance.objectNode();
       answer.put("jsonrpc", "2.0").set("id", id);
       answer.set("result", result.isMissingNode() ? NullNode.instance : result);
       return id.isMissingNode() ? Optional.empty() : Optional.of(answer);
     } catch (RpcError e) {
-      return id.isMissingNode() && request.path("method").isTextual()
+      return id.isMissingNode() && request.path("method").isString()
           ? Optional.empty()
           : Optional.of(failure(isId(id) ? id : NullNode.instance, e));
     } catch (RuntimeException e) {
@@ -110,7 +107,7 @@ final class Requests {
       LOG.error(
           "call to {} failed; the adaptor continues. Please report this bug with the stack"
               + " trace",
-          Methods.shown(request.path("method").asText()),
+          Methods.shown(request.path("method").asString("")),
           e);
       return Optional.of(
           failure(id, new RpcError(RpcError.INTERNAL, "internal error in the adaptor")));
@@ -118,7 +115,7 @@ final class Requests {
   }
 
   private static boolean isId(JsonNode id) {
-    return id.isMissingNode() || id.isNull() || id.isTextual() || id.isNumber();
+    return id.isMissingNode() || id.isNull() || id.isString() || id.isNumber();
   }
 
   private static ObjectNode failure(JsonNode id, RpcError error) {
@@ -129,10 +126,6 @@ final class Requests {
   }
 
   static String text(JsonNode answer) {
-    try {
-      return JSON.writeValueAsString(answer);
-    } catch (JacksonException e) {
-      throw new IllegalStateException("cannot serialize the response", e);
-    }
+    return JSON.writeValueAsString(answer);
   }
 }

@@ -1,9 +1,9 @@
 package io.hotshot4j.examples.l2adaptor.rpc;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.ethereum.internal.http.RpcErrorException;
 import io.hotshot4j.program.internal.text.JsonTrees;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A refusal, with a code of JSON-RPC or one that Ethereum nodes use. */
 final class RpcError extends Exception {

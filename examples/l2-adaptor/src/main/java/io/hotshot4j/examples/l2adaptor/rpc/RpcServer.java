@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.l2adaptor.rpc;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.program.internal.cli.Version;
 import io.hotshot4j.program.internal.http.Errors;
 import io.hotshot4j.program.internal.http.HttpBounds;
@@ -17,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import tools.jackson.databind.node.ObjectNode;
 
 /** JSON-RPC 2.0 over HTTP and WebSocket. Serves from its construction until it is closed. */
 public final class RpcServer implements AutoCloseable {

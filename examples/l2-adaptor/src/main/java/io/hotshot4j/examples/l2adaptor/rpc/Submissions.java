@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.l2adaptor.rpc;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import io.hotshot4j.api.types.Bytes;
@@ -19,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
+import tools.jackson.databind.JsonNode;
 
 /** Carries out {@code eth_sendRawTransaction}. */
 final class Submissions {

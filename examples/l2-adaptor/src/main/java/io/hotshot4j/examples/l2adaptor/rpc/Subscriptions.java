@@ -1,7 +1,5 @@
 package io.hotshot4j.examples.l2adaptor.rpc;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.ethereum.internal.types.SignedTransaction;
 import io.hotshot4j.examples.l2adaptor.feed.Progress;
 import io.hotshot4j.support.internal.thread.RepeatingTaskThread;
@@ -14,6 +12,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The subscriptions of all WebSocket clients. One thread reads each new block from the node once,
@@ -119,14 +119,15 @@ final class Subscriptions implements AutoCloseable {
   Subscription add(Connection client, JsonNode parameters) throws RpcError {
     JsonNode option = parameters.path(1);
     Kind kind =
-        switch (parameters.path(0).asText()) {
+        switch (parameters.path(0).asString("")) {
           case "newHeads" -> Kind.HEADS;
           case "logs" -> Kind.LOGS;
-          case "newPendingTransactions" -> option.asBoolean() ? Kind.TRANSACTIONS : Kind.HASHES;
+          case "newPendingTransactions" ->
+              option.asBoolean(false) ? Kind.TRANSACTIONS : Kind.HASHES;
           default ->
               throw Values.invalid(
                   "no subscription "
-                      + Methods.shown(parameters.path(0).asText())
+                      + Methods.shown(parameters.path(0).asString(""))
                       + "; use newHeads, logs or newPendingTransactions");
         };
     LogFilter criteria =

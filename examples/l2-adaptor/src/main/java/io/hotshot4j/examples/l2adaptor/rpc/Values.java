@@ -1,11 +1,11 @@
 package io.hotshot4j.examples.l2adaptor.rpc;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.math.BigInteger;
 import java.security.SecureRandom;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.StringNode;
 
 /** Reads and writes the values of Ethereum's JSON-RPC. */
 final class Values {
@@ -17,8 +17,8 @@ final class Values {
 
   private Values() {}
 
-  static TextNode hex(long value) {
-    return TextNode.valueOf("0x" + Long.toHexString(value));
+  static StringNode hex(long value) {
+    return StringNode.valueOf("0x" + Long.toHexString(value));
   }
 
   /** Parses a quantity. One that exceeds a long becomes the largest long. */
@@ -26,11 +26,11 @@ final class Values {
     if (value.isIntegralNumber() && value.bigIntegerValue().signum() >= 0) {
       return value.bigIntegerValue().min(LARGEST).longValue();
     }
-    if (!QUANTITY.matcher(value.asText()).matches()) {
+    if (!QUANTITY.matcher(value.asString("")).matches()) {
       throw invalid(
-          name + " must be a hex number such as 0x1f, not " + Methods.shown(value.asText()));
+          name + " must be a hex number such as 0x1f, not " + Methods.shown(value.asString("")));
     }
-    return new BigInteger(value.asText().substring(2), 16).min(LARGEST).longValue();
+    return new BigInteger(value.asString("").substring(2), 16).min(LARGEST).longValue();
   }
 
   static boolean isAbsent(JsonNode value) {

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.ethereum.internal.http.JsonRpc;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
@@ -35,6 +34,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** The blocks that a real anvil makes of given inputs, with and without faults. */
 @Tag("slow")
@@ -85,7 +85,7 @@ class AnvilBlocksTest {
   void rulesOneKeepTheHashesOfReleaseTwo() {
     assertEquals(
         BLOCK_HASHES,
-        BLOCKS.subList(1, ACTIVATION).stream().map(it -> it.path("hash").asText()).toList());
+        BLOCKS.subList(1, ACTIVATION).stream().map(it -> it.path("hash").asString("")).toList());
   }
 
   @Test
@@ -97,9 +97,9 @@ class AnvilBlocksTest {
     expected.addAll(List.of("152:1", "152:1"));
     List<String> actual = new ArrayList<>();
     for (JsonNode block : BLOCKS.subList(ACTIVATION, BLOCKS.size())) {
-      long time = Long.decode(block.path("timestamp").asText());
+      long time = Long.decode(block.path("timestamp").asString(""));
       actual.add((time - T) + ":" + block.path("transactions").size());
-      assertEquals(TERMS.feeRecipient(), EthereumAddress.parse(block.path("miner").asText()));
+      assertEquals(TERMS.feeRecipient(), EthereumAddress.parse(block.path("miner").asString()));
     }
     assertEquals(expected, actual);
     assertTrue(baseFee(ACTIVATION + 3) > 330_000_000 && baseFee(ACTIVATION + 4) < 330_000_000);
@@ -304,7 +304,7 @@ class AnvilBlocksTest {
   }
 
   private static long baseFee(int block) {
-    return Long.decode(BLOCKS.get(block).path("baseFeePerGas").asText());
+    return Long.decode(BLOCKS.get(block).path("baseFeePerGas").asString(""));
   }
 
   private static SignedTransaction call(int account, long nonce, long fee, EthereumAddress to) {

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.adaptor.RollupContract;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Bytes;
@@ -47,6 +46,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What stands on L1 is everything, once and in order, while writers are killed and compete,
@@ -165,8 +165,9 @@ class BatchWriterTest {
     Eventually.retryUntil("the writer looks again", () -> provider.calls("eth_call") > reads + 8);
 
     JsonNode lost = lastEvent();
-    long head = Long.decode(chain.call("eth_blockNumber").asText());
-    chain.call("anvil_reorg", head - Long.decode(lost.path("blockNumber").asText()) + 3, List.of());
+    long head = Long.decode(chain.call("eth_blockNumber").asString(""));
+    chain.call(
+        "anvil_reorg", head - Long.decode(lost.path("blockNumber").asString("")) + 3, List.of());
     Eventually.retryUntil(
         "written again",
         () ->
@@ -188,7 +189,7 @@ class BatchWriterTest {
 
     long next = 1;
     for (JsonNode event : events()) {
-      Bytes words = Bytes.ofHex(event.path("data").asText());
+      Bytes words = Bytes.ofHex(event.path("data").asString(""));
       assertEquals(next, number(words, 0), "without gap or repeat");
       next = number(words, 1);
     }
@@ -257,7 +258,7 @@ class BatchWriterTest {
   private long writtenUntil() throws IOException {
     long until = 0;
     for (JsonNode event : events()) {
-      Bytes words = Bytes.ofHex(event.path("data").asText());
+      Bytes words = Bytes.ofHex(event.path("data").asString(""));
       until = words.length() == 96 ? number(words, 1) : number(words, 0) + 1;
     }
     return until;

@@ -189,7 +189,7 @@ class ChangingMembersTest {
 
   private static Bytes call(Anvil l1, EthereumAddress contract, Bytes data) throws IOException {
     Map<String, String> call = Map.of("to", contract.toString(), "data", "0x" + data.toHex());
-    return Bytes.ofHex(l1.call("eth_call", call, "latest").asText());
+    return Bytes.ofHex(l1.call("eth_call", call, "latest").asString(""));
   }
 
   /** Returns the first word of a function's result. */

@@ -1,9 +1,5 @@
 package io.hotshot4j.examples.l2adaptor.process;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.ethereum.internal.http.JsonRpc;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -21,6 +17,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Stands before a rollup node and spoils chosen requests. */
 final class FaultyNode implements AutoCloseable {
@@ -97,7 +98,7 @@ final class FaultyNode implements AutoCloseable {
           socket.getOutputStream().write(response.getBytes(StandardCharsets.US_ASCII));
         }
       }
-    } catch (IOException e) {
+    } catch (IOException | JacksonException e) {
       // The client sees a closed connection.
     }
   }
@@ -123,7 +124,7 @@ final class FaultyNode implements AutoCloseable {
     faults += fault == Fault.NONE ? 0 : 1;
     if (fault == Fault.LOST) {
       forward(request);
-    } else if (fault == Fault.LATE && request.path("method").asText().equals("evm_mine")) {
+    } else if (fault == Fault.LATE && request.path("method").asString("").equals("evm_mine")) {
       late = Optional.of(request);
       lateIn = 1 + faults % 17;
     }

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
@@ -57,6 +55,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * A user without a token reaches a rollup through L1. {@code -Dreleased.adaptor=LAUNCHER} names the
@@ -133,11 +133,11 @@ class ForcedTransactionTest {
         printed);
     requireRefusal("has already used nonce 0", command);
     JsonNode status = get("/v0/status/l1");
-    assertTrue(status.path("following").booleanValue(), status::toString);
-    assertTrue(inbox.equalsIgnoreCase(status.at("/position/inbox").asText()), status::toString);
+    assertTrue(status.path("following").booleanValue(false), status::toString);
+    assertTrue(inbox.equalsIgnoreCase(status.at("/position/inbox").asString("")), status::toString);
     JsonNode shown =
         get("/espresso/availability/header/" + get("/status/block-height")).path("l1_finalized");
-    JsonNode block = l1.block(shown.path("number").longValue());
+    JsonNode block = l1.block(shown.path("number").longValue(0));
     assertEquals(block.path("hash"), shown.path("hash"));
     assertEquals(block.path("timestamp"), shown.path("timestamp"));
   }

@@ -1,12 +1,12 @@
 package io.hotshot4j.examples.l2adaptor.process;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.ProxyProvider;
 import io.hotshot4j.harness.ProxyProvider.Fault;
 import io.hotshot4j.support.internal.json.Json;
 import java.util.function.UnaryOperator;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 
 /** A provider's false answers about a rollup's contract. */
 final class Lies {
@@ -37,8 +37,8 @@ final class Lies {
     return (request, next) -> {
       JsonNode response = next.answer(request);
       if (ProxyProvider.method(request).equals("eth_getLogs")) {
-        long from = Long.decode(request.at("/params/0/fromBlock").asText());
-        if (Long.decode(request.at("/params/0/toBlock").asText()) - from >= maxBlocks) {
+        long from = Long.decode(request.at("/params/0/fromBlock").asString(""));
+        if (Long.decode(request.at("/params/0/toBlock").asString("")) - from >= maxBlocks) {
           return ProxyProvider.error(-32005, "too many blocks");
         } else if (omitsOne) {
           ((ArrayNode) response.get("result")).remove(0);
@@ -52,7 +52,7 @@ final class Lies {
     return (request, next) -> {
       JsonNode response = next.answer(request);
       return ProxyProvider.method(request).equals("eth_call") && response.has("result")
-          ? ProxyProvider.result(change.apply(response.get("result").asText()))
+          ? ProxyProvider.result(change.apply(response.get("result").asString("")))
           : response;
     };
   }

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.ethereum.internal.http.JsonRpc;
 import io.hotshot4j.ethereum.internal.l1.Contract;
@@ -54,6 +52,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * A stake table replaces all founders of a rollup's network under load, as in
@@ -266,8 +266,8 @@ class ReplacedFoundersTest {
         asked,
         () -> {
           JsonNode now = status(asked).path("members");
-          return keys.equals(Set.copyOf(now.findValuesAsText("key")))
-              && Set.copyOf(now.findValuesAsText("stake")).equals(Set.of("1000000000"));
+          return keys.equals(Set.copyOf(now.findValuesAsString("key")))
+              && Set.copyOf(now.findValuesAsString("stake")).equals(Set.of("1000000000"));
         });
   }
 

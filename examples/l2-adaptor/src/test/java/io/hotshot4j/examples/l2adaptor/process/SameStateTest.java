@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.HotShotClient;
@@ -33,6 +32,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Rollup nodes that are fed by different sequencers come to the same state, whatever anybody
@@ -132,7 +132,7 @@ class SameStateTest {
         Eventually.retryUntil(
             "all is executed",
             () ->
-                Long.decode(first.call("eth_getTransactionCount", account, "latest").asText())
+                Long.decode(first.call("eth_getTransactionCount", account, "latest").asString(""))
                     == nonce);
       }
       long last = number(first) + 1;
@@ -214,7 +214,7 @@ class SameStateTest {
   }
 
   private static long number(Anvil node) throws IOException {
-    return Long.parseLong(head(node).path("number").asText().substring(2), 16);
+    return Long.parseLong(head(node).path("number").asString("").substring(2), 16);
   }
 
   /** What honest and other people submit. */

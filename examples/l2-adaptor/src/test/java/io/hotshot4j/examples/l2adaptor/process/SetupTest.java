@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.adaptor.RollupContract;
 import io.hotshot4j.adaptor.internal.Identity;
 import io.hotshot4j.api.types.Availability;
@@ -72,6 +71,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Deploying, checking, upgrading and rebuilding rollups, on a DA committee. Each test has its own
@@ -170,8 +170,8 @@ class SetupTest {
     provider.set(Lies.events(12, false));
     for (int time = 0; time < 2; time++) {
       run(rebuild + " --l1-provider " + provider.url())
-          .succeeds("hash " + last.path("hash").asText())
-          .succeeds("state root " + last.path("stateRoot").asText());
+          .succeeds("hash " + last.path("hash").asString(""))
+          .succeeds("state root " + last.path("stateRoot").asString(""));
     }
   }
 
@@ -293,7 +293,7 @@ class SetupTest {
     SignedTransaction transfer = transfer(chain, 2, 0);
     long number = send(writer, transfer);
     assertEquals(
-        DEPLOYER.address(), EthereumAddress.parse(block(old, number).path("miner").asText()));
+        DEPLOYER.address(), EthereumAddress.parse(block(old, number).path("miner").asString()));
 
     reference.restart();
     adaptor(reference, rollup, Optional.empty());
@@ -331,8 +331,8 @@ class SetupTest {
           new String(code.readAllBytes(), StandardCharsets.US_ASCII).strip()
               + arguments.number(1).toBytes().toHex();
       Map<String, String> call = Map.of("from", DEPLOYER.address().toString(), "data", data);
-      JsonNode receipt = receipt(l1.rpc(), l1.call("eth_sendTransaction", call).asText());
-      return EthereumAddress.parse(receipt.path("contractAddress").asText());
+      JsonNode receipt = receipt(l1.rpc(), l1.call("eth_sendTransaction", call).asString(""));
+      return EthereumAddress.parse(receipt.path("contractAddress").asString(""));
     }
   }
 
@@ -406,7 +406,7 @@ class SetupTest {
       Eventually.retryUntil("accepted", () -> rpc.call("eth_sendRawTransaction", raw).isText());
     }
     String last = transactions[transactions.length - 1].hash().toString();
-    return Long.decode(receipt(rpc, last).path("blockNumber").asText());
+    return Long.decode(receipt(rpc, last).path("blockNumber").asString(""));
   }
 
   private static JsonNode receipt(JsonRpc rpc, String hash) {
@@ -418,7 +418,7 @@ class SetupTest {
   }
 
   private static long head(Anvil node) throws IOException {
-    return Long.decode(node.call("eth_blockNumber").asText());
+    return Long.decode(node.call("eth_blockNumber").asString(""));
   }
 
   private static JsonNode block(Anvil node, long number) throws IOException {

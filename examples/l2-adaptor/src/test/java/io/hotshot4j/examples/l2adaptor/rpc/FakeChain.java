@@ -1,9 +1,5 @@
 package io.hotshot4j.examples.l2adaptor.rpc;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.hotshot4j.ethereum.internal.http.JsonRpc;
@@ -16,6 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A rollup node with one log in each block, whose address is the block's number modulo 2. Methods
@@ -71,10 +71,10 @@ final class FakeChain implements AutoCloseable {
       requests.add(request);
       ObjectNode answer = answers.addObject().set("id", request.path("id"));
       JsonNode gas = request.at("/params/0/gas");
-      if (gas.isTextual() && Long.decode(gas.asText()) < neededGas) {
+      if (gas.isString() && Long.decode(gas.asString("")) < neededGas) {
         answer.putObject("error").put("code", -32603).put("message", "out of gas");
       } else {
-        answer.set("result", result(request.path("method").asText(), request.path("params")));
+        answer.set("result", result(request.path("method").asString(""), request.path("params")));
       }
     }
     byte[] body = JSON.writeValueAsBytes(answers);
@@ -93,15 +93,17 @@ final class FakeChain implements AutoCloseable {
       case "eth_getTransactionByHash" -> JSON.createObjectNode().putNull("blockHash");
       case "eth_getBlockByNumber" ->
           JSON.createObjectNode()
-              .put("number", first.asText())
-              .put("hash", first.asText())
+              .put("number", first.asString(""))
+              .put("hash", first.asString(""))
               .put("gasLimit", "0x1c9c380")
               .put("gasUsed", "0x0")
               .put("baseFeePerGas", "0x1");
       case "eth_getLogs" -> {
         ArrayNode logs = JSON.createArrayNode();
-        long last = Long.decode(first.path("toBlock").asText());
-        for (long block = Long.decode(first.path("fromBlock").asText()); block <= last; block++) {
+        long last = Long.decode(first.path("toBlock").asString(""));
+        for (long block = Long.decode(first.path("fromBlock").asString(""));
+            block <= last;
+            block++) {
           logs.addObject().put("address", address(block % 2)).set("blockNumber", Values.hex(block));
         }
         yield logs;

@@ -1,9 +1,5 @@
 package io.hotshot4j.examples.l2adaptor.rpc;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -13,6 +9,10 @@ import java.net.URI;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A rollup node on loopback whose accounts have nonce 5 and one ether, and that notes its calls.
@@ -62,7 +62,7 @@ final class FakeRollup implements AutoCloseable {
   }
 
   private ObjectNode answerTo(JsonNode request) {
-    String method = request.path("method").asText();
+    String method = request.path("method").asString("");
     ObjectNode answer = JSON.createObjectNode();
     answer.set("id", request.get("id"));
     switch (method) {

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -15,6 +13,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
 
 /** What reaches the rollup node when wallets read, and what they get back. */
 class ReadingMethodsTest {
@@ -39,11 +39,11 @@ class ReadingMethodsTest {
     return assertThrows(RpcError.class, () -> call(method, parameters))
         .body()
         .path("code")
-        .intValue();
+        .intValue(0);
   }
 
   private static List<String> blocks(JsonNode logs) {
-    return logs.findValuesAsText("blockNumber");
+    return logs.findValuesAsString("blockNumber");
   }
 
   @Test
@@ -70,7 +70,8 @@ class ReadingMethodsTest {
             place.getKey());
       }
     }
-    assertEquals("latest", call("eth_estimateGas", "[{}]").path(1).asText(), "anvil's is pending");
+    assertEquals(
+        "latest", call("eth_estimateGas", "[{}]").path(1).asString(), "anvil's is pending");
     assertTrue(call("eth_getTransactionByHash", "['0x1']").isNull(), "not yet in a block");
   }
 
@@ -78,7 +79,7 @@ class ReadingMethodsTest {
   void withoutL1FinalizedIsLatest() throws Exception {
     JsonNode asked =
         chain.reading(Optional.empty()).call("eth_getCode", FakeChain.json("['a', 'finalized']"));
-    assertEquals("latest", asked.path(1).asText());
+    assertEquals("latest", asked.path(1).asString());
   }
 
   @Test
@@ -93,7 +94,7 @@ class ReadingMethodsTest {
         assertEquals(FakeChain.json("{'gas': '0x2faf080'}"), call(method, parameters).path(0));
       }
     }
-    assertEquals("0x5208", call("eth_call", "[{'gas': '0x5208'}]").at("/0/gas").asText());
+    assertEquals("0x5208", call("eth_call", "[{'gas': '0x5208'}]").at("/0/gas").asString());
     assertEquals(-32602, refusal("eth_call", "[{'gas': '3000000000'}]"));
     assertEquals(-32602, refusal("eth_call", "[[]]"));
   }
@@ -101,13 +102,13 @@ class ReadingMethodsTest {
   @Test
   void largeEstimatesAreSearchedWithSeparateCalls() throws Exception {
     chain.neededGas = 9_000_000;
-    long estimate = Long.decode(call("eth_estimateGas", "[{}]").asText());
+    long estimate = Long.decode(call("eth_estimateGas", "[{}]").asString(""));
     assertTrue(estimate >= 9_000_000 && estimate < 9_150_000, "estimate " + estimate);
     assertEquals(
         List.of("0x1e8480"),
         chain.requests.stream()
-            .filter(request -> request.path("method").asText().equals("eth_estimateGas"))
-            .map(request -> request.at("/params/0/gas").asText())
+            .filter(request -> request.path("method").asString("").equals("eth_estimateGas"))
+            .map(request -> request.at("/params/0/gas").asString(""))
             .toList());
     chain.neededGas = 31_000_000;
     assertEquals(-32603, refusal("eth_estimateGas", "[{}]"), "more than a block has");
@@ -185,15 +186,15 @@ class ReadingMethodsTest {
         FakeChain.json("{'startingBlock': '0x0', 'currentBlock': '0x3', 'highestBlock': '0xa'}"),
         call("eth_syncing", "[]"));
     chain.growTo(10);
-    assertEquals("0xa", call("eth_blockNumber", "[]").asText());
+    assertEquals("0xa", call("eth_blockNumber", "[]").asString());
     chain.progress.problem = "no HotShot node answers";
     assertTrue(call("eth_syncing", "[]").isObject());
-    assertEquals("0xa", call("eth_blockNumber", "[]").asText(), "the last known state");
+    assertEquals("0xa", call("eth_blockNumber", "[]").asString(), "the last known state");
   }
 
   @Test
   void aBatchStopsWhenItsResponsesAreTooLong() throws Exception {
-    JsonNode large = TextNode.valueOf("x".repeat(9 << 20));
+    JsonNode large = StringNode.valueOf("x".repeat(9 << 20));
     byte[] batch =
         ("[" + "{\"id\":1,\"method\":\"a\"},".repeat(2) + "{\"id\":3,\"method\":\"a\"}]")
             .getBytes(StandardCharsets.UTF_8);

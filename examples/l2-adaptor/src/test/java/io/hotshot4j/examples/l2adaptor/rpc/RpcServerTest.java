@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.ethereum.internal.http.JsonRpc;
 import io.hotshot4j.ethereum.internal.types.SignedTransaction;
@@ -27,6 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** What wallets, and others, say over JSON-RPC, and what they are told. */
 class RpcServerTest {
@@ -168,9 +168,9 @@ class RpcServerTest {
   @MethodSource("refusals")
   void refusalsHaveCodes(int code, String words, String request) throws Exception {
     JsonNode answer = ask(request);
-    assertEquals("2.0", answer.path("jsonrpc").asText());
+    assertEquals("2.0", answer.path("jsonrpc").asString());
     assertEquals(code, answer.path("error").path("code").intValue(), answer::toString);
-    String message = answer.path("error").path("message").asText();
+    String message = answer.path("error").path("message").asString("");
     assertTrue(message.contains(words), message);
     assertFalse(answer.has("result"), answer::toString);
     assertEquals(0, outbox.size());
@@ -181,18 +181,18 @@ class RpcServerTest {
     SignedTransaction transaction = WALLET.transfer(5);
     assertEquals(
         transaction.hash().toString(),
-        call("eth_sendRawTransaction", raw(transaction)).path("result").asText());
+        call("eth_sendRawTransaction", raw(transaction)).path("result").asString());
     assertFalse(rollup.called.contains("eth_sendRawTransaction"), "that would go past HotShot");
     String account = "[\"" + WALLET.address() + "\", \"%s\"]";
     assertEquals(
         "0x6",
-        call("eth_getTransactionCount", account.formatted("pending")).path("result").asText());
+        call("eth_getTransactionCount", account.formatted("pending")).path("result").asString());
     assertEquals(
         "0x5",
-        call("eth_getTransactionCount", account.formatted("latest")).path("result").asText());
+        call("eth_getTransactionCount", account.formatted("latest")).path("result").asString());
     JsonNode pending =
         call("eth_getTransactionByHash", "[\"" + transaction.hash() + "\"]").path("result");
-    assertEquals("0x5", pending.path("nonce").asText());
+    assertEquals("0x5", pending.path("nonce").asString());
     assertTrue(pending.get("blockHash").isNull());
     assertTrue(
         call("eth_getTransactionByHash", "[\"0x" + "11".repeat(32) + "\"]").get("result").isNull());
@@ -216,8 +216,8 @@ class RpcServerTest {
     JsonNode filled =
         call("eth_fillTransaction", request.formatted("\"gas\":null,\"mint\":\"0x1\""))
             .path("result");
-    assertEquals("0x6", filled.path("nonce").asText());
-    assertEquals("0x5208", filled.path("gas").asText());
+    assertEquals("0x6", filled.path("nonce").asString());
+    assertEquals("0x5208", filled.path("gas").asString());
     assertFalse(filled.has("mint"));
     JsonNode blobs = call("eth_fillTransaction", request.formatted("\"blobs\":[\"0x\"]"));
     assertEquals(-32000, blobs.path("error").path("code").intValue());
@@ -226,7 +226,7 @@ class RpcServerTest {
 
   @Test
   void nullParametersAreNone() throws Exception {
-    assertEquals("of eth_gasPrice", call("eth_gasPrice", "null").path("result").asText());
+    assertEquals("of eth_gasPrice", call("eth_gasPrice", "null").path("result").asString());
   }
 
   @Test
@@ -236,7 +236,7 @@ class RpcServerTest {
     rollup.meanwhile = () -> outbox.ordered(transaction, Optional.empty());
     JsonNode found =
         call("eth_getTransactionByHash", "[\"" + transaction.hash() + "\"]").path("result");
-    assertEquals(transaction.hash().toString(), found.path("hash").asText());
+    assertEquals(transaction.hash().toString(), found.path("hash").asString());
   }
 
   /** While it waits, no answer says that there is none. */
@@ -257,16 +257,16 @@ class RpcServerTest {
     }
     rollup.receipt = "here";
     outbox.ordered(transaction, Optional.empty());
-    assertEquals("here", asked.get().path("result").asText());
+    assertEquals("here", asked.get().path("result").asString());
     assertEquals(2, rollup.asked("eth_getTransactionReceipt"));
   }
 
   @Test
   void readingGoesToTheRollupNode() throws Exception {
-    assertEquals("of eth_gasPrice", call("eth_gasPrice", "[]").path("result").asText());
+    assertEquals("of eth_gasPrice", call("eth_gasPrice", "[]").path("result").asString());
     JsonNode reverted = call("eth_call", "[{}]").path("error");
     assertEquals(3, reverted.path("code").intValue());
-    assertEquals("0x1234", reverted.path("data").asText(), "wallets decode the reason");
+    assertEquals("0x1234", reverted.path("data").asString(), "wallets decode the reason");
     assertTrue(call("eth_accounts", "[]").path("result").isEmpty());
     rollup.close();
     assertEquals(-32002, call("eth_gasPrice", "[]").path("error").path("code").intValue());
@@ -285,8 +285,8 @@ class RpcServerTest {
             "[{\"id\":\"<b>\",\"method\":\"eth_chainId\"},{\"method\":\"eth_gasPrice\"},7,"
                 + "{\"id\":null,\"method\":\"eth_chainId\"},{\"id\":1.5,\"method\":\"x\"}]");
     assertEquals(4, answers.size(), answers::toString);
-    assertEquals("<b>", answers.get(0).path("id").asText());
-    assertEquals("0x" + Long.toHexString(Wallet.CHAIN), answers.get(0).path("result").asText());
+    assertEquals("<b>", answers.get(0).path("id").asString());
+    assertEquals("0x" + Long.toHexString(Wallet.CHAIN), answers.get(0).path("result").asString());
     assertTrue(answers.get(1).get("id").isNull());
     assertEquals(-32601, answers.get(3).path("error").path("code").intValue());
     HttpResponse<String> nothing = post("[{\"method\":\"eth_gasPrice\"},{\"method\":\"x\"}]");

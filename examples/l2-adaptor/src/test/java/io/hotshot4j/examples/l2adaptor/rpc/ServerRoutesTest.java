@@ -3,7 +3,6 @@ package io.hotshot4j.examples.l2adaptor.rpc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.ethereum.internal.l1.BatchWriter;
 import io.hotshot4j.ethereum.internal.l1.Contract;
 import io.hotshot4j.ethereum.internal.l1.Destination;
@@ -33,6 +32,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
 
 /** The WebSocket, /readyz and /metrics on the wallets' port. */
 @Timeout(60)
@@ -94,7 +94,7 @@ class ServerRoutesTest {
       JsonNode id = FakeChain.json(inbox.messages.take().replace("'", "")).at("/0/result");
       chain.growTo(1);
       JsonNode notification = FakeChain.json(inbox.messages.take());
-      assertEquals("eth_subscription", notification.path("method").asText());
+      assertEquals("eth_subscription", notification.path("method").asString());
       assertEquals(id, notification.at("/params/subscription"));
 
       socket
@@ -114,7 +114,7 @@ class ServerRoutesTest {
           .get();
       assertEquals(
           new Wallet(1).transfer(5).hash().toString(),
-          FakeChain.json(inbox.messages.take()).at("/params/result").asText());
+          FakeChain.json(inbox.messages.take()).at("/params/result").asString());
 
       assertEquals(200, get(server, "/version").statusCode());
       assertEquals(200, get(server, "/readyz").statusCode());

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.ethereum.internal.types.SignedTransaction;
 import io.hotshot4j.examples.l2adaptor.Wallet;
 import java.io.IOException;
@@ -19,6 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
 
 /** Subscriptions and the limits of a WebSocket connection, without the socket. */
 @Timeout(60)
@@ -101,8 +101,8 @@ class SubscriptionsTest {
     whole.call("eth_subscribe", "['newPendingTransactions', true]");
     SignedTransaction transaction = new Wallet(1).transfer(5);
     subscriptions.accepted(transaction);
-    assertEquals(transaction.hash().toString(), hashes.next().at("/params/result").asText());
-    assertEquals("0x5", whole.next().at("/params/result/nonce").asText());
+    assertEquals(transaction.hash().toString(), hashes.next().at("/params/result").asString());
+    assertEquals("0x5", whole.next().at("/params/result/nonce").asString());
   }
 
   @Test

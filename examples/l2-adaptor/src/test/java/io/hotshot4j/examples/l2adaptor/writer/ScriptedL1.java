@@ -1,9 +1,5 @@
 package io.hotshot4j.examples.l2adaptor.writer;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.hotshot4j.api.types.Bytes;
@@ -23,6 +19,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.NullNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** An L1 provider with one account, a pool for its next nonce, and contracts that tests fill in. */
 final class ScriptedL1 implements AutoCloseable {
@@ -101,7 +101,7 @@ final class ScriptedL1 implements AutoCloseable {
 
   private void handle(HttpExchange exchange) throws IOException {
     JsonNode request = JSON.readTree(exchange.getRequestBody());
-    String method = request.path("method").asText();
+    String method = request.path("method").asString("");
     methods.add(method);
     Runnable event = before.remove(method);
     if (event != null) {
@@ -131,8 +131,8 @@ final class ScriptedL1 implements AutoCloseable {
     if (errors.containsKey(method)) {
       throw new IllegalStateException(errors.get(method));
     }
-    String first = parameters.path(0).asText();
-    String block = parameters.path(1).asText("pending").replaceFirst("^0x1$", "latest");
+    String first = parameters.path(0).asString("");
+    String block = parameters.path(1).asString("pending").replaceFirst("^0x1$", "latest");
     SignedTransaction waiting = pooled;
     return switch (method) {
       case "eth_chainId", "eth_blockNumber" -> hex(1);
@@ -146,7 +146,7 @@ final class ScriptedL1 implements AutoCloseable {
       case "eth_call" ->
           !parameters.path(0).has("to")
               ? PROBED
-              : views.getOrDefault(block + parameters.at("/0/data").asText(), "0x");
+              : views.getOrDefault(block + parameters.at("/0/data").asString(""), "0x");
       case "eth_estimateGas" -> {
         if (waiting != null && block.equals("pending")) {
           throw new IllegalStateException(client.reverted);

@@ -1,10 +1,9 @@
 package io.hotshot4j.examples.sequencer.cli;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.hotshot4j.examples.sequencer.state.Inspection;
 import io.hotshot4j.examples.sequencer.state.Inspector;
 import io.hotshot4j.program.internal.commands.StateProgram;
+import io.hotshot4j.program.internal.text.JsonTrees;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -28,16 +27,9 @@ final class InspectProgram extends StateProgram {
   @Override
   protected void run() {
     Inspection found = Inspector.inspect(Objects.requireNonNull(directory));
-    try {
-      say(
-          json
-              ? JsonMapper.builder()
-                  .build()
-                  .writerWithDefaultPrettyPrinter()
-                  .writeValueAsString(found)
-              : InspectionText.of(found));
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("cannot format the result as JSON", e);
-    }
+    say(
+        json
+            ? JsonTrees.mapper().build().writerWithDefaultPrettyPrinter().writeValueAsString(found)
+            : InspectionText.of(found));
   }
 }

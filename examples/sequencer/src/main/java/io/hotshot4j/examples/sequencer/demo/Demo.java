@@ -340,9 +340,9 @@ public final class Demo {
     for (String hash : hashes) {
       String path = "/v0/availability/transaction/hash/" + hash;
       NodeClient.Answer answer = await(reader, path);
-      long height = answer.body().path("block_height").longValue();
+      long height = answer.body().path("block_height").longValue(0);
       long view =
-          await(reader, "/v0/availability/header/" + height).body().path("view").longValue();
+          await(reader, "/v0/availability/header/" + height).body().path("view").longValue(0);
       say(
           "transaction decided in block %s, view %s  %s%s"
               .formatted(height, view, reader.base(), path));
@@ -390,7 +390,7 @@ public final class Demo {
    * operators after the semicolon, because the demo starts every process itself.
    */
   private static String waiting(NodeClient.Answer answer) {
-    String cause = answer.body().path("message").asText().split(";", 2)[0];
+    String cause = answer.body().path("message").asString("").split(";", 2)[0];
     return answer.status() == 200 ? "" : " (" + cause + ")";
   }
 

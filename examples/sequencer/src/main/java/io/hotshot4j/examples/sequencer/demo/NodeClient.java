@@ -1,7 +1,5 @@
 package io.hotshot4j.examples.sequencer.demo;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotshot4j.ethereum.internal.http.Http;
 import java.io.IOException;
 import java.net.URI;
@@ -11,6 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A client of one sequencer's API. */
 public final class NodeClient {
@@ -50,14 +51,14 @@ public final class NodeClient {
     if (answer.status() != 200) {
       throw new DemoException(base + " rejected a transaction: " + answer.body());
     }
-    return answer.body().asText();
+    return answer.body().asString("");
   }
 
   private static Optional<Answer> send(HttpRequest.Builder request) {
     try {
       Http.Response response = HTTP.send(request, Duration.ofSeconds(10));
       return Optional.of(new Answer(response.status(), JSON.readTree(response.body())));
-    } catch (IOException e) {
+    } catch (IOException | JacksonException e) {
       return Optional.empty();
     }
   }

@@ -1,8 +1,5 @@
 package io.hotshot4j.examples.sequencer.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Suppliers;
 import io.hotshot4j.examples.sequencer.live.MemberPath;
 import io.hotshot4j.program.internal.http.ApiError;
@@ -12,8 +9,6 @@ import io.hotshot4j.program.internal.http.WebServer;
 import io.hotshot4j.program.internal.metrics.Meters;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.NotFoundResponse;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The HTTP routes for health checks, metrics, L1 status, version and the OpenAPI description. */
 record Operations(NodeGateway node, String version, Optional<String> addedRoutes) {
@@ -57,14 +55,10 @@ record Operations(NodeGateway node, String version, Optional<String> addedRoutes
     if (addedRoutes.isEmpty()) {
       return own;
     }
-    try {
-      var mapper = new JsonMapper();
-      JsonNode all = mapper.readTree(own);
-      all.withObjectProperty("paths").setAll(mapper.readValue(addedRoutes.get(), ObjectNode.class));
-      return Json.bytes(all);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    var mapper = new JsonMapper();
+    JsonNode all = mapper.readTree(own);
+    all.withObjectProperty("paths").setAll(mapper.readValue(addedRoutes.get(), ObjectNode.class));
+    return Json.bytes(all);
   }
 
   /** Returns the other members' committee indices, grouped by the network path to them. */

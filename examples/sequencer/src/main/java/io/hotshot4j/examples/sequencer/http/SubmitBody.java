@@ -1,33 +1,32 @@
 package io.hotshot4j.examples.sequencer.http;
 
-import com.fasterxml.jackson.core.Base64Variant;
-import com.fasterxml.jackson.core.Base64Variants;
-import com.fasterxml.jackson.core.JacksonException;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import com.fasterxml.jackson.core.io.JsonEOFException;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.light.NamespacedTransaction;
 import io.hotshot4j.program.internal.http.ApiError;
-import io.hotshot4j.support.internal.text.TextFileDecoder;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.exc.UnexpectedEndOfInputException;
+import tools.jackson.core.json.JsonFactory;
 
 /**
- * Reads submitted transactions in JSON. A byte order mark is honored, because people send files as
- * they saved them. Otherwise parsing is strict: UTF-8, and no duplicate or unknown fields.
+ * Reads submitted transactions in JSON. A byte order mark and UTF-16 are accepted, because people
+ * send files as they saved them. Otherwise parsing is strict: no duplicate or unknown fields.
  */
 final class SubmitBody {
   /** The parser for the current format: {@code {"namespace": 1, "payload": "<base64>"}}. */
@@ -43,7 +42,7 @@ final class SubmitBody {
   private static final int MAX_NAME = 256;
   private static final BigInteger MAX_NAMESPACE =
       BigInteger.ONE.shiftLeft(64).subtract(BigInteger.ONE);
-  private static final Base64Variant BASE64 = Base64Variants.MIME_NO_LINEFEEDS.withPaddingAllowed();
+  private static final Pattern WHITE_SPACE = Pattern.compile("[\\x00-\\x20]");
   private static final JsonFactory JSON =
       JsonFactory.builder()
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
@@ -52,7 +51,6 @@ final class SubmitBody {
                   .maxNestingDepth(MAX_DEPTH)
                   .maxNumberLength(MAX_DIGITS)
                   .maxNameLength(MAX_NAME)
-                  .maxStringLength(4096)
                   .build())
           .build();
 
@@ -64,58 +62,41 @@ final class SubmitBody {
 
   /** Parses one transaction from a heap buffer. Invalid input throws an {@link ApiError}. */
   Transaction read(ByteBuffer body, int maxPayloadBytes) {
-    Transaction plain = new PlainJson(body).single(maxPayloadBytes);
-    return plain != null ? plain : parse(body, maxPayloadBytes);
-  }
-
-  /** Parses one transaction with Jackson, bypassing the {@link PlainJson} fast path. */
-  Transaction parse(ByteBuffer body, int maxPayloadBytes) {
     return parse(body, "object", parser -> object(parser, maxPayloadBytes));
   }
 
   /** Parses a JSON array of transactions. Oversized ones pass, because the mempool reports them. */
   List<Transaction> batch(ByteBuffer body) {
-    List<Transaction> plain = new PlainJson(body).batch();
-    return plain != null ? plain : parseBatch(body);
-  }
-
-  /** Parses an array of transactions with Jackson, bypassing the {@link PlainJson} fast path. */
-  List<Transaction> parseBatch(ByteBuffer body) {
     return parse(body, "array", this::array);
   }
 
-  /** Reads the value that begins with the parser's current token. */
-  private interface Value<T> {
-    T read(JsonParser parser) throws IOException;
-  }
-
-  private static <T> T parse(ByteBuffer body, String kind, Value<T> value) {
-    InputStream bytes =
-        new ByteArrayInputStream(
-            body.array(), body.arrayOffset() + body.position(), body.remaining());
-    try (JsonParser parser = JSON.createParser(new StrictText(TextFileDecoder.reader(bytes)))) {
+  /** Parses a body with a function that reads the value at the parser's current token. */
+  private static <T> T parse(ByteBuffer body, String kind, Function<JsonParser, T> value) {
+    int start = body.arrayOffset() + body.position();
+    try (JsonParser parser =
+        JSON.createParser(ObjectReadContext.empty(), body.array(), start, body.remaining())) {
       parser.nextToken();
-      T read = value.read(parser);
+      T read = value.apply(parser);
       if (parser.nextToken() != null) {
         throw malformed("unexpected data after the " + kind);
       }
       return read;
-    } catch (CharacterCodingException e) {
-      throw malformed(String.valueOf(e.getMessage()));
-    } catch (JsonEOFException e) {
+    } catch (UnexpectedEndOfInputException e) {
       throw malformed("unexpected end of input");
     } catch (StreamConstraintsException e) {
       throw malformed(
           "the limits are %s digits per number, %s characters per name and a nesting depth of %s"
               .formatted(MAX_DIGITS, MAX_NAME, MAX_DEPTH));
     } catch (JacksonException e) {
-      throw malformed("syntax error or duplicate field" + where(e.getLocation()));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      // Jackson has no exception of its own for bytes that are not text.
+      boolean isText = !String.valueOf(e.getOriginalMessage()).startsWith("Invalid UTF-");
+      throw malformed(
+          (isText ? "syntax error or duplicate field" : "bytes that are not UTF-8")
+              + where(e.getLocation()));
     }
   }
 
-  private List<Transaction> array(JsonParser parser) throws IOException {
+  private List<Transaction> array(JsonParser parser) {
     if (parser.currentToken() != JsonToken.START_ARRAY) {
       throw malformed("expected an array such as [" + shape() + "]");
     }
@@ -131,17 +112,17 @@ final class SubmitBody {
     return BatchLimits.requireAny(batch);
   }
 
-  private static String where(@Nullable JsonLocation place) {
+  private static String where(@Nullable TokenStreamLocation place) {
     return place == null ? "" : " at line " + place.getLineNr() + ", column " + place.getColumnNr();
   }
 
-  private Transaction object(JsonParser parser, int maxPayloadBytes) throws IOException {
+  private Transaction object(JsonParser parser, int maxPayloadBytes) {
     if (parser.currentToken() != JsonToken.START_OBJECT) {
       throw malformed("expected an object such as " + shape());
     }
     @Nullable Long namespace = null;
-    @Nullable BoundedBytes payload = null;
-    while (parser.nextToken() == JsonToken.FIELD_NAME) {
+    byte @Nullable [] payload = null;
+    while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
       String field = parser.currentName();
       JsonToken value = parser.nextToken();
       if (field.equals("namespace") || legacy && field.equals("vm")) {
@@ -150,7 +131,10 @@ final class SubmitBody {
         }
         namespace = namespace(parser, field, value);
       } else if (field.equals("payload")) {
-        payload = payload(parser, value, maxPayloadBytes);
+        payload = value == JsonToken.VALUE_STRING ? base64(parser.getString()) : numbers(parser);
+        if (payload.length > maxPayloadBytes) {
+          throw tooLarge(maxPayloadBytes);
+        }
       } else {
         throw ApiError.badRequest(
             "unknown_field", "unknown field '" + ApiError.echo(field) + "', expected " + shape());
@@ -162,11 +146,11 @@ final class SubmitBody {
           "the field '%s' is missing, expected %s"
               .formatted(namespace == null ? "namespace" : "payload", shape()));
     }
-    return payload.toTransaction(namespace);
+    ByteBuffer bytes = ByteBuffer.allocate(NamespacedTransaction.PREFIX_LENGTH + payload.length);
+    return Transaction.of(Bytes.wrap(bytes.putLong(namespace).put(payload).array()));
   }
 
-  private static long namespace(JsonParser parser, String field, JsonToken value)
-      throws IOException {
+  private static long namespace(JsonParser parser, String field, JsonToken value) {
     if (value == JsonToken.VALUE_NUMBER_INT) {
       BigInteger number = parser.getBigIntegerValue();
       if (number.signum() >= 0 && number.compareTo(MAX_NAMESPACE) <= 0) {
@@ -177,32 +161,43 @@ final class SubmitBody {
         "invalid_field", "'" + field + "' must be an integer from 0 to " + MAX_NAMESPACE);
   }
 
-  private BoundedBytes payload(JsonParser parser, JsonToken value, int limit) throws IOException {
-    BoundedBytes bytes = new BoundedBytes(limit);
-    if (value == JsonToken.VALUE_STRING) {
-      try {
-        parser.readBinaryValue(BASE64, bytes);
-      } catch (JsonEOFException e) {
-        throw e;
-      } catch (JacksonException | IllegalArgumentException e) {
+  private byte[] base64(String text) {
+    try {
+      // Few payloads have white space, such as the line breaks of MIME, so only a failure looks for
+      // it.
+      return Base64.getDecoder().decode(text);
+    } catch (IllegalArgumentException e) {
+      String joined = WHITE_SPACE.matcher(text).replaceAll("");
+      if (joined.length() == text.length()) {
         throw invalidPayload();
       }
-      return bytes;
+      return base64(joined);
     }
-    if (legacy && value == JsonToken.START_ARRAY) {
-      while (parser.nextToken() != JsonToken.END_ARRAY) {
-        if (parser.currentToken() != JsonToken.VALUE_NUMBER_INT) {
-          throw invalidPayload();
-        }
-        BigInteger number = parser.getBigIntegerValue();
-        if (number.signum() < 0 || number.bitLength() > 8) {
-          throw invalidPayload();
-        }
-        bytes.write(number.intValue());
+  }
+
+  private byte[] numbers(JsonParser parser) {
+    if (!legacy || parser.currentToken() != JsonToken.START_ARRAY) {
+      throw invalidPayload();
+    }
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    while (parser.nextToken() != JsonToken.END_ARRAY) {
+      if (parser.currentToken() != JsonToken.VALUE_NUMBER_INT) {
+        throw invalidPayload();
       }
-      return bytes;
+      BigInteger number = parser.getBigIntegerValue();
+      if (number.signum() < 0 || number.bitLength() > 8) {
+        throw invalidPayload();
+      }
+      bytes.write(number.intValue());
     }
-    throw invalidPayload();
+    return bytes.toByteArray();
+  }
+
+  private static ApiError tooLarge(int payloadLimit) {
+    int prefix = NamespacedTransaction.PREFIX_LENGTH;
+    return ApiError.tooLarge(
+        "the transaction is larger than %s bytes (%s for the payload and %s for the namespace)"
+            .formatted(payloadLimit + prefix, payloadLimit, prefix));
   }
 
   private ApiError invalidPayload() {

@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFiles;
@@ -51,6 +49,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The commands, against a network whose only member is replaced. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -222,8 +222,9 @@ class MembersProgramTest {
     awaitStatus(newcomer, "wrong key:        this node has a wrong Ethereum key");
     awaitStatus(founder, "held back:        the next members");
     JsonNode status = new ObjectMapper().readTree(get(founder + "/v0/members/status").body());
-    assertContains(NEWCOMER + " has a wrong Ethereum key", status.at("/node/key_problem").asText());
-    assertContains("--allow-uncertified-end", status.at("/due/held_back").asText());
+    assertContains(
+        NEWCOMER + " has a wrong Ethereum key", status.at("/node/key_problem").asString(""));
+    assertContains("--allow-uncertified-end", status.at("/due/held_back").asString(""));
 
     assertContains("cancelled", succeeded(submit(founder, approve(propose("released.json")))));
     assertFalse(status(founder).contains("wrong key"));

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Genesis;
@@ -55,6 +54,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Sequencers in this process, on the transports that their options choose. Both members are needed.
@@ -126,7 +126,7 @@ class TransportsTest {
     String member = genesis().committee().member(1).key().toString();
     String line = "hotshot_member_path{member=\"" + member + "\",path=\"%s\"} 1.0";
     assertEquals(List.of(line.formatted("direct")), pathMetrics(first));
-    assertEquals("direct", get(first, "/live/state").body().at("/members/1/path").asText());
+    assertEquals("direct", get(first, "/live/state").body().at("/members/1/path").asString());
 
     second.close();
     Eventually.until(
@@ -426,7 +426,7 @@ class TransportsTest {
 
   /** Returns whether a node is not ready and reaches none of the other members. */
   private static boolean lacks(Sequencer node, String members) {
-    String message = get(node, "/readyz").body().path("message").asText();
+    String message = get(node, "/readyz").body().path("message").asString("");
     return message.endsWith("; paths to members: none " + members);
   }
 

@@ -3,8 +3,6 @@ package io.hotshot4j.examples.sequencer.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.ethereum.internal.types.MemberAddress;
@@ -29,6 +27,8 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A real server on a free port, a real client, and a node that does as told. */
 final class ApiFixture implements AutoCloseable {
@@ -152,12 +152,12 @@ final class ApiFixture implements AutoCloseable {
     assertEquals(status, response.statusCode(), text);
     JsonNode body = MAPPER.readTree(response.body());
     assertEquals(status, body.path("status").intValue(), text);
-    assertEquals(code, body.path("code").textValue(), text);
+    assertEquals(code, body.path("code").stringValue(), text);
     assertEquals(3, body.size(), text);
     for (String leak : new String[] {"Exception", "java.", "io.", "com.", "org.", "\tat "}) {
       assertFalse(text.contains(leak), text);
     }
-    return body.path("message").asText();
+    return body.path("message").asString("");
   }
 
   @Override

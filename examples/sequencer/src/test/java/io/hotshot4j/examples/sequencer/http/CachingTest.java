@@ -54,7 +54,8 @@ class CachingTest {
 
   @Test
   void nothingElseIsStored() throws Exception {
-    String payload = api.get("/v0/availability/header/1").path("payload_commitment").textValue();
+    String payload =
+        api.get("/v0/availability/header/1").path("payload_commitment").stringValue(null);
     for (String path :
         List.of(
             "/v0/availability/leaf/2",

@@ -76,7 +76,8 @@ class CannotTellTest {
       }
       assertEquals(200, answer.statusCode(), path);
     }
-    assertEquals("decided", api.get("/v0/submit/status/" + SOUGHT.hash()).path("status").asText());
+    assertEquals(
+        "decided", api.get("/v0/submit/status/" + SOUGHT.hash()).path("status").asString());
   }
 
   @Test

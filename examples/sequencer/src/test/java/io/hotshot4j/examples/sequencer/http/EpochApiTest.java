@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.client.NamespaceStream;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import tools.jackson.databind.JsonNode;
 
 /** The founders hand over to keys 3 to 7 at height 2, and those to keys 4 to 7 at height 4. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -58,7 +58,7 @@ class EpochApiTest {
   }
 
   private String firstMember(String path) throws Exception {
-    return api.get("/v0/" + path).at("/0/stake_table_entry/stake_key").textValue();
+    return api.get("/v0/" + path).at("/0/stake_table_entry/stake_key").stringValue(null);
   }
 
   @Test
@@ -69,10 +69,12 @@ class EpochApiTest {
     assertEquals(key(0), firstMember("availability/stake-table/2"));
     assertEquals(key(3), firstMember("availability/stake-table/3"));
     api.error(404, "unknown_epoch", api.send(api.request("/v0/node/stake-table/4")));
-    assertEquals(key(6), api.get("/v0/availability/header/3").at("/proposer/key").textValue());
+    assertEquals(key(6), api.get("/v0/availability/header/3").at("/proposer/key").stringValue());
     assertEquals(
         key(5),
-        api.get("/v0/explorer/blocks/latest/1").at("/block_summaries/0/proposer/key").textValue());
+        api.get("/v0/explorer/blocks/latest/1")
+            .at("/block_summaries/0/proposer/key")
+            .stringValue());
   }
 
   @Test
@@ -80,7 +82,7 @@ class EpochApiTest {
     assertEquals(13, api.get("/v0/availability/header/3").size());
     JsonNode next = api.get("/v0/availability/header/2").path("next_epoch");
     assertEquals(5, next.path("members").size());
-    assertEquals(key(3), next.at("/members/0/key").textValue());
+    assertEquals(key(3), next.at("/members/0/key").stringValue());
   }
 
   @Test
@@ -88,7 +90,7 @@ class EpochApiTest {
     JsonNode ends = api.get("/v0/node/epoch-ends/2");
     assertEquals(3, ends.path("latest_epoch").intValue());
     assertEquals(1, ends.path("ends").size());
-    assertEquals(checkpoint(2).toString(), ends.at("/ends/0/checkpoint").textValue());
+    assertEquals(checkpoint(2).toString(), ends.at("/ends/0/checkpoint").stringValue());
     assertEquals(0, api.get("/v0/node/epoch-ends/99").path("ends").size());
     api.error(400, "invalid_number", api.send(api.request("/v0/node/epoch-ends/0")));
 
@@ -97,7 +99,8 @@ class EpochApiTest {
       for (int i = 0; i < 66; i++) {
         stopped.decide(stopped.chain.ending(keys(i % 2, i % 2 + 1)));
       }
-      assertEquals(key(0), stopped.get("/v0/availability/header/66").at("/proposer/key").asText());
+      assertEquals(
+          key(0), stopped.get("/v0/availability/header/66").at("/proposer/key").asString());
       assertEquals(64, stopped.get("/v0/node/epoch-ends/1").path("ends").size());
       assertEquals(2, stopped.get("/v0/node/epoch-ends/65").path("ends").size());
     }
@@ -109,14 +112,14 @@ class EpochApiTest {
     JsonNode status = api.get("/v0/status/epoch");
     assertEquals(3, status.path("epoch").intValue());
     assertEquals(5, status.path("first_height").intValue());
-    assertEquals(checkpoint(2).toString(), status.path("checkpoint").textValue());
-    assertEquals(key(8), status.at("/change/missing/0").textValue());
-    assertTrue(status.path("former_member").booleanValue());
-    assertFalse(status.path("may_leave").booleanValue());
+    assertEquals(checkpoint(2).toString(), status.path("checkpoint").stringValue());
+    assertEquals(key(8), status.at("/change/missing/0").stringValue());
+    assertTrue(status.path("former_member").booleanValue(false));
+    assertFalse(status.path("may_leave").booleanValue(false));
 
     JsonNode page = api.get("/live/state");
     assertEquals(status, page.path("epoch"));
-    assertEquals(key(4), "0x" + page.at("/members/0/key").textValue());
+    assertEquals(key(4), "0x" + page.at("/members/0/key").stringValue());
     assertTrue(page.path("member").isNull());
   }
 

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
@@ -28,6 +26,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The routes under the prefix, as Espresso's clients use them. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -93,12 +93,12 @@ class EspressoApiTest {
   void aSubmissionIsAnsweredAndFoundByTheHashThatEspressoPublished(String base) throws Exception {
     HttpResponse<byte[]> answer = api.post(base + "submit/submit", JSON);
     assertEquals("application/json", answer.headers().firstValue("Content-Type").orElseThrow());
-    assertEquals(PUBLISHED, MAPPER.readTree(answer.body()).textValue());
+    assertEquals(PUBLISHED, MAPPER.readTree(answer.body()).stringValue());
     assertEquals(List.of(KNOWN), api.node.submitted);
     for (String suffix : List.of("", "/proof", "/noproof")) {
       JsonNode found = indexed(base + "availability/transaction/hash/" + PUBLISHED + suffix);
       assertEquals(JSON, found.path("transaction").toString());
-      assertEquals(PUBLISHED, found.path("hash").textValue());
+      assertEquals(PUBLISHED, found.path("hash").stringValue());
       assertEquals(found, api.get(base + "availability/transaction/1/3" + suffix));
     }
     assertEquals(8, api.get(base + "status/block-height").intValue());
@@ -111,7 +111,7 @@ class EspressoApiTest {
     int tries = 0;
     do {
       answer = MAPPER.readTree(api.send(api.request(path)).body());
-    } while (answer.path("code").asText().equals("indexing") && ++tries < 60);
+    } while (answer.path("code").asString("").equals("indexing") && ++tries < 60);
     return answer;
   }
 
@@ -145,7 +145,7 @@ class EspressoApiTest {
         head + HexFormat.of().formatHex(Base64.getUrlDecoder().decode(PUBLISHED.substring(3))),
         HexFormat.of().formatHex(answer.body()));
     assertEquals(
-        PUBLISHED, MAPPER.readTree(submit(binary(1, 256, BYTES), "*/*").body()).textValue());
+        PUBLISHED, MAPPER.readTree(submit(binary(1, 256, BYTES), "*/*").body()).stringValue());
   }
 
   @Test
@@ -195,7 +195,7 @@ class EspressoApiTest {
   }
 
   private static List<String> texts(JsonNode object, String... paths) {
-    return List.of(paths).stream().map(path -> object.at(path).asText("null")).toList();
+    return List.of(paths).stream().map(path -> object.at(path).asString("null")).toList();
   }
 
   @Test
@@ -205,7 +205,7 @@ class EspressoApiTest {
     byte[] root =
         HexFormat.of()
             .parseHex(
-                own.path("block_merkle_tree_root").asText().substring(2)
+                own.path("block_merkle_tree_root").asString("").substring(2)
                     + "2000000000000000"
                     + "0200000000000000");
     // The empty fee tree is the one in data/v1/block_query_data.json of the same repository.
@@ -222,7 +222,7 @@ class EspressoApiTest {
             .formatted(
                 own.at("/chain_config/chain_id"),
                 zero,
-                TaggedBase64.HASH.text(Hash.parse(own.path("payload_commitment").asText())),
+                TaggedBase64.HASH.text(Hash.parse(own.path("payload_commitment").asString(""))),
                 TaggedBase64.BUILDER_COMMITMENT.text(Hash.ZERO),
                 TaggedBase64.MERKLE_COMM.text(root),
                 zero);
@@ -251,7 +251,7 @@ class EspressoApiTest {
             "/num_transactions"));
     assertEquals(
         "18446744073709551615",
-        api.get(AVAILABILITY + "transaction/4/0").at("/namespace").asText());
+        api.get(AVAILABILITY + "transaction/4/0").at("/namespace").asString());
   }
 
   @Test
@@ -263,8 +263,8 @@ class EspressoApiTest {
       assertEquals(blocks.get(height).path("header"), headers.get(height));
     }
     JsonNode payload = api.get(AVAILABILITY + "payload/3");
-    String block = payload.path("block_hash").textValue();
-    String hash = payload.path("hash").textValue();
+    String block = payload.path("block_hash").stringValue(null);
+    String hash = payload.path("hash").stringValue(null);
     assertEquals(headers.get(3), api.get(AVAILABILITY + "header/hash/" + block));
     assertEquals(blocks.get(3), api.get(AVAILABILITY + "block/payload-hash/" + hash));
     assertEquals(payload, api.get(AVAILABILITY + "payload/block-hash/" + block));
@@ -299,7 +299,7 @@ class EspressoApiTest {
       for (int index = 0; index < 4; index++) {
         JsonNode expected = api.get(AVAILABILITY + "transaction/1/" + index);
         assertEquals(expected, all.json());
-        if (expected.path("namespace").longValue() == 7) {
+        if (expected.path("namespace").longValue(0) == 7) {
           assertEquals(expected, seven.json());
         }
       }
@@ -325,7 +325,7 @@ class EspressoApiTest {
 
   @Test
   void theRustClientConnectsAndReadsJson() throws Exception {
-    assertEquals("available", api.get("/healthcheck").path("status").textValue());
+    assertEquals("available", api.get("/healthcheck").path("status").stringValue());
     assertEquals(api.get("/healthcheck"), api.get(BASE + "healthcheck"));
     HttpResponse<byte[]> block =
         api.send(api.request(AVAILABILITY + "block/1").header("Accept", BINARY));

@@ -4,7 +4,6 @@ import static io.hotshot4j.query.SampleChain.transaction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Transaction;
 import java.util.List;
 import java.util.stream.StreamSupport;
@@ -13,6 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 class ExplorerApiTest {
   private static final String BASE = "/v0/explorer/";
@@ -34,7 +34,7 @@ class ExplorerApiTest {
 
   private List<String> column(String path, String list, String name) throws Exception {
     return StreamSupport.stream(api.get(BASE + path).at(list).spliterator(), false)
-        .map(line -> line.path(name).asText())
+        .map(line -> line.path(name).asString(""))
         .toList();
   }
 
@@ -78,17 +78,17 @@ class ExplorerApiTest {
   void searchFindsWhatANumberOrAHashStandsFor() throws Exception {
     JsonNode two = api.get(BASE + "search/2").path("search_results");
     assertEquals(2, two.at("/blocks/0/height").intValue());
-    assertEquals("2", two.at("/namespaces/0/namespace_text").textValue());
+    assertEquals("2", two.at("/namespaces/0/namespace_text").stringValue());
     assertEquals(3, two.at("/namespaces/0/latest_height").intValue());
     JsonNode header = api.get("/v0/availability/header/3");
-    String leaf = api.get("/v0/availability/leaf/3").at("/leaf/commitment").textValue();
-    for (String hash : List.of(leaf, header.path("payload_commitment").textValue())) {
+    String leaf = api.get("/v0/availability/leaf/3").at("/leaf/commitment").stringValue(null);
+    for (String hash : List.of(leaf, header.path("payload_commitment").stringValue(null))) {
       assertEquals(
           3, api.get(BASE + "search/" + hash).at("/search_results/blocks/0/height").intValue());
     }
     JsonNode found = api.get(BASE + "search/" + large.hash()).path("search_results");
     assertEquals(1, found.at("/transactions/0/offset").intValue());
-    assertEquals(large.hash().toString(), found.at("/transactions/0/hash").textValue());
+    assertEquals(large.hash().toString(), found.at("/transactions/0/hash").stringValue());
     assertEquals(0, found.path("blocks").size());
     for (String nothing : List.of("99", "99999999999999999999", "0x" + "1".repeat(64))) {
       assertEquals(

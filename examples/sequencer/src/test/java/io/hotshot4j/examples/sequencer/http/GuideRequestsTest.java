@@ -3,8 +3,6 @@ package io.hotshot4j.examples.sequencer.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotshot4j.examples.sequencer.Guides;
 import io.hotshot4j.harness.GuideCommands;
 import java.nio.file.Files;
@@ -16,6 +14,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The requests in the README and the guides, sent to a real server on this machine. */
 class GuideRequestsTest {
@@ -57,9 +57,10 @@ class GuideRequestsTest {
     String message =
         api.error(
             shown.path("status").asInt(),
-            shown.path("code").asText(),
+            shown.path("code").asString(""),
             api.send(api.request("/v0/availability/leaf/9")));
-    assertTrue(message.startsWith(shown.required("message").asText().replace("...", "")), message);
+    assertTrue(
+        message.startsWith(shown.required("message").asString("").replace("...", "")), message);
   }
 
   @Test

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
@@ -34,6 +32,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Headers in JSON show the L1 position, and Espresso's also show an inherited one. */
 class L1HeadersTest {
@@ -116,7 +116,7 @@ class L1HeadersTest {
     api.node.l1Position = Optional.of(position(12));
 
     assertEquals(12, api.get("/v0/status/l1").at("/position/number").longValue());
-    assertEquals(INBOX, api.get("/live/state").at("/l1/position/inbox").textValue());
+    assertEquals(INBOX, api.get("/live/state").at("/l1/position/inbox").stringValue());
 
     api.node.stakeStatus =
         Optional.of(
@@ -129,7 +129,7 @@ class L1HeadersTest {
              "problem": null}\
             """),
         api.get("/v0/status/l1").path("stake_table"));
-    assertEquals("done", api.get("/live/state").at("/l1/stake_table/detail").textValue());
+    assertEquals("done", api.get("/live/state").at("/l1/stake_table/detail").stringValue());
   }
 
   @Test
@@ -149,7 +149,7 @@ class L1HeadersTest {
 
     List<Long> shown = new ArrayList<>();
     for (JsonNode header : api.get(ESPRESSO + "header/0/" + expected.size())) {
-      long head = header.path("l1_head").longValue();
+      long head = header.path("l1_head").longValue(0);
       assertEquals(head == 0, header.path("l1_finalized").isNull());
       assertEquals(head, header.path("l1_finalized").path("number").longValue());
       shown.add(head);

@@ -4,13 +4,13 @@ import static io.hotshot4j.query.SampleChain.transaction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** What is answered about blocks whose payloads come later, and about those that have none. */
 class MissingPayloadApiTest {
@@ -94,11 +94,11 @@ class MissingPayloadApiTest {
   void syncStatusSaysWhichAreMissing() throws Exception {
     JsonNode before = api.get("/v0/node/sync-status");
     assertEquals(1, before.path("missing_blocks").intValue());
-    assertEquals(0, before.path("missing_leaves").intValue());
+    assertEquals(0, before.path("missing_leaves").intValue(0));
     assertEquals("[2]", before.path("missing_payloads").toString());
     fill(block.payload());
     JsonNode after = api.get("/v0/node/sync-status");
-    assertEquals(0, after.path("missing_blocks").intValue());
+    assertEquals(0, after.path("missing_blocks").intValue(0));
     assertEquals("[]", after.path("missing_payloads").toString());
   }
 
@@ -117,8 +117,8 @@ class MissingPayloadApiTest {
   void aBlockWithoutAPayloadIsEmptyAndProvesNothing() throws Exception {
     fill(Payload.EMPTY);
     JsonNode answer = api.get(BASE + "/block/2");
-    assertEquals(0, answer.path("size").intValue());
-    assertEquals(0, answer.path("num_transactions").intValue());
+    assertEquals(0, answer.path("size").intValue(0));
+    assertEquals(0, answer.path("num_transactions").intValue(0));
     assertEquals(1, answer.at("/header/num_transactions").intValue());
     for (String path : List.of("/block/2/namespace/7", "/transaction/2/0")) {
       String message = api.error(404, "no_payload", api.send(api.request(BASE + path)));
@@ -129,7 +129,7 @@ class MissingPayloadApiTest {
         "[{\"proof\":null,\"transactions\":[]}]",
         api.get("/espresso/availability/block/2/3/namespace/7").toString());
     assertEquals(
-        "AAAAAA==", api.get("/espresso/availability/header/2").at("/ns_table/bytes").asText());
+        "AAAAAA==", api.get("/espresso/availability/header/2").at("/ns_table/bytes").asString());
   }
 
   private void fill(Payload payload) {

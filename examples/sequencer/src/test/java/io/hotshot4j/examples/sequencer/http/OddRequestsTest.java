@@ -4,8 +4,6 @@ import static io.hotshot4j.query.SampleChain.transaction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Holds the API to the table of odd requests, {@code odd-requests.txt}. */
 class OddRequestsTest {
@@ -61,8 +61,8 @@ class OddRequestsTest {
 
   private static String code(String json) throws IOException {
     JsonNode error = new ObjectMapper().readTree(json);
-    assertTrue(error.path("message").asText().length() > 10, json);
-    return error.path("code").asText();
+    assertTrue(error.path("message").asString("").length() > 10, json);
+    return error.path("code").asString("");
   }
 
   private static String table() throws IOException {

@@ -4,8 +4,6 @@ import static io.hotshot4j.query.SampleChain.transaction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.query.SampleChain;
@@ -17,6 +15,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The description names every route and no other, and answers are as it says. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -52,8 +52,8 @@ class OpenApiTest {
         .properties()
         .forEach(path ->
             path.getValue()
-                .fieldNames()
-                .forEachRemaining(method ->
+                .propertyNames()
+                .forEach(method ->
                     described.add(method.toUpperCase(Locale.ROOT) + " " + path.getKey())));
     assertEquals(new TreeSet<>(api.routes()), described);
   }
@@ -61,8 +61,9 @@ class OpenApiTest {
   @Test
   void answersAreAsDescribed() throws Exception {
     JsonNode document = api.get("/openapi.json");
-    String leaf = api.get("/v0/availability/leaf/1").at("/leaf/commitment").textValue();
-    String payload = api.get("/v0/availability/header/1").path("payload_commitment").textValue();
+    String leaf = api.get("/v0/availability/leaf/1").at("/leaf/commitment").stringValue(null);
+    String payload =
+        api.get("/v0/availability/header/1").path("payload_commitment").stringValue(null);
     int checked = 0;
     for (var path : document.path("paths").properties()) {
       JsonNode schema = path.getValue().at("/get/responses/200/content/application~1json/schema");
@@ -109,16 +110,16 @@ class OpenApiTest {
 
   private static void requireFits(JsonNode document, JsonNode schema, JsonNode value, String at) {
     if (schema.has("$ref")) {
-      JsonNode target = document.at(schema.path("$ref").textValue().substring(1));
+      JsonNode target = document.at(schema.path("$ref").stringValue(null).substring(1));
       assertTrue(target.isObject(), at + ": " + schema);
       requireFits(document, target, value, at);
     } else if (schema.has("oneOf") && schema.has("properties")) {
       List<JsonNode> forms =
           schema.path("oneOf").findValues("required").stream()
-              .filter(names -> value.has(names.get(0).textValue()))
+              .filter(names -> value.has(names.get(0).stringValue(null)))
               .toList();
       assertEquals(1, forms.size(), at);
-      ObjectNode form = schema.deepCopy();
+      ObjectNode form = schema.deepCopy().asObject();
       form.remove("oneOf");
       forms.get(0).forEach(form.withArrayProperty("required")::add);
       requireFits(document, form, value, at);
@@ -128,20 +129,19 @@ class OpenApiTest {
       }
     } else if (schema.has("properties")) {
       value
-          .fieldNames()
-          .forEachRemaining(
-              name -> assertTrue(schema.path("properties").has(name), at + " has " + name));
+          .propertyNames()
+          .forEach(name -> assertTrue(schema.path("properties").has(name), at + " has " + name));
       schema
           .path("required")
           .forEach(name -> {
-            assertTrue(value.has(name.textValue()), at + " lacks " + name);
+            assertTrue(value.has(name.stringValue(null)), at + " lacks " + name);
             requireFits(
                 document,
-                schema.path("properties").path(name.textValue()),
-                value.path(name.textValue()),
-                at + "/" + name.textValue());
+                schema.path("properties").path(name.stringValue(null)),
+                value.path(name.stringValue(null)),
+                at + "/" + name.stringValue(null));
           });
-    } else if (schema.path("type").asText().equals("array")) {
+    } else if (schema.path("type").asString("").equals("array")) {
       assertTrue(value.isArray(), at);
       value.forEach(each -> requireFits(document, schema.path("items"), each, at + "[]"));
     } else {
@@ -150,15 +150,15 @@ class OpenApiTest {
   }
 
   private static void requireScalar(JsonNode schema, JsonNode value, String at) {
-    switch (schema.path("type").textValue()) {
+    switch (schema.path("type").stringValue(null)) {
       case "integer" -> assertTrue(value.isIntegralNumber(), at + ": " + value);
       case "number" -> assertTrue(value.isNumber(), at + ": " + value);
       case "boolean" -> assertTrue(value.isBoolean(), at + ": " + value);
       case "object" -> assertTrue(value.isObject(), at + ": " + value);
       default -> {
-        assertTrue(value.isTextual(), at + ": " + value);
+        assertTrue(value.isString(), at + ": " + value);
         if (schema.has("pattern")) {
-          assertEquals(value.textValue(), Hash.parse(value.textValue()).toString(), at);
+          assertEquals(value.stringValue(), Hash.parse(value.stringValue()).toString(), at);
         }
       }
     }

@@ -4,7 +4,6 @@ import static io.hotshot4j.query.SampleChain.transaction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.query.SampleChain;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What clients of the original ask beside blocks; blocks here are a thousandth of a second apart.
@@ -50,7 +50,7 @@ class OriginalRoutesTest {
     }
     String body = "{\"namespace\": 1, \"payload\": \"\"}";
     assertEquals(200, api.post(version + "/submit/submit", body).statusCode());
-    assertEquals("available", api.get(version + "/explorer/healthcheck").path("status").asText());
+    assertEquals("available", api.get(version + "/explorer/healthcheck").path("status").asString());
     api.error(404, "unknown_route", api.send(api.request(version + "/foo/healthcheck")));
     assertEquals(
         405,
@@ -60,7 +60,7 @@ class OriginalRoutesTest {
 
   private static List<Integer> heights(JsonNode headers) {
     return StreamSupport.stream(headers.spliterator(), false)
-        .map(header -> header.path("height").intValue())
+        .map(header -> header.path("height").intValue(0))
         .toList();
   }
 
@@ -74,16 +74,16 @@ class OriginalRoutesTest {
     JsonNode first = api.get(WINDOW + SECOND + "/" + (SECOND + 1));
     assertEquals(500, first.path("window").size());
     assertEquals(1, first.at("/window/0/height").intValue());
-    assertEquals(0, first.at("/prev/height").intValue());
+    assertEquals(0, first.at("/prev/height").intValue(0));
     JsonNode rest =
-        api.get(WINDOW + "from/" + first.at("/next/height").longValue() + "/" + (SECOND + 1));
+        api.get(WINDOW + "from/" + first.at("/next/height").longValue(0) + "/" + (SECOND + 1));
     assertEquals(877, rest.at("/window").size() + 500);
     assertEquals(SECOND + 1, rest.at("/next/timestamp").longValue());
     JsonNode last = api.get(WINDOW + (SECOND + 5) + "/" + (SECOND + 9));
     assertEquals(List.of(), heights(last.path("window")));
     assertEquals(1_500, last.at("/prev/height").intValue());
     assertTrue(last.path("next").isNull());
-    String hash = api.get("/v0/availability/leaf/1499").at("/leaf/commitment").textValue();
+    String hash = api.get("/v0/availability/leaf/1499").at("/leaf/commitment").stringValue(null);
     JsonNode byHash = api.get(WINDOW + "from/hash/" + hash + "/" + (SECOND + 9));
     assertEquals(List.of(1_499, 1_500), heights(byHash.path("window")));
     api.error(404, "unknown_height", api.send(api.request(WINDOW + "from/1502/" + SECOND)));
@@ -94,13 +94,13 @@ class OriginalRoutesTest {
     String window = "/espresso" + WINDOW;
     JsonNode cut = api.get(window + SECOND + "/" + (SECOND + 1));
     assertEquals(500, cut.path("window").size());
-    assertEquals(0, cut.at("/prev/height").intValue());
+    assertEquals(0, cut.at("/prev/height").intValue(0));
     assertTrue(cut.path("next").isNull());
     assertTrue(api.get(window + "from/377/" + (SECOND + 1)).path("next").isNull());
     JsonNode whole = api.get(window + "from/378/" + (SECOND + 1));
     assertEquals(877, whole.at("/window/499/height").intValue());
     assertEquals(878, whole.at("/next/height").intValue());
-    String hash = api.get("/espresso/availability/block/1499").path("hash").textValue();
+    String hash = api.get("/espresso/availability/block/1499").path("hash").stringValue(null);
     JsonNode open = api.get(window + "from/hash/" + hash + "/" + (SECOND + 9));
     assertEquals(List.of(1_499, 1_500), heights(open.path("window")));
     assertTrue(open.path("next").isNull());

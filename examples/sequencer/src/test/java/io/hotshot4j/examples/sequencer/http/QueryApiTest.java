@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
@@ -28,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class QueryApiTest {
@@ -57,7 +57,7 @@ class QueryApiTest {
   void aBlockHasTheDocumentedShape() throws Exception {
     JsonNode block = api.get(BASE + "/block/1");
     assertEquals(List.of("header", "payload", "hash", "size", "num_transactions"), names(block));
-    assertEquals(first.block().commitment().toString(), block.path("hash").asText());
+    assertEquals(first.block().commitment().toString(), block.path("hash").asString());
     assertEquals(first.payload().encoded().length(), block.path("size").intValue());
     assertEquals(2, block.path("num_transactions").intValue());
     assertArrayEquals(
@@ -66,11 +66,11 @@ class QueryApiTest {
     assertEquals(1, block.at("/header/height").intValue());
     assertEquals(
         first.block().header().payloadCommitment().toString(),
-        block.at("/header/payload_commitment").asText());
+        block.at("/header/payload_commitment").asString());
     assertEquals(10_000, block.at("/header/chain_config/max_transactions").intValue());
-    String hash = block.path("hash").asText();
+    String hash = block.path("hash").asString("");
     assertEquals(block, api.get(BASE + "/block/hash/" + hash));
-    String payload = block.at("/header/payload_commitment").asText();
+    String payload = block.at("/header/payload_commitment").asString("");
     assertEquals(block, api.get(BASE + "/block/payload-hash/" + payload));
     assertEquals(block.path("header"), api.get(BASE + "/header/1"));
     assertEquals(block.path("header"), api.get(BASE + "/header/hash/" + hash));
@@ -86,7 +86,7 @@ class QueryApiTest {
     int leader = (int) (first.block().view().value() % committee.size());
     JsonNode proposer = api.get(BASE + "/block/1").at("/header/proposer");
     assertEquals(leader, proposer.path("index").asInt(-1));
-    assertEquals("0x" + committee.member(leader).key(), proposer.path("key").asText());
+    assertEquals("0x" + committee.member(leader).key(), proposer.path("key").asString());
     assertEquals(proposer, api.get(BASE + "/leaf/1").at("/header/proposer"));
     assertEquals(proposer, api.get("/v0/explorer/blocks/1/1").at("/block_summaries/0/proposer"));
     assertTrue(api.get(BASE + "/header/0").path("proposer").isNull());
@@ -106,7 +106,7 @@ class QueryApiTest {
   void namespacesBeyond63BitsAreUnsigned() throws Exception {
     assertEquals(
         "18446744073709551615",
-        api.get(BASE + "/transaction/3/0").at("/transaction/namespace").asText());
+        api.get(BASE + "/transaction/3/0").at("/transaction/namespace").asString());
   }
 
   @Test
@@ -284,12 +284,12 @@ class QueryApiTest {
     assertEquals("0", api.get("/v0/node/payloads/size/2/2").toString());
     assertEquals("0.8", api.get("/v0/status/success-rate").toString());
     assertTrue(api.get("/v0/status/time-since-last-decide").longValue() > 0);
-    assertEquals(0, api.get("/v0/node/sync-status").path("missing_blocks").intValue());
+    assertEquals(0, api.get("/v0/node/sync-status").path("missing_blocks").intValue(0));
     JsonNode members = api.get("/v0/node/stake-table/current");
     assertEquals(4, members.size());
     assertEquals(
         "0x" + SampleChain.GENESIS.committee().member(2).key(),
-        members.at("/2/stake_table_entry/stake_key").asText());
+        members.at("/2/stake_table_entry/stake_key").asString());
   }
 
   @ParameterizedTest
@@ -303,13 +303,13 @@ class QueryApiTest {
 
   @Test
   void beforeTheStartItSaysWhatItWaitsFor() throws Exception {
-    assertEquals("ready", api.get("/readyz").path("status").asText());
+    assertEquals("ready", api.get("/readyz").path("status").asString());
     api.node.running = false;
     assertEquals(
         "3/5 nodes connected", api.error(503, "not_ready", api.send(api.request("/readyz"))));
     api.error(503, "not_started", api.send(api.request("/v0/status/success-rate")));
-    assertEquals("alive", api.get("/healthz").path("status").asText());
-    assertEquals("test", api.get("/version").path("version").asText());
+    assertEquals("alive", api.get("/healthz").path("status").asString());
+    assertEquals("test", api.get("/version").path("version").asString());
     assertEquals("3", api.get("/v0/status/block-height").toString());
   }
 
@@ -325,7 +325,7 @@ class QueryApiTest {
 
   private static List<String> names(JsonNode node) {
     List<String> names = new ArrayList<>();
-    node.fieldNames().forEachRemaining(names::add);
+    node.propertyNames().forEach(names::add);
     return names;
   }
 }

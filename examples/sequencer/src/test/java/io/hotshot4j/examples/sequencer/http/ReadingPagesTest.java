@@ -35,7 +35,7 @@ class ReadingPagesTest {
           "", allowed(api.send(from(api, "/v0/availability/leaf/0", "https://a.example"))));
       try (StreamClient stream = new StreamClient(api, "leaves/0", "Origin", PAGE);
           StreamClient other = new StreamClient(api, "leaves/0", "Origin", "https://a.example")) {
-        assertEquals(0, stream.json().at("/leaf/height").intValue());
+        assertEquals(0, stream.json().at("/leaf/height").intValue(0));
         assertTrue(other.end(4403).startsWith("foreign_page: "));
       }
     }

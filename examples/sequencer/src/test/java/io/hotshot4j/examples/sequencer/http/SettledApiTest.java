@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
@@ -41,6 +40,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
 
 /** The routes, the client and the checker together, on a DA committee with void blocks. */
 @Timeout(60)
@@ -101,18 +101,19 @@ class SettledApiTest {
           List.of(GOOD.hash()),
           blocks.transactions().stream().map(OrderedTransaction::hash).toList());
       assertEquals("[1]", api.get(SETTLED + "0/9/namespace/7").path("void_heights").toString());
-      assertEquals("0x", api.get(SETTLED + "2/9/namespace/9").path("certificate").asText());
+      assertEquals("0x", api.get(SETTLED + "2/9/namespace/9").path("certificate").asString());
       requireError(api, BASE + "block/1/9/namespace/7", 404, "no_payload", "block 1");
 
       Block standIn = PayloadVerifier.standIn(bad);
       assertEquals(bad, client.block(1));
-      assertEquals(standIn.commitment().toString(), api.get(SIGN + 1).at("/state/leaf").asText());
-      Hash root = Hash.parse(api.get(SIGN + 2).at("/state/blocks").asText());
+      assertEquals(standIn.commitment().toString(), api.get(SIGN + 1).at("/state/leaf").asString());
+      Hash root = Hash.parse(api.get(SIGN + 2).at("/state/blocks").asString(""));
       assertTrue(new BlockProof(client.auditPath(bad, good)).verify(standIn.leaf(), 2, root));
       JsonNode settled = api.get(SETTLED + "1/at/2");
-      assertEquals(root.toString(), settled.path("blocks").asText());
+      assertEquals(root.toString(), settled.path("blocks").asString());
       assertEquals(
-          standIn, Block.read(new CanonicalReader(Bytes.ofHex(settled.path("encoded").asText()))));
+          standIn,
+          Block.read(new CanonicalReader(Bytes.ofHex(settled.path("encoded").asString()))));
       requireError(api, SETTLED + "2/at/1", 400, "invalid_range", "must not be above");
     }
   }
@@ -148,7 +149,7 @@ class SettledApiTest {
           .toCompletableFuture()
           .join();
       fill(api, block);
-      assertEquals("0", api.get(BASE + "block/summary/1").path("num_transactions").asText());
+      assertEquals("0", api.get(BASE + "block/summary/1").path("num_transactions").asString());
       try (HotShotClient client = client(api);
           NamespaceStream stream = client.stream(7, 1)) {
         assertEquals(new NamespaceBlocks(1, 2, List.of()), stream.next());
@@ -174,7 +175,8 @@ class SettledApiTest {
       tree.signed.complete(true);
       assertEquals(
           new Epoch(2),
-          TreeCertificate.decode(Bytes.ofHex(range.get().path("certificate").asText())).signers());
+          TreeCertificate.decode(Bytes.ofHex(range.get().path("certificate").asString()))
+              .signers());
     }
   }
 

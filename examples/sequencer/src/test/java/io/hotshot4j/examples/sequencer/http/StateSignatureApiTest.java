@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
@@ -22,6 +21,7 @@ import io.hotshot4j.settlement.types.FinalizedState;
 import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Members sign for contracts what they have decided, and nothing else. */
 class StateSignatureApiTest {
@@ -53,7 +53,7 @@ class StateSignatureApiTest {
         assertEquals(expected, state(answer.path("state")));
         assertTrue(
             certificate.add(
-                EthereumSignature.decode(Bytes.ofHex(answer.path("signature").textValue()))));
+                EthereumSignature.decode(Bytes.ofHex(answer.path("signature").stringValue(null)))));
       }
       assertTrue(certificate.isComplete());
       api.node.member = OptionalInt.empty();
@@ -85,14 +85,14 @@ class StateSignatureApiTest {
       assertEquals(List.of(2L, 2L), List.of(later.epoch(), later.nextEpoch()));
       assertEquals(StateSignatures.forContracts(next).hash(), later.nextCommittee());
 
-      Bytes signature = Bytes.ofHex(signed.path("signature").textValue());
+      Bytes signature = Bytes.ofHex(signed.path("signature").stringValue(null));
       api.node.ends.put(Epoch.FIRST, new EndSignatures(end, List.of(signature), false));
       JsonNode stored = api.get(EPOCH + 1).path("end");
       assertEquals(signed.path("state"), stored.path("state"));
       assertEquals(signed.path("signature"), stored.at("/signatures/0"));
       assertEquals(
           StateSignatures.forContracts(next).stakes().firstKey().toString(),
-          api.get(EPOCH + 2).at("/committee/0/address").textValue());
+          api.get(EPOCH + 2).at("/committee/0/address").stringValue());
     }
   }
 
@@ -116,12 +116,12 @@ class StateSignatureApiTest {
 
   private static FinalizedState state(JsonNode state) {
     return new FinalizedState(
-        state.path("epoch").longValue(),
-        state.path("height").longValue(),
-        Hash.parse(state.path("leaf").textValue()),
-        Hash.parse(state.path("blocks").textValue()),
-        state.path("timestamp_millis").longValue(),
-        state.path("next_epoch").longValue(),
-        Hash.parse(state.path("next_committee").textValue()));
+        state.path("epoch").longValue(0),
+        state.path("height").longValue(0),
+        Hash.parse(state.path("leaf").stringValue(null)),
+        Hash.parse(state.path("blocks").stringValue(null)),
+        state.path("timestamp_millis").longValue(0),
+        state.path("next_epoch").longValue(0),
+        Hash.parse(state.path("next_committee").stringValue(null)));
   }
 }

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.query.SampleChain;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 class StreamApiTest {
   private static final String BASE = "/v0/availability/";
@@ -135,7 +135,7 @@ class StreamApiTest {
         StreamClient own =
             new StreamClient(api, "leaves/0", "Origin", "http://127.0.0.1:" + api.port())) {
       assertTrue(foreign.end(4403).startsWith("foreign_page: "));
-      assertEquals(0, own.json().at("/leaf/height").intValue());
+      assertEquals(0, own.json().at("/leaf/height").intValue(0));
     }
   }
 
@@ -234,7 +234,7 @@ class StreamApiTest {
   void closingTheServerEndsStreams() throws Exception {
     ApiFixture closed = new ApiFixture();
     try (StreamClient client = new StreamClient(closed, "leaves/0")) {
-      assertEquals(0, client.json().at("/leaf/height").intValue());
+      assertEquals(0, client.json().at("/leaf/height").intValue(0));
       closed.close();
       assertEquals("the node is shutting down", client.end(1001));
     }

@@ -47,7 +47,7 @@ class SubmitApiTest {
   @Test
   void noTransactionIsCalledUnknownWhileTheDatabaseIsRefilled() throws Exception {
     String path = "/v0/submit/status/" + SampleChain.transaction(1, "lost").hash();
-    assertEquals("unknown", api.get(path).path("status").asText());
+    assertEquals("unknown", api.get(path).path("status").asString());
     api.node.refilling = true;
     api.error(503, "database", api.send(api.request(path)));
   }

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Transaction;
@@ -38,6 +36,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Batches, waiting for a decision, and what the routes do when the node is overloaded. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -79,10 +79,10 @@ class SubmitRoutesTest {
       JsonNode results = new ObjectMapper().readTree(response.body()).path("results");
       assertEquals(
           List.of("accepted", "duplicate", "pool_full", "too_large"),
-          results.findValuesAsText("status"));
+          results.findValuesAsString("status"));
       assertEquals(
           batch.stream().map(each -> each.hash().toString()).toList(),
-          results.findValuesAsText("hash"));
+          results.findValuesAsString("hash"));
     }
     HttpResponse<byte[]> codes = api.send(binary(BATCH, framed(batch)).header("Accept", BINARY));
     assertArrayEquals(new byte[] {0, 1, 2, 3}, codes.body());

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.ObjectMapper;
 
 /** The dashboard and the alert rules work at Prometheus' default of one sample a minute. */
 @Tag("slow")
@@ -90,7 +90,7 @@ class ScrapeIntervalTest {
   void everyPanelHasDataAndNoAlertFiresOnAHealthyNetwork() throws Exception {
     List<Object> checks = new ArrayList<>(List.of(check(FIRING.formatted(""), 0)));
     JSON.readTree(MONITORING.resolve("grafana-dashboard.json").toFile())
-        .findValuesAsText("expr")
+        .findValuesAsString("expr")
         .forEach(panel -> checks.add(check("count(" + panel + ")", 1)));
     assertTrue(checks.size() > 10, checks::toString);
     promtool(SERIES, 1, checks);
@@ -190,10 +190,10 @@ class ScrapeIntervalTest {
         .path("panels")
         .findParents("targets")
         .stream()
-        .filter(panel -> panel.path("title").asText().equals(title))
+        .filter(panel -> panel.path("title").asString("").equals(title))
         .findAny()
         .orElseThrow()
-        .findValuesAsText("expr")
+        .findValuesAsString("expr")
         .get(0);
   }
 

@@ -60,7 +60,13 @@ class ClientNetworkTest {
     List<URI> nodes = List.of(network.api(2).url(), network.api(3).url(), network.api(1).url());
     Hash genesis =
         Hash.parse(
-            network.api(1).get("/v0/config/genesis").orElseThrow().body().path("hash").asText());
+            network
+                .api(1)
+                .get("/v0/config/genesis")
+                .orElseThrow()
+                .body()
+                .path("hash")
+                .asString(""));
     List<String> left = new CopyOnWriteArrayList<>();
     network.api(4).submit(8, "foreign");
     // snippet:client

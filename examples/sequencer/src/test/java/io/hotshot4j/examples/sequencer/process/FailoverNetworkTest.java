@@ -3,7 +3,6 @@ package io.hotshot4j.examples.sequencer.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.NodeApi;
 import io.hotshot4j.harness.ProcessNetwork;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Sequencers share a PostgreSQL primary that has a streaming replica. */
 @Timeout(180)
@@ -152,7 +152,7 @@ class FailoverNetworkTest {
       Eventually.until("the replica has blocks", () -> hasBlocks(replica));
       replication.cut();
       String hash = network.api(1).submit(1, LOST);
-      long height = network.api(1).awaitTransaction(hash).path("block_height").longValue();
+      long height = network.api(1).awaitTransaction(hash).path("block_height").longValue(0);
       network.awaitHeight(1, height + LAG);
 
       // After the restart, the observer has the block only on disk, without a dispersed payload.

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.Hosts;
 import io.hotshot4j.harness.NodeApi;
@@ -25,6 +23,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * One network of four members through its life. The steps build on each other: starting processes
@@ -66,7 +66,7 @@ class NetworkTest {
     Eventually.until("node 1 serves", () -> node.get("/healthz").isPresent());
     NodeApi.Answer ready = node.get("/readyz").orElseThrow();
     assertEquals(503, ready.status());
-    assertTrue(ready.body().path("message").asText().contains("tcp://localhost"), "" + ready);
+    assertTrue(ready.body().path("message").asString("").contains("tcp://localhost"), "" + ready);
   }
 
   @Test
@@ -135,7 +135,7 @@ class NetworkTest {
 
   /** Without why it is final: nodes may hold certificates of the same block by other signers. */
   private static JsonNode decidedPart(JsonNode answer) {
-    ObjectNode part = answer.deepCopy();
+    ObjectNode part = answer.deepCopy().asObject();
     assertNotNull(((ObjectNode) part.get("block")).remove("commit_proof"), "a proof");
     return part;
   }

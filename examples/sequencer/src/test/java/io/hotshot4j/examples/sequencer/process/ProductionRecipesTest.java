@@ -14,7 +14,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.Machine;
 import io.hotshot4j.harness.Program;
@@ -32,6 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The life of one production network, by the recipes of the operator's guides, word for word. Each
@@ -372,6 +372,6 @@ class ProductionRecipesTest {
 
   /** Returns a running node's public key. */
   private static String key(Machine machine) {
-    return machine.api(API).required("/v0/members/status").at("/node/key").asText();
+    return machine.api(API).required("/v0/members/status").at("/node/key").asString("");
   }
 }

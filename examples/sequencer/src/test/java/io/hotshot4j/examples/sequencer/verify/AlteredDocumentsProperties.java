@@ -5,10 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.examples.sequencer.http.SampleAnswers;
@@ -25,6 +21,10 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.Size;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** No field of a document that the verdict rests on can be altered. */
 class AlteredDocumentsProperties {
@@ -134,15 +134,15 @@ class AlteredDocumentsProperties {
     if (value.isNumber()) {
       return MAPPER.getNodeFactory().numberNode(value.longValue() + 1);
     }
-    String text = value.asText();
+    String text = value.asString("");
     if (text.startsWith("0x")) {
       char last = text.charAt(text.length() - 1);
       return MAPPER
           .getNodeFactory()
-          .textNode(text.substring(0, text.length() - 1) + (last == '0' ? '1' : '0'));
+          .stringNode(text.substring(0, text.length() - 1) + (last == '0' ? '1' : '0'));
     }
     if (text.matches("[0-9]+")) {
-      return MAPPER.getNodeFactory().textNode(text + "0");
+      return MAPPER.getNodeFactory().stringNode(text + "0");
     }
     byte[] bytes = Base64.getDecoder().decode(text);
     bytes[bytes.length / 2] ^= 1;

@@ -63,7 +63,7 @@ class DepositsTest {
         for (ToyBlock block : chain.subList(1, chain.size())) {
           assertEquals(
               List.of("0x" + Long.toHexString(block.number())),
-              block.payload().path("withdrawals").findValuesAsText("amount"));
+              block.payload().path("withdrawals").findValuesAsString("amount"));
         }
       }
     }

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.DivergenceException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.engine.scripted.Answer;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 
 /** Clients in a lasting wrong state. In the full tier, each kind has its turn. */
 @Tag("slow")
@@ -54,7 +54,7 @@ class FaultyClientTest {
       member.hook =
           (call, client) ->
               call.is("newPayload")
-                      && Long.decode(call.params().at("/0/blockNumber").asText()) >= refused
+                      && Long.decode(call.params().at("/0/blockNumber").asString("")) >= refused
                   ? answers.get(member.index).answer(call, client)
                   : client.get();
     }
@@ -128,11 +128,11 @@ class FaultyClientTest {
     JsonNode rejected =
         victim.client.log("newPayload").stream()
             .map(exchange -> exchange.call().params().path(0))
-            .filter(
-                block -> Hash.parse(block.path("blockHash").asText()).equals(failure.expected()))
+            .filter(block ->
+                Hash.parse(block.path("blockHash").asString("")).equals(failure.expected()))
             .findAny()
             .orElseThrow();
-    assertNames(failure, failure.expected(), Hash.parse(rejected.path("parentHash").asText()));
+    assertNames(failure, failure.expected(), Hash.parse(rejected.path("parentHash").asString("")));
     network.await("the status shows the divergence", () -> victim.status().diverged());
     network.awaitBlocks(network.without(victim), 2);
 

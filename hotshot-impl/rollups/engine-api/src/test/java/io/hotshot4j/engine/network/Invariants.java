@@ -67,7 +67,7 @@ final class Invariants {
   }
 
   private void checkLabel(Member member, Call call, String label, ToyBlock current) {
-    Hash hash = Hash.parse(call.params().path(0).path(label + "BlockHash").asText());
+    Hash hash = Hash.parse(call.params().path(0).path(label + "BlockHash").asString(""));
     Long number = decidedNumbers.get(hash);
     if (number == null) {
       violations.add("%s names the undecided block %s as %s".formatted(member, hash, label));

@@ -1,6 +1,5 @@
 package io.hotshot4j.engine.network;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
@@ -25,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
 
 /** A member with what outlasts its process: key, storage and execution client. */
 final class Member {
@@ -74,8 +74,8 @@ final class Member {
     if (call.is("newPayload") && new Exchange(call, answer).status().equals("VALID")) {
       JsonNode block = call.params().path(0);
       executed.put(
-          Hash.parse(block.path("blockHash").asText()),
-          Long.decode(block.path("blockNumber").asText()));
+          Hash.parse(block.path("blockHash").asString("")),
+          Long.decode(block.path("blockNumber").asString("")));
     }
     return answer;
   }

@@ -50,7 +50,7 @@ enum Step {
     return switch (name) {
       case "build" -> call.startsBuild();
       case "choose" -> call.setsHead();
-      case "latest", "finalized", "safe" -> call.params().path(0).asText().equals(name);
+      case "latest", "finalized", "safe" -> call.params().path(0).asString("").equals(name);
       default -> call.is(name);
     };
   }

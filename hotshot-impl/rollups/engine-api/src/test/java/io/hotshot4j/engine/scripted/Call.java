@@ -1,6 +1,6 @@
 package io.hotshot4j.engine.scripted;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import tools.jackson.databind.JsonNode;
 
 /** A JSON-RPC request that a client has received. */
 public record Call(String method, JsonNode params, JsonNode id) {

@@ -1,7 +1,5 @@
 package io.hotshot4j.engine.scripted;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.api.types.Hash;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -10,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The {@code engine_} methods. The caller holds the client's lock. */
 final class EngineMethods {
@@ -76,9 +76,9 @@ final class EngineMethods {
     return switch (method) {
       case "engine_exchangeCapabilities" -> capabilities();
       case "engine_forkchoiceUpdatedV3" -> forkChoice(params.path(0), params.path(1));
-      case "engine_getPayloadV3" -> getPayload(3, params.path(0).asText());
-      case "engine_getPayloadV4" -> getPayload(4, params.path(0).asText());
-      case "engine_getPayloadV5" -> getPayload(5, params.path(0).asText());
+      case "engine_getPayloadV3" -> getPayload(3, params.path(0).asString(""));
+      case "engine_getPayloadV4" -> getPayload(4, params.path(0).asString(""));
+      case "engine_getPayloadV5" -> getPayload(5, params.path(0).asString(""));
       case "engine_newPayloadV3" -> newPayload(3, params, overlaps);
       case "engine_newPayloadV4" -> newPayload(4, params, overlaps);
       default -> throw RpcError.noSuchMethod(method);

@@ -1,13 +1,13 @@
 package io.hotshot4j.engine.scripted;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.BooleanNode;
+import tools.jackson.databind.node.NullNode;
+import tools.jackson.databind.node.StringNode;
 
 /** The {@code eth_} and {@code txpool_} methods. The caller holds the client's lock. */
 final class EthMethods {
@@ -20,15 +20,16 @@ final class EthMethods {
   /** The methods that the Engine API's port serves as well. */
   JsonNode common(String method, JsonNode params) {
     return switch (method) {
-      case "eth_chainId" -> new TextNode(Json.hex(Transactions.CHAIN_ID));
+      case "eth_chainId" -> new StringNode(Json.hex(Transactions.CHAIN_ID));
       case "eth_syncing" -> BooleanNode.FALSE;
-      case "eth_blockNumber" -> new TextNode(Json.hex(engine.chain.latest.number()));
+      case "eth_blockNumber" -> new StringNode(Json.hex(engine.chain.latest.number()));
       case "eth_getBlockByNumber" -> describe(byNumber(params.path(0)), params);
       case "eth_getBlockByHash" -> describe(byHash(Json.hash(params.path(0))), params);
-      case "eth_getCode" -> new TextNode("0x");
-      case "eth_getBalance" -> new TextNode("0x" + balance(params.path(0).asText()).toString(16));
+      case "eth_getCode" -> new StringNode("0x");
+      case "eth_getBalance" ->
+          new StringNode("0x" + balance(params.path(0).asString("")).toString(16));
       case "eth_sendRawTransaction" ->
-          new TextNode(Json.hex(send(Bytes.wrap(Json.bytes(params.path(0).asText())))));
+          new StringNode(Json.hex(send(Bytes.wrap(Json.bytes(params.path(0).asString(""))))));
       default -> throw RpcError.noSuchMethod(method);
     };
   }
@@ -40,11 +41,12 @@ final class EthMethods {
     }
     Pool pool = engine.pool;
     return switch (method) {
-      case "eth_newPendingTransactionFilter" -> new TextNode(pool.newFilter());
-      case "eth_getFilterChanges" -> Json.array(pool.changes(params.path(0).asText()));
-      case "eth_uninstallFilter" -> BooleanNode.valueOf(pool.uninstall(params.path(0).asText()));
+      case "eth_newPendingTransactionFilter" -> new StringNode(pool.newFilter());
+      case "eth_getFilterChanges" -> Json.array(pool.changes(params.path(0).asString("")));
+      case "eth_uninstallFilter" ->
+          BooleanNode.valueOf(pool.uninstall(params.path(0).asString("")));
       case "eth_getTransactionByHash" -> transaction(Json.hash(params.path(0)));
-      case "net_peerCount" -> new TextNode(Json.hex(engine.peers));
+      case "net_peerCount" -> new StringNode(Json.hex(engine.peers));
       case "txpool_content" -> pool.content();
       default -> common(method, params);
     };
@@ -55,7 +57,7 @@ final class EthMethods {
     BigInteger gwei = BigInteger.ZERO;
     for (ToyBlock block : engine.chain.canonical()) {
       for (JsonNode each : block.withdrawals()) {
-        if (each.path("address").asText().equalsIgnoreCase(address)) {
+        if (each.path("address").asString("").equalsIgnoreCase(address)) {
           gwei = gwei.add(BigInteger.valueOf(Json.number(each.path("amount"))));
         }
       }
@@ -96,7 +98,7 @@ final class EthMethods {
 
   private @Nullable ToyBlock byNumber(JsonNode tag) {
     ToyChain chain = engine.chain;
-    return switch (tag.asText()) {
+    return switch (tag.asString("")) {
       case "latest", "pending" -> chain.latest;
       case "earliest" -> chain.genesis;
       case "safe" -> known(chain.safe, "safe");

@@ -1,6 +1,6 @@
 package io.hotshot4j.engine.scripted;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import tools.jackson.databind.JsonNode;
 
 /** An entry in a client's log: a call and its answer. */
 public record Exchange(Call call, Answer answer) {
@@ -9,7 +9,7 @@ public record Exchange(Call call, Answer answer) {
     JsonNode result = answer.result();
     return (result.has("payloadStatus") ? result.path("payloadStatus") : result)
         .path("status")
-        .asText();
+        .asString("");
   }
 
   @Override

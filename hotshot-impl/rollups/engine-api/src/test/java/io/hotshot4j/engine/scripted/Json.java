@@ -1,16 +1,14 @@
 package io.hotshot4j.engine.scripted;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.api.types.Hash;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** JSON values as Ethereum's RPC writes them. The readers refuse every other spelling. */
 public final class Json {
@@ -30,11 +28,7 @@ public final class Json {
   }
 
   public static JsonNode parse(String text) {
-    try {
-      return MAPPER.readTree(text);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return MAPPER.readTree(text);
   }
 
   public static String hex(byte[] bytes) {
@@ -62,7 +56,7 @@ public final class Json {
 
   /** A field of exactly so many bytes. */
   static String data(JsonNode parent, String field, int length) {
-    String text = parent.path(field).asText();
+    String text = parent.path(field).asString("");
     if (bytes(text).length != length) {
       throw RpcError.invalidParams(field + " does not have " + length + " bytes");
     }
@@ -70,7 +64,7 @@ public final class Json {
   }
 
   public static Hash hash(JsonNode node) {
-    byte[] bytes = bytes(node.asText());
+    byte[] bytes = bytes(node.asString(""));
     if (bytes.length != Hash.LENGTH) {
       throw RpcError.invalidParams("not a hash: " + node);
     }
@@ -78,7 +72,7 @@ public final class Json {
   }
 
   public static long number(JsonNode node) {
-    String text = node.asText();
+    String text = node.asString("");
     if (!text.matches("0x(0|[1-9a-f][0-9a-f]*)")) {
       throw RpcError.invalidParams("not a quantity: " + node);
     }
@@ -90,7 +84,7 @@ public final class Json {
       throw RpcError.invalidParams("not a list: " + array);
     }
     List<String> items = new ArrayList<>();
-    array.forEach(item -> items.add(item.asText()));
+    array.forEach(item -> items.add(item.asString("")));
     return List.copyOf(items);
   }
 }

@@ -1,6 +1,5 @@
 package io.hotshot4j.engine.scripted;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import java.util.ArrayList;
@@ -9,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Pending transactions in the order of their arrival, and the filters that watch them. */
 final class Pool {
@@ -67,7 +67,7 @@ final class Pool {
     ObjectNode senders = content.putObject("pending");
     for (ObjectNode json : pending.values()) {
       senders
-          .withObjectProperty(json.path("from").asText())
+          .withObjectProperty(json.path("from").asString(""))
           .set(Long.toString(Json.number(json.path("nonce"))), json);
     }
     content.putObject("queued");

@@ -2,8 +2,6 @@ package io.hotshot4j.engine.scripted;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -15,6 +13,8 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 
 /** A JSON-RPC listener on the loopback interface that can be closed and opened again. */
 final class Port {
@@ -92,7 +92,8 @@ final class Port {
   private Answer answer(JsonNode request) {
     if (!request.isArray()) {
       return methods.apply(
-          new Call(request.path("method").asText(), request.path("params"), request.path("id")));
+          new Call(
+              request.path("method").asString(""), request.path("params"), request.path("id")));
     }
     ArrayNode batch = Json.MAPPER.createArrayNode();
     for (JsonNode each : request) {

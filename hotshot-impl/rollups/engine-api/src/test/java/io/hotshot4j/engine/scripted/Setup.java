@@ -1,8 +1,8 @@
 package io.hotshot4j.engine.scripted;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.EnumSet;
 import java.util.Set;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What a scripted client starts with. Clients with the same name and time have the same genesis.

@@ -2,7 +2,6 @@ package io.hotshot4j.engine.scripted;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Bytes;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -11,6 +10,7 @@ import java.util.Optional;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Checks the JSON Web Tokens of the Engine API. */
 final class Tokens {
@@ -28,7 +28,7 @@ final class Tokens {
     try {
       Mac mac = Mac.getInstance("HmacSHA256");
       mac.init(new SecretKeySpec(secret.toByteArray(), "HmacSHA256"));
-      if (parts.length != 3 || !decode(parts[0]).path("alg").asText().equals("HS256")) {
+      if (parts.length != 3 || !decode(parts[0]).path("alg").asString("").equals("HS256")) {
         return Optional.of("token is malformed");
       }
       byte[] signature = mac.doFinal((parts[0] + "." + parts[1]).getBytes(UTF_8));

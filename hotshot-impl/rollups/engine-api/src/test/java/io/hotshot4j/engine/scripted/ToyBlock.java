@@ -2,14 +2,14 @@ package io.hotshot4j.engine.scripted;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A block of the toy chain. As in Ethereum, its hash covers every field of the payload, the beacon
@@ -47,9 +47,9 @@ public final class ToyBlock {
     List<String> parts = new ArrayList<>();
     for (String field : QUANTITIES) {
       Json.number(payload.path(field));
-      parts.add(payload.path(field).asText());
+      parts.add(payload.path(field).asString(""));
     }
-    DATA.forEach(field -> parts.add(Json.hex(Json.bytes(payload.path(field).asText()))));
+    DATA.forEach(field -> parts.add(Json.hex(Json.bytes(payload.path(field).asString("")))));
     Json.data(payload, "feeRecipient", 20);
     Json.data(payload, "logsBloom", 256);
     parts.addAll(Json.strings(payload.path("transactions")));
@@ -60,7 +60,7 @@ public final class ToyBlock {
     parts.add("root " + beaconRoot);
     parts.addAll(requests);
     this.hash = digest(parts);
-    this.payload = payload.<ObjectNode>deepCopy().put("blockHash", Json.hex(hash));
+    this.payload = payload.deepCopy().asObject().put("blockHash", Json.hex(hash));
     this.beaconRoot = beaconRoot;
     this.requests = List.copyOf(requests);
     this.parentHash = Json.hash(payload.path("parentHash"));
@@ -175,7 +175,7 @@ public final class ToyBlock {
   }
 
   public Bytes feeRecipient() {
-    return Bytes.wrap(Json.bytes(payload.path("feeRecipient").asText()));
+    return Bytes.wrap(Json.bytes(payload.path("feeRecipient").asString("")));
   }
 
   public List<Bytes> transactions() {
@@ -217,7 +217,7 @@ public final class ToyBlock {
       list.add(
           fullTransactions
               ? Transactions.toJson(raw)
-              : json.textNode(Json.hex(Transactions.hash(raw))));
+              : json.stringNode(Json.hex(Transactions.hash(raw))));
     }
     return json;
   }

@@ -1,13 +1,13 @@
 package io.hotshot4j.engine.scripted;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.List;
 import org.bouncycastle.crypto.digests.KeccakDigest;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Well-formed Ethereum transactions, and their JSON. Signatures are neither made nor checked. */
 public final class Transactions {

@@ -3,7 +3,6 @@ package io.hotshot4j.chaos.bridge;
 import static io.hotshot4j.chaos.bridge.Evidence.all;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.chaos.bridge.Evidence.Block;
 import io.hotshot4j.chaos.bridge.Evidence.Effects;
@@ -32,6 +31,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import tools.jackson.databind.ObjectMapper;
 
 /** One run: starts a rollup and its load, injects the faults, lets all be paid, and audits that. */
 public final class BridgeDrill {

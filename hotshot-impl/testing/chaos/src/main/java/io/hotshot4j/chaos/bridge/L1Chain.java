@@ -1,6 +1,5 @@
 package io.hotshot4j.chaos.bridge;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.chaos.bridge.Evidence.Block;
 import io.hotshot4j.chaos.bridge.Evidence.Sample;
 import io.hotshot4j.ethereum.internal.http.JsonRpc;
@@ -21,6 +20,7 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
 
 /** Anvil, which makes a block only when it is told, so that each block can be recorded. */
 final class L1Chain implements AutoCloseable, ProxyProvider.Backend {

@@ -1,8 +1,8 @@
 package io.hotshot4j.chaos.evm;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import tools.jackson.databind.JsonNode;
 
 /**
  * One Engine API call. Times are Unix microseconds.
@@ -22,19 +22,19 @@ record Call(int client, Kind kind, String subject, long start, long end) {
   }
 
   static Call of(int client, JsonNode request, long start, long end) {
-    return of(client, request.path("method").asText(), request.path("params"), start, end);
+    return of(client, request.path("method").asString(""), request.path("params"), start, end);
   }
 
   static Call of(int client, String method, JsonNode params, long start, long end) {
     if (method.startsWith("engine_forkchoiceUpdated")) {
       JsonNode timestamp = params.at("/1/timestamp");
-      return timestamp.isTextual()
-          ? new Call(client, Kind.BUILD, "" + Long.decode(timestamp.asText()), start, end)
+      return timestamp.isString()
+          ? new Call(client, Kind.BUILD, "" + Long.decode(timestamp.asString("")), start, end)
           : new Call(
-              client, Kind.FINALIZE, params.at("/0/finalizedBlockHash").asText(), start, end);
+              client, Kind.FINALIZE, params.at("/0/finalizedBlockHash").asString(""), start, end);
     }
     if (method.startsWith("engine_newPayload")) {
-      return new Call(client, Kind.EXECUTE, params.at("/0/blockHash").asText(), start, end);
+      return new Call(client, Kind.EXECUTE, params.at("/0/blockHash").asString(""), start, end);
     }
     return new Call(
         client, method.startsWith("engine_getPayload") ? Kind.FETCH : Kind.OTHER, "", start, end);

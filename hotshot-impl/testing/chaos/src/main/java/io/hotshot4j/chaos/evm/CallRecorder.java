@@ -1,7 +1,5 @@
 package io.hotshot4j.chaos.evm;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotshot4j.examples.evmnode.demo.Clients;
 import io.hotshot4j.examples.sequencer.demo.DemoException;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
@@ -18,6 +16,8 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** TCP proxies that time the members' Engine API calls. Requests are parsed only afterwards. */
 public final class CallRecorder implements AutoCloseable {

@@ -1,6 +1,5 @@
 package io.hotshot4j.chaos.evm;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.examples.evmnode.demo.Chain;
 import io.hotshot4j.examples.evmnode.demo.ClientBlock;
 import io.hotshot4j.examples.evmnode.demo.Member;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 
 /** Compares what the clients report with what the members have decided. */
 final class ClientAudit {
@@ -58,8 +58,8 @@ final class ClientAudit {
   }
 
   static void requireSame(int client, ClientBlock block, JsonNode decision) {
-    String hash = decision.path("hash").asText();
-    String root = decision.path("state_root").asText();
+    String hash = decision.path("hash").asString("");
+    String root = decision.path("state_root").asString("");
     if (!block.hash().equals(hash) || !block.stateRoot().equals(root)) {
       throw new DemoException(
           "block %s of client %s has hash %s and state root %s, but %s and %s were decided"

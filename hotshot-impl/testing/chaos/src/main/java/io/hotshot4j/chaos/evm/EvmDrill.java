@@ -1,6 +1,5 @@
 package io.hotshot4j.chaos.evm;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.examples.evmnode.demo.Chain;
 import io.hotshot4j.examples.evmnode.demo.ClientBlock;
 import io.hotshot4j.examples.evmnode.demo.Member;
@@ -11,6 +10,7 @@ import io.hotshot4j.examples.sequencer.demo.DemoException;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Stages that test a running chain. Each throws {@link DemoException} if a check fails.
@@ -79,7 +79,7 @@ public final class EvmDrill {
     long admitted = traffic.increment(Wallet.Library.VIEM, newcomer).block();
     for (long number = from; number <= admitted + TURN_BLOCKS; number++) {
       JsonNode decision = chain.decision(chain.member(1), number);
-      if (decision.at("/proposer/index").asInt() + 1 == newcomer.number()) {
+      if (decision.at("/proposer/index").asInt(0) + 1 == newcomer.number()) {
         chain.say(
             "%s has caught up, and built block %s in epoch %s"
                 .formatted(newcomer.node(), number, decision.path("epoch")));

@@ -1,9 +1,9 @@
 package io.hotshot4j.chaos.history;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A decided block as one node tells it.
@@ -31,22 +31,22 @@ public record ChainBlock(
   public static ChainBlock of(JsonNode leafAnswer, JsonNode block) {
     JsonNode leaf = leafAnswer.path("leaf");
     JsonNode header = block.path("header");
-    String hash = leaf.path("commitment").asText();
-    if (!hash.equals(block.path("hash").asText())
+    String hash = leaf.path("commitment").asString("");
+    if (!hash.equals(block.path("hash").asString(""))
         || !leafAnswer.path("header").equals(header)
-        || leaf.path("height").longValue() != header.path("height").longValue()) {
+        || leaf.path("height").longValue(0) != header.path("height").longValue(0)) {
       throw new IllegalArgumentException("leaf " + leafAnswer + " does not match block " + block);
     }
     List<String> transactions = transactions(block);
-    if (transactions.size() != block.path("num_transactions").intValue()) {
+    if (transactions.size() != block.path("num_transactions").intValue(0)) {
       throw new IllegalArgumentException(
           "block " + hash + " has a different number of transactions than it declares");
     }
     return new ChainBlock(
-        leaf.path("height").longValue(),
-        leaf.path("view_number").longValue(),
+        leaf.path("height").longValue(0),
+        leaf.path("view_number").longValue(0),
         hash,
-        leaf.path("parent_commitment").asText(),
+        leaf.path("parent_commitment").asString(""),
         Transactions.digest((leaf + "\n" + block).getBytes(StandardCharsets.UTF_8)),
         transactions);
   }
@@ -59,7 +59,7 @@ public record ChainBlock(
   private static List<String> transactions(JsonNode block) {
     try {
       return Transactions.hashes(block.path("payload").path("raw_payload").binaryValue());
-    } catch (IOException e) {
+    } catch (JacksonException e) {
       throw new IllegalArgumentException("the payload of " + block + " is not base64", e);
     }
   }

@@ -1,9 +1,9 @@
 package io.hotshot4j.chaos.history;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.harness.NodeApi;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The whole chain of a node, read at rest.

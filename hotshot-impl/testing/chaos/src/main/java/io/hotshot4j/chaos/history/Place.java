@@ -1,6 +1,6 @@
 package io.hotshot4j.chaos.history;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Where a node says a transaction is.
@@ -13,8 +13,8 @@ public record Place(long height, String block, int index) {
   /** Reads a node's response about a transaction. */
   public static Place of(JsonNode transaction) {
     return new Place(
-        transaction.path("block_height").longValue(),
-        transaction.path("block_hash").asText(),
-        transaction.path("index").intValue());
+        transaction.path("block_height").longValue(0),
+        transaction.path("block_hash").asString(""),
+        transaction.path("index").intValue(0));
   }
 }

@@ -1,6 +1,5 @@
 package io.hotshot4j.chaos.process;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.Program;
 import java.io.IOException;
@@ -19,6 +18,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Replaces a member, and kills one node or all of them at a step of the boundary. The victims' data
@@ -59,10 +59,10 @@ final class BoundaryKills {
           node,
           found.at("/epoch/number").asLong(1),
           found.at("/epoch/firstHeight").asLong(1),
-          found.at("/chain/lastHeight").longValue(),
-          found.at("/signed/proposalView").longValue(),
-          found.at("/signed/voteView").longValue(),
-          found.at("/signed/lockView").longValue());
+          found.at("/chain/lastHeight").longValue(0),
+          found.at("/signed/proposalView").longValue(0),
+          found.at("/signed/voteView").longValue(0),
+          found.at("/signed/lockView").longValue(0));
     }
 
     String text() {
@@ -173,7 +173,7 @@ final class BoundaryKills {
     }
     if (step.compareTo(BoundaryStep.BEGUN) >= 0) {
       network.awaitStatus(
-          "begins the next epoch", status -> status.path("epoch").longValue() > change.epoch());
+          "begins the next epoch", status -> status.path("epoch").longValue(0) > change.epoch());
     }
   }
 

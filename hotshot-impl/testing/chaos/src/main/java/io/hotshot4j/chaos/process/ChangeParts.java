@@ -78,7 +78,7 @@ final class ChangeParts {
     for (int i = 0; i < epochs; i++) {
       int leaver = network.members().get(1 + i % 3);
       network.change(List.of(spare), List.of(leaver));
-      ends.add(network.status(spare).path("first_height").longValue() - 1);
+      ends.add(network.status(spare).path("first_height").longValue(0) - 1);
       spare = leaver;
     }
     report.line(

@@ -91,7 +91,7 @@ public enum ChangeScenario implements Choice {
     if (network.daCommittee == 0) {
       followers.client(fromGenesis);
     }
-    long first = network.status(fromGenesis).path("first_height").longValue();
+    long first = network.status(fromGenesis).path("first_height").longValue(0);
     followers.verify(
         fromGenesis, Stream.concat(ends.stream(), Stream.of(first - 1, first)).toList());
   }

@@ -1,6 +1,5 @@
 package io.hotshot4j.chaos.process;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.Hosts;
 import io.hotshot4j.harness.Program;
@@ -15,6 +14,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A network of four founders under load, whose members are changed with the commands of the guide.
@@ -77,7 +77,7 @@ final class ChangingNetwork extends Trial {
   }
 
   long epoch(int node) {
-    return status(node).path("epoch").longValue();
+    return status(node).path("epoch").longValue(0);
   }
 
   /** Waits until a node's status meets a condition; a failure shows the last status. */
@@ -162,8 +162,8 @@ final class ChangingNetwork extends Trial {
     awaitStatus(
         "has the new members",
         status ->
-            status.path("epoch").longValue() > change.epoch()
-                && keys.equals(Set.copyOf(status.path("members").findValuesAsText("key"))));
+            status.path("epoch").longValue(0) > change.epoch()
+                && keys.equals(Set.copyOf(status.path("members").findValuesAsString("key"))));
   }
 
   /** Makes a change from beginning to end. */
@@ -177,7 +177,7 @@ final class ChangingNetwork extends Trial {
     nodes.forEach(this::withdraw);
     long height = height();
     for (int node : nodes) {
-      awaitStatus(node, "may leave", status -> status.at("/node/may_leave").booleanValue());
+      awaitStatus(node, "may leave", status -> status.at("/node/may_leave").booleanValue(false));
       if (daCommittee > 0) {
         members.forEach(member -> awaitPayloads(member, height));
       }
@@ -212,7 +212,7 @@ final class ChangingNetwork extends Trial {
         running().contains(node)
             ? status(node).at("/node/key")
             : Commands.json(entry(node)).path("key");
-    return key.asText();
+    return key.asString("");
   }
 
   private String url(int node) {

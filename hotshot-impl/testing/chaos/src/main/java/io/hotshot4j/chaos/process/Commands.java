@@ -1,7 +1,5 @@
 package io.hotshot4j.chaos.process;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.harness.ScenarioException;
 import java.io.IOException;
@@ -12,6 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Runs the operator's commands through their launchers, with their output in numbered files. */
 final class Commands implements AutoCloseable {
@@ -29,7 +30,7 @@ final class Commands implements AutoCloseable {
 
     try {
       return JSON.readTree(command.awaitSuccess().output());
-    } catch (IOException e) {
+    } catch (JacksonException e) {
       throw new ScenarioException(command.name() + " printed no JSON: " + e.getMessage(), e);
     }
   }

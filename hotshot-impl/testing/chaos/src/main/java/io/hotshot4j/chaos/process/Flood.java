@@ -154,7 +154,7 @@ final class Flood {
   }
 
   private static Genesis genesis(NodeApi api) {
-    Hash hash = Hash.parse(api.required("/v0/members/status").path("genesis").asText());
+    Hash hash = Hash.parse(api.required("/v0/members/status").path("genesis").asString(""));
     try (HotShotClient client = HotShotClient.connect(hash, List.of(api.url()))) {
       return client.genesis();
     }

@@ -1,6 +1,5 @@
 package io.hotshot4j.chaos.process;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.client.NamespaceBlocks;
@@ -15,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
 
 /** Follows a network through its epochs as its users do, trusting only the genesis. */
 final class Followers {
@@ -38,7 +38,7 @@ final class Followers {
     long until = 0;
     List<URI> nodes = List.of(network.processes.api(node).url());
     try (HotShotClient client =
-            HotShotClient.connect(Hash.parse(status.path("genesis").asText()), nodes);
+            HotShotClient.connect(Hash.parse(status.path("genesis").asString("")), nodes);
         NamespaceStream stream = client.stream(Load.NAMESPACE, 0)) {
       long end = System.nanoTime() + Eventually.LIMIT.toNanos();
       while (until <= height || !missing.isEmpty()) {
@@ -54,7 +54,7 @@ final class Followers {
         }
       }
       long epoch = client.epochs().latest().epoch().value();
-      if (epoch != status.path("epoch").longValue()) {
+      if (epoch != status.path("epoch").longValue(0)) {
         throw new ScenarioException(
             "the client is in epoch " + epoch + ", and the node says " + status);
       }

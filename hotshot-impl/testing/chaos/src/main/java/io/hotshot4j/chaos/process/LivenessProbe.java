@@ -1,6 +1,5 @@
 package io.hotshot4j.chaos.process;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.chaos.history.History;
 import io.hotshot4j.harness.NodeApi;
 import java.time.Duration;
@@ -12,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Measures the pauses at one member. It submits a transaction to that member now and then, once,
@@ -214,7 +214,9 @@ final class LivenessProbe {
 
   private static String reason(NodeApi.Answer answer) {
     JsonNode message = answer.body().path("message");
-    return message.asText().isBlank() ? answer.status() + " without a reason" : message.asText();
+    return message.asString("").isBlank()
+        ? answer.status() + " without a reason"
+        : message.asString("");
   }
 
   private void ask(NodeApi api) {

@@ -80,6 +80,6 @@ final class MemberPaths {
   }
 
   private String key(int node) {
-    return network.api(node).required("/v0/members/status").at("/node/key").asText();
+    return network.api(node).required("/v0/members/status").at("/node/key").asString("");
   }
 }

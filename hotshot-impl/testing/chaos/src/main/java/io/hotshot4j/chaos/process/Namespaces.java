@@ -1,6 +1,5 @@
 package io.hotshot4j.chaos.process;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.Hosts;
 import io.hotshot4j.harness.Program;
@@ -20,6 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Gives each member a network namespace, joined by a veth pair to the namespace of this process,
@@ -110,7 +110,7 @@ final class Namespaces implements Hosts, AutoCloseable {
 
   /** Returns the bytes that a member has sent to other hosts, with the headers of the packets. */
   long sentBytes(int node) {
-    return json("ip -j -s link show to%s", node).required(0).at("/stats64/rx/bytes").longValue();
+    return json("ip -j -s link show to%s", node).required(0).at("/stats64/rx/bytes").longValue(0);
   }
 
   /** Replaces the address of a member's host, and returns the new one. */
@@ -168,7 +168,7 @@ final class Namespaces implements Hosts, AutoCloseable {
     return () -> {
       rules.forEach(rule -> run("ip rule del %s", rule));
       Eventually.pause(2 * time.toMillis()); // Packets on their way still arrive.
-      long packets = json("ip -j -s link show %s", TUN).at("/0/stats64/rx/packets").longValue();
+      long packets = json("ip -j -s link show %s", TUN).at("/0/stats64/rx/packets").longValue(0);
       forwarder.kill();
       run("ip link del %s", TUN);
       return count(packets, "packets were delayed");
@@ -188,7 +188,7 @@ final class Namespaces implements Hosts, AutoCloseable {
   }
 
   private String endThrottle(int to) {
-    long times = json("tc -j -s qdisc show dev to%s", to).at("/0/overlimits").longValue();
+    long times = json("tc -j -s qdisc show dev to%s", to).at("/0/overlimits").longValue(0);
     run("tc qdisc del dev to%s root", to);
     return count(times, "times the link was at its limit");
   }

@@ -2,7 +2,6 @@ package io.hotshot4j.chaos.process;
 
 import static io.hotshot4j.chaos.process.MemberPaths.NATS;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.harness.Hosts;
 import io.hotshot4j.harness.NodeApi;
 import io.hotshot4j.harness.ProcessNetwork;
@@ -16,6 +15,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Members with no CDN server talk through a cluster of three NATS servers, which are killed in
@@ -36,7 +36,7 @@ final class NatsFaults {
 
   private record Server(Program program, int port, NodeApi monitor) {
     int clients() {
-      return monitor.required("/varz").path("connections").intValue();
+      return monitor.required("/varz").path("connections").intValue(0);
     }
   }
 
@@ -110,7 +110,7 @@ final class NatsFaults {
   }
 
   private void awaitRoutes() {
-    Predicate<JsonNode> isJoined = state -> state.path("remotes").intValue() == SERVERS - 1;
+    Predicate<JsonNode> isJoined = state -> state.path("remotes").intValue(0) == SERVERS - 1;
     for (Server server : servers) {
       Program program = server.program();
       program.await(

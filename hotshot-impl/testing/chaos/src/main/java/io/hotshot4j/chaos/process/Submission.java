@@ -27,7 +27,7 @@ final class Submission {
   /** Submits it, and returns whether the node has accepted it. */
   boolean submit(NodeApi api) {
     Optional<NodeApi.Answer> answer = api.submit(namespace, payload).filter(NodeApi.Answer::isOk);
-    answer.ifPresent(ok -> history.acknowledged(api.node(), hash, ok.body().asText()));
+    answer.ifPresent(ok -> history.acknowledged(api.node(), hash, ok.body().asString("")));
     return answer.isPresent();
   }
 

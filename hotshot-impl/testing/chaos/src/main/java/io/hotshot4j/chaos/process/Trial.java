@@ -1,6 +1,5 @@
 package io.hotshot4j.chaos.process;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.chaos.history.ChainBlock;
 import io.hotshot4j.chaos.history.History;
 import io.hotshot4j.chaos.history.HistoryChecker;
@@ -20,6 +19,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A network of processes under load, which must lose nothing that it accepts. It is judged only by

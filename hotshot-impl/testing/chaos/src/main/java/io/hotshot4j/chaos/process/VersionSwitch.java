@@ -51,7 +51,7 @@ final class VersionSwitch {
   }
 
   private void allowVersion2(int node) {
-    int version = network.status(node).path("protocol_version").intValue();
+    int version = network.status(node).path("protocol_version").intValue(0);
     if (version != 1) {
       throw new ScenarioException(
           "the version is " + version + " before node " + node + " allows it");
@@ -75,9 +75,9 @@ final class VersionSwitch {
   /** Waits until every node runs version 2, and returns the first height of that epoch. */
   long awaitVersion2() {
     network.awaitStatus(
-        "runs version 2", status -> status.path("protocol_version").intValue() == 2);
+        "runs version 2", status -> status.path("protocol_version").intValue(0) == 2);
     int node = network.members().get(0);
-    long first = network.status(node).path("first_height").longValue();
+    long first = network.status(node).path("first_height").longValue(0);
     network.awaitDecision(node);
     report.line(
         "version 2 is in force from height %s, in epoch %s".formatted(first, network.epoch(node)));

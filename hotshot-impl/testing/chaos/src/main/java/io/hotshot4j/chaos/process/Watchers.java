@@ -1,6 +1,5 @@
 package io.hotshot4j.chaos.process;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.chaos.history.ChainBlock;
 import io.hotshot4j.chaos.history.History;
 import io.hotshot4j.harness.NodeApi;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import tools.jackson.databind.JsonNode;
 
 /** One reader per node, which records its heights and times the pauses between decisions. */
 final class Watchers {
@@ -121,7 +121,7 @@ final class Watchers {
     } else if (status == 200) {
       JsonNode block = answer.orElseThrow().body();
       history.block(node, height, ChainBlock.digest(block));
-      String hash = block.path("hash").asText();
+      String hash = block.path("hash").asString("");
       api.body(BLOCK + "hash/" + hash)
           .ifPresent(again -> history.block(node, hash, ChainBlock.digest(again)));
     }

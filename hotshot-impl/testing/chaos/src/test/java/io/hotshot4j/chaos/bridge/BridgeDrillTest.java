@@ -3,7 +3,6 @@ package io.hotshot4j.chaos.bridge;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotshot4j.chaos.bridge.Evidence.Block;
 import io.hotshot4j.chaos.bridge.Evidence.Effects;
 import io.hotshot4j.chaos.bridge.Evidence.Entry;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.ObjectMapper;
 
 /** The short form of {@code bridge-drill}. Its audit must then notice each falsified record. */
 @Tag("slow")

@@ -68,7 +68,7 @@ class OwnShareTest {
       if (call.kind() == Call.Kind.BUILD) {
         build.set(call);
       } else if (call.kind() == Call.Kind.FETCH) {
-        String hash = answer.result().at("/executionPayload/blockHash").asText();
+        String hash = answer.result().at("/executionPayload/blockHash").asString("");
         Call fetch = new Call(client, call.kind(), hash, start, call.end());
         built.add(new Built(Objects.requireNonNull(build.get()), fetch));
       } else {

@@ -93,7 +93,7 @@ class AlertsTest {
     }
     network.start(WITH_VERSION_4);
     observer.start(); // Not sooner: the first four that connect are the members.
-    l1.deploy(network.api(1).required("/v0/members/status").path("genesis").asText(), 1);
+    l1.deploy(network.api(1).required("/v0/members/status").path("genesis").asString(""), 1);
     NodeApi api = new NodeApi(MEMBERS + 1, observerPort);
     Eventually.until("the observer is ready", api::isReady);
     Thread load = new Thread(this::submit, "alerts-load");
@@ -305,7 +305,7 @@ class AlertsTest {
   private static Predicate<Alert> isAbout(String label, String value) {
     return alert -> {
       assertTrue(!alert.text().contains("no value"), alert.text());
-      return alert.labels().path(label).asText().equals(value);
+      return alert.labels().path(label).asString("").equals(value);
     };
   }
 }

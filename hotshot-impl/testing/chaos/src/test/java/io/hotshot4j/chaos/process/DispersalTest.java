@@ -3,7 +3,6 @@ package io.hotshot4j.chaos.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.NodeApi.Answer;
 import io.hotshot4j.harness.ProcessNetwork;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Ten members, four of which keep the payloads. */
 @Timeout(240)
@@ -50,14 +50,14 @@ class DispersalTest {
         String hash = submit(network, i % 2 == 0 ? others.get(1) : keeper, i);
         decided.add(network.api(keeper).awaitTransaction(hash));
       }
-      long last = decided.get(3).path("block_height").longValue();
+      long last = decided.get(3).path("block_height").longValue(0);
       network.awaitHeight(other, last);
       // What it has led itself it has.
       long height = sync(network, other).at("/missing_payloads/0").asLong();
       assertTrue(height > 0, "it lacks a payload: " + sync(network, other));
       Answer missing = network.api(other).get(payload(height)).orElseThrow();
       assertEquals(404, missing.status());
-      assertEquals("missing_payload", missing.body().path("code").asText());
+      assertEquals("missing_payload", missing.body().path("code").asString());
       JsonNode original = network.api(keeper).get(payload(height)).orElseThrow().body();
 
       for (int node : committee) {
@@ -76,7 +76,7 @@ class DispersalTest {
             transaction.path("block_height"),
             network
                 .api(other)
-                .awaitTransaction(transaction.path("hash").asText())
+                .awaitTransaction(transaction.path("hash").asString())
                 .path("block_height"));
       }
       assertTrue(
@@ -103,6 +103,12 @@ class DispersalTest {
 
   private static String submit(ProcessNetwork network, int node, int number) {
     byte[] payload = ("transaction " + number).repeat(1000).getBytes(StandardCharsets.UTF_8);
-    return network.api(node).submit(1, payload).filter(Answer::isOk).orElseThrow().body().asText();
+    return network
+        .api(node)
+        .submit(1, payload)
+        .filter(Answer::isOk)
+        .orElseThrow()
+        .body()
+        .asString("");
   }
 }

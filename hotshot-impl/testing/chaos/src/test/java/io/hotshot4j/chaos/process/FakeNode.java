@@ -1,7 +1,5 @@
 package io.hotshot4j.chaos.process;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.hotshot4j.chaos.history.Transactions;
@@ -13,6 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Answers like a sequencer, and decides and is ready only when a test says so. */
 final class FakeNode implements AutoCloseable {
@@ -54,7 +54,8 @@ final class FakeNode implements AutoCloseable {
     if (path.equals("/v0/submit/submit")) {
       JsonNode sent = JSON.readTree(exchange.getRequestBody());
       String given =
-          Transactions.hash(sent.path("namespace").longValue(), sent.path("payload").binaryValue());
+          Transactions.hash(
+              sent.path("namespace").longValue(0), sent.path("payload").binaryValue());
       accepted.add(given);
       body = "\"" + given + "\"";
     } else if (path.equals("/readyz")) {

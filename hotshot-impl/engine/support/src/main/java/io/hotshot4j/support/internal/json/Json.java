@@ -1,15 +1,5 @@
 package io.hotshot4j.support.internal.json;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import java.io.ByteArrayOutputStream;
@@ -20,9 +10,25 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.core.util.JsonRecyclerPools;
 
 /**
  * A parsed JSON value, read with Ethereum's conventions for numbers and bytes. An accessor for the
@@ -35,7 +41,10 @@ public final class Json {
   private static final int MAX_VALUES = 1_000_000;
   private static final JsonFactory FACTORY =
       JsonFactory.builder()
-          .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+          .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
+          // Writes a character beyond 16 bits as two escapes, so that half of one can be written
+          // too.
+          .disable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
           .recyclerPool(JsonRecyclerPools.nonRecyclingPool())
           // Strings have no length limit: callers limit the whole document, and one transaction may
           // nearly fill it.
@@ -45,6 +54,9 @@ public final class Json {
                   .maxStringLength(Integer.MAX_VALUE)
                   .build())
           .build();
+  private static final JsonFactory STRICT =
+      FACTORY.rebuild().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
+  private static final ObjectReadContext READ = ObjectReadContext.empty();
 
   private final String name;
   private final @Nullable Object value;
@@ -74,21 +86,21 @@ public final class Json {
 
   private static Json parse(String name, byte[] document, Predicate<String> keeps)
       throws JsonException {
-    try (JsonParser parser = FACTORY.createParser(document)) {
+    try (JsonParser parser = FACTORY.createParser(READ, document)) {
       if (parser.nextToken() != null) {
         Json parsed = new Json(name, new Reader(parser, MAX_VALUES).read(keeps), text -> text);
         if (parser.nextToken() == null) {
           return parsed;
         }
       }
-    } catch (JsonProcessingException e) {
-      JsonLocation at = e instanceof StreamConstraintsException ? null : e.getLocation();
+    } catch (JacksonIOException e) {
+      throw new JsonException(name + " is not valid JSON text");
+    } catch (JacksonException e) {
+      TokenStreamLocation at = e instanceof StreamConstraintsException ? null : e.getLocation();
       throw new JsonException(
           at == null
               ? name + " is too large or too deeply nested"
               : name + " is not valid JSON at line " + at.getLineNr());
-    } catch (IOException e) {
-      throw new JsonException(name + " is not valid JSON text");
     }
     throw new JsonException(name + " must be exactly one JSON value");
   }
@@ -108,21 +120,17 @@ public final class Json {
 
   /** Like {@link #parseStrictly(String)}, with a limit on the values, which each take memory. */
   public static @Nullable Object parseStrictly(String text, int maxValues) {
-    return parseStrictly(() -> FACTORY.createParser(text.replaceFirst("^\uFEFF", "")), maxValues);
+    return parseStrictly(
+        () -> STRICT.createParser(READ, text.replaceFirst("^\uFEFF", "")), maxValues);
   }
 
   /** Like {@link #parseStrictly(String)}, for bytes in any encoding of Unicode. */
   public static @Nullable Object parseStrictly(byte[] document) {
-    return parseStrictly(() -> FACTORY.createParser(document), Integer.MAX_VALUE);
+    return parseStrictly(() -> STRICT.createParser(READ, document), Integer.MAX_VALUE);
   }
 
-  private interface Source {
-    JsonParser open() throws IOException;
-  }
-
-  private static @Nullable Object parseStrictly(Source source, int maxValues) {
-    try (JsonParser parser = source.open()) {
-      parser.enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION.mappedFeature());
+  private static @Nullable Object parseStrictly(Supplier<JsonParser> source, int maxValues) {
+    try (JsonParser parser = source.get()) {
       try {
         if (parser.nextToken() == null) {
           throw notJson(parser.currentLocation(), "Unexpected end-of-input; expected a value");
@@ -136,19 +144,19 @@ public final class Json {
       } catch (StreamConstraintsException e) {
         throw notJson(parser.currentLocation(), "Too large, or too many levels of nesting");
       }
-    } catch (JsonProcessingException e) {
+    } catch (JacksonIOException e) {
+      // The first bytes look like UTF-16 or UTF-32, but the others do not.
+      throw new IllegalArgumentException("it is not valid text: " + e.getOriginalMessage(), e);
+    } catch (JacksonException e) {
       // Cuts off the parser's advice about its own settings, which a user cannot change.
       String cause =
           e.getOriginalMessage()
               .split(": enable | [(](start marker|for [A-Za-z]+ starting|not recognized)", 2)[0];
       throw notJson(e.getLocation(), JsonFileFieldReader.shorten(cause));
-    } catch (IOException e) {
-      // The first bytes look like UTF-16 or UTF-32, but the others do not.
-      throw new IllegalArgumentException("it is not valid text: " + e.getMessage(), e);
     }
   }
 
-  private static IllegalArgumentException notJson(@Nullable JsonLocation at, String cause) {
+  private static IllegalArgumentException notJson(@Nullable TokenStreamLocation at, String cause) {
     String place = at == null ? "it" : "line " + at.getLineNr() + ", column " + at.getColumnNr();
     return new IllegalArgumentException(place + " is not JSON: " + cause);
   }
@@ -163,7 +171,7 @@ public final class Json {
       this.valuesLeft = maxValues;
     }
 
-    @Nullable Object read(Predicate<String> keeps) throws IOException {
+    @Nullable Object read(Predicate<String> keeps) {
       if (--valuesLeft < 0) {
         throw new StreamConstraintsException("too many values");
       }
@@ -181,17 +189,17 @@ public final class Json {
      * Reads a fractional number as an exact decimal, so that an error message or a proxy repeats
      * the value that was written.
      */
-    private Object decimal() throws IOException {
+    private Object decimal() {
       try {
         return parser.getDecimalValue();
-      } catch (NumberFormatException e) {
+      } catch (StreamReadException e) {
         throw new StreamConstraintsException("an exponent is too large");
       }
     }
 
-    private Object object(Predicate<String> keeps) throws IOException {
+    private Object object(Predicate<String> keeps) {
       Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-      for (String key = parser.nextFieldName(); key != null; key = parser.nextFieldName()) {
+      for (String key = parser.nextName(); key != null; key = parser.nextName()) {
         parser.nextToken();
         if (keeps.test(key)) {
           fields.put(key, read(any -> true));
@@ -202,7 +210,7 @@ public final class Json {
       return fields;
     }
 
-    private Object array() throws IOException {
+    private Object array() {
       List<@Nullable Object> items = new ArrayList<>();
       while (parser.nextToken() != JsonToken.END_ARRAY) {
         items.add(read(any -> true));
@@ -214,19 +222,19 @@ public final class Json {
   /** Encodes maps, lists, strings, booleans, numbers, bytes, hashes and parsed values. */
   public static byte[] write(Object value) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream(1024);
-    try (JsonGenerator generator = FACTORY.createGenerator(out)) {
+    try (JsonGenerator generator = FACTORY.createGenerator(ObjectWriteContext.empty(), out)) {
       write(generator, value);
     }
     return out.toByteArray();
   }
 
-  private static void write(JsonGenerator out, @Nullable Object value) throws IOException {
+  private static void write(JsonGenerator out, @Nullable Object value) {
     if (value instanceof Json parsed) {
       write(out, parsed.value);
     } else if (value instanceof Map<?, ?> fields) {
       out.writeStartObject();
       for (Map.Entry<?, ?> field : fields.entrySet()) {
-        out.writeFieldName(String.valueOf(field.getKey()));
+        out.writeName(String.valueOf(field.getKey()));
         write(out, field.getValue());
       }
       out.writeEndObject();
@@ -239,7 +247,17 @@ public final class Json {
     } else if (value instanceof Bytes bytes) {
       out.writeString("0x" + bytes.toHex());
     } else {
-      out.writeObject(value instanceof Hash ? value.toString() : value);
+      writeScalar(out, value);
+    }
+  }
+
+  private static void writeScalar(JsonGenerator out, @Nullable Object value) {
+    switch (value) {
+      case null -> out.writeNull();
+      case Boolean flag -> out.writeBoolean(flag);
+      case Number number -> out.writeNumber(number.toString());
+      case String _, Hash _ -> out.writeString(value.toString());
+      default -> throw new IllegalArgumentException("JSON has no form for " + value.getClass());
     }
   }
 

@@ -37,10 +37,9 @@ class TextFileDecoderTest {
     refused("line 1 is not UTF-8", new byte[] {(byte) 0xc3});
   }
 
-  /** Characters of two to four bytes lie across every border of what is read at once. */
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-  void longTextsAreReadInPieces(String charset) throws IOException {
+  void longTextsAreDecodedWhole(String charset) throws IOException {
     for (String before : new String[] {"", "a", "ab", "abc"}) {
       String text = before + TEXT.repeat(3_000);
       assertEquals(

@@ -1,11 +1,5 @@
 package io.hotshot4j.program.internal.commands;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.ethereum.internal.http.Http;
 import io.hotshot4j.ethereum.internal.http.RpcException;
@@ -18,8 +12,8 @@ import io.hotshot4j.program.internal.cli.ProgramNames;
 import io.hotshot4j.program.internal.members.ChangeText;
 import io.hotshot4j.program.internal.members.GenesisFile;
 import io.hotshot4j.program.internal.members.MembersStatus;
+import io.hotshot4j.program.internal.text.JsonTrees;
 import io.hotshot4j.program.internal.text.Urls;
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.time.Duration;
@@ -28,6 +22,12 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.node.ObjectNode;
 
 /** An HTTP client for the node that a {@code members} command queries and submits changes to. */
 public final class MembersNode {
@@ -36,7 +36,7 @@ public final class MembersNode {
   private static final String NOT_READY = "its /readyz says that it is not ready";
   private static final int MAX_ANSWER = 8 << 20;
   private static final ObjectMapper JSON =
-      JsonMapper.builder()
+      JsonTrees.mapper()
           .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .build();
@@ -83,7 +83,7 @@ public final class MembersNode {
    */
   OptionalLong settledHeight() {
     try {
-      long height = send(request("status/l1")).at("/settlement/finalized_height").asLong();
+      long height = send(request("status/l1")).at("/settlement/finalized_height").asLong(0);
       return height > 0 ? OptionalLong.of(height) : OptionalLong.empty();
     } catch (ProgramException e) {
       return OptionalLong.empty(); // An older release lacks the route.
@@ -146,7 +146,7 @@ public final class MembersNode {
 
   /** Sends a GET request for a path below {@code /v0/}, and returns the response's JSON string. */
   public String text(String route) {
-    return send(request(route)).asText();
+    return send(request(route)).asString("");
   }
 
   /**
@@ -157,7 +157,7 @@ public final class MembersNode {
     return send(request(route)
             .header("Authorization", "Bearer " + token)
             .POST(HttpRequest.BodyPublishers.noBody()))
-        .asText();
+        .asString("");
   }
 
   private HttpRequest.Builder request(String route) {
@@ -177,24 +177,24 @@ public final class MembersNode {
     JsonNode body;
     try {
       body = JSON.readTree(answer.body());
-    } catch (IOException e) {
+    } catch (JacksonException e) {
       body = JSON.missingNode();
     }
     String message =
-        body.path("message").asText("status " + answer.status()).replaceAll("\\p{Cntrl}", " ");
+        body.path("message").asString("status " + answer.status()).replaceAll("\\p{Cntrl}", " ");
     if (answer.status() >= 500
         || answer.status() == 429
-        || body.path("code").asText().equals("behind")) {
+        || body.path("code").asString("").equals("behind")) {
       throw new UnavailableException(
           "the node at %s is not available: %s".formatted(this, message));
     }
-    if (answer.status() == 404 && !body.path("code").asText().equals("unknown_epoch")) {
+    if (answer.status() == 404 && !body.path("code").asString("").equals("unknown_epoch")) {
       throw wrongApi();
     }
     if (answer.status() != 200) {
       throw new ProgramException(
           answer.status() == 409
-              ? message + ChangeText.advice(body.path("code").asText(), names)
+              ? message + ChangeText.advice(body.path("code").asString(""), names)
               : "the node at %s answered: %s".formatted(this, message));
     }
     return body;
@@ -214,6 +214,7 @@ public final class MembersNode {
       return parser.get();
     } catch (IllegalArgumentException
         | ArithmeticException
+        | JacksonException
         | ProgramException
         | ChangeException e) {
       throw new ProgramException("cannot read the answer of " + this + ": " + e.getMessage(), e);

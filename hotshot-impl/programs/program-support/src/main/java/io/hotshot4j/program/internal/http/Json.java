@@ -1,21 +1,21 @@
 package io.hotshot4j.program.internal.http;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.SequenceWriter;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.hotshot4j.program.internal.text.JsonTrees;
 import io.javalin.http.Context;
 import java.io.IOException;
 import java.util.function.LongFunction;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.SequenceWriter;
 
 /** Writes JSON responses: records with snake-case names, byte arrays as base64. */
 public final class Json {
   private static final ObjectWriter WRITER =
-      JsonMapper.builder()
+      JsonTrees.mapper()
           .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
-          .disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET)
+          .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
           .build()
           .writer();
 
@@ -27,28 +27,38 @@ public final class Json {
     if (WholeBody.needsLength(context)) {
       WholeBody.write(context, bytes(value));
     } else {
-      WRITER.writeValue(context.outputStream(), value);
+      send(() -> WRITER.writeValue(context.outputStream(), value));
     }
   }
 
   /** Serializes a value to JSON. */
   public static byte[] bytes(Object value) {
-    try {
-      return WRITER.writeValueAsBytes(value);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("cannot serialize the response", e);
-    }
+    return WRITER.writeValueAsBytes(value);
   }
 
   /** Sends the values of a range as a JSON array, with only one in memory at a time. */
   public static void writeRange(Context context, long from, long until, LongFunction<?> value)
       throws IOException {
     context.contentType("application/json");
-    SequenceWriter values = WRITER.writeValuesAsArray(context.outputStream());
-    for (long height = from; height < until; height++) {
-      values.write(value.apply(height));
+    send(() -> {
+      SequenceWriter values = WRITER.writeValuesAsArray(context.outputStream());
+      for (long height = from; height < until; height++) {
+        values.write(value.apply(height));
+      }
+      // Close only on success: the closing bracket would make half a range valid JSON.
+      values.close();
+    });
+  }
+
+  /** Unwraps the failure of a lost connection, which {@link Errors} would log as a bug. */
+  private static void send(Runnable writing) throws IOException {
+    try {
+      writing.run();
+    } catch (JacksonException e) {
+      if (e.getCause() instanceof IOException lost) {
+        throw lost;
+      }
+      throw e;
     }
-    // Close only on success: the closing bracket would make half a range valid JSON.
-    values.close();
   }
 }

@@ -1,11 +1,5 @@
 package io.hotshot4j.program.internal.recovery;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.ethereum.internal.http.Http;
 import io.hotshot4j.node.NodeHome;
@@ -16,6 +10,7 @@ import io.hotshot4j.program.internal.commands.ChainProgram;
 import io.hotshot4j.program.internal.commands.MemberKey;
 import io.hotshot4j.program.internal.commands.NodeUrl;
 import io.hotshot4j.program.internal.options.Arguments;
+import io.hotshot4j.program.internal.text.JsonTrees;
 import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.net.URI;
@@ -35,6 +30,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.cfg.EnumFeature;
 
 /**
  * The command {@code recover}, which inspects a node's data directory, asks the network's nodes for
@@ -49,9 +50,9 @@ public final class RecoverProgram extends ChainProgram {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final int MAX_ANSWER = 1 << 20;
   private static final ObjectMapper JSON =
-      JsonMapper.builder()
+      JsonTrees.mapper()
           .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
-          .enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
+          .enable(EnumFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .build();
 
@@ -181,10 +182,10 @@ public final class RecoverProgram extends ChainProgram {
       JsonNode body = JSON.readTree(answer.body());
       if (answer.status() != Http.OK || !body.isObject()) {
         throw new IOException(
-            body.path("message").asText("status " + answer.status() + " without a report"));
+            body.path("message").asString("status " + answer.status() + " without a report"));
       }
       return JSON.treeToValue(body, NodeReport.class);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new IOException("status " + answer.status() + " without a valid report", e);
     }
   }

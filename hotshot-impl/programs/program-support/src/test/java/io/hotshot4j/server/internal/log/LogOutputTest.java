@@ -8,12 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.util.ContextInitializer;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.View;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,6 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class LogOutputTest {
   private static final Logger LOG = LoggerFactory.getLogger("io.hotshot4j.Sample");
@@ -51,21 +50,21 @@ class LogOutputTest {
     assertEquals(3, lines.size());
     JsonNode decided = lines.get(0);
     assertTrue(
-        decided.path("time").asText().matches("\\d{4}-\\d\\d-\\d\\dT[0-9:]{8}\\.\\d{3}Z"),
+        decided.path("time").asString("").matches("\\d{4}-\\d\\d-\\d\\dT[0-9:]{8}\\.\\d{3}Z"),
         decided.toString());
-    assertEquals("INFO", decided.path("level").asText());
-    assertEquals("io.hotshot4j.Sample", decided.path("logger").asText());
-    assertEquals("decided block 7 in view 9, after 8", decided.path("message").asText());
-    assertEquals("ab12", decided.path("node").asText());
+    assertEquals("INFO", decided.path("level").asString());
+    assertEquals("io.hotshot4j.Sample", decided.path("logger").asString());
+    assertEquals("decided block 7 in view 9, after 8", decided.path("message").asString());
+    assertEquals("ab12", decided.path("node").asString());
     assertTrue(decided.path("height").isNumber() && decided.path("view").isNumber());
     assertEquals(7, decided.path("height").asLong());
     assertEquals(9, decided.path("view").asLong());
     assertNull(decided.get("exception"));
     assertEquals(
         "a stranger says \"x\"\n{\"level\":\"ERROR\"}\r\u2028\u0085\u001b[2J \u00fc",
-        lines.get(1).path("message").asText());
+        lines.get(1).path("message").asString());
     assertNull(lines.get(1).get("view"));
-    String exception = lines.get(2).path("exception").asText();
+    String exception = lines.get(2).path("exception").asString("");
     assertTrue(exception.startsWith("java.io.IOException: no room\n\tat "), exception);
     assertTrue(exception.contains("Caused by: java.lang.IllegalStateException: disk"), exception);
   }
@@ -105,7 +104,7 @@ class LogOutputTest {
     for (String name : List.of("node.log.2", "node.log.1", "node.log")) {
       assertTrue(Files.size(directory.resolve(name)) < BOUND + 1_000, name);
       for (JsonNode line : parsed(directory.resolve(name))) {
-        long number = Long.parseLong(line.path("message").asText().split(" ")[1]);
+        long number = Long.parseLong(line.path("message").asString("").split(" ")[1]);
         assertTrue(last < 0 || number == last + 1, number + " after " + last);
         last = number;
       }
@@ -213,10 +212,6 @@ class LogOutputTest {
   }
 
   private static JsonNode parse(String line) {
-    try {
-      return new ObjectMapper().readTree(line);
-    } catch (IOException e) {
-      throw new UncheckedIOException(line, e);
-    }
+    return new ObjectMapper().readTree(line);
   }
 }

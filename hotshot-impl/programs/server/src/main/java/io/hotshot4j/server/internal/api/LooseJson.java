@@ -1,10 +1,5 @@
 package io.hotshot4j.server.internal.api;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectReader;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.state.typed.Codec;
 import java.util.ArrayList;
@@ -12,14 +7,16 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Decodes the JSON arguments of read requests leniently. Unlike a signed call, they may have any
  * whitespace and field order, and hex digits in either case.
  */
 final class LooseJson {
-  private static final ObjectReader READER =
-      new ObjectMapper().reader().with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+  private static final ObjectMapper READER = new ObjectMapper();
 
   private LooseJson() {}
 
@@ -49,7 +46,7 @@ final class LooseJson {
   }
 
   private static String inCase(JsonNode schema, String text) {
-    return schema.path("type").asText().matches("account|bytes")
+    return schema.path("type").asString("").matches("account|bytes")
         ? text.toLowerCase(Locale.ROOT)
         : text;
   }
@@ -59,11 +56,11 @@ final class LooseJson {
    * the codec to refuse.
    */
   private static String canonical(JsonNode schema, JsonNode value) {
-    if (schema.path("type").asText().equals("optional")) {
+    if (schema.path("type").asString("").equals("optional")) {
       return canonical(schema.path("item"), value);
     }
-    if (value.isTextual() || value.isIntegralNumber()) {
-      return Codec.of(String.class).encode(inCase(schema, value.asText())).utf8();
+    if (value.isString() || value.isIntegralNumber()) {
+      return Codec.of(String.class).encode(inCase(schema, value.asString(""))).utf8();
     }
     if (value.isArray() && schema.has("item")) {
       return value
@@ -73,7 +70,7 @@ final class LooseJson {
     }
     List<String> members = new ArrayList<>();
     for (JsonNode part : schema.path(schema.has("cases") ? "cases" : "fields")) {
-      JsonNode member = value.get(part.path("name").asText());
+      JsonNode member = value.get(part.path("name").asString(""));
       if (member != null) {
         members.add(part.path("name") + ":" + canonical(part, member));
       }
@@ -86,7 +83,7 @@ final class LooseJson {
   private static JsonNode parse(String json) {
     try {
       return READER.readTree(json);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new IllegalArgumentException("it is not JSON", e);
     }
   }

@@ -1,7 +1,5 @@
 package io.hotshot4j.server.internal.api;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.state.typed.Codec;
 import io.hotshot4j.state.typed.Query;
 import io.hotshot4j.state.typed.Table;
@@ -11,6 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The types that a state machine publishes to its clients: those of its calls, key-value tables,

@@ -1,6 +1,5 @@
 package io.hotshot4j.server.internal.api;
 
-import com.fasterxml.jackson.databind.util.RawValue;
 import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
@@ -24,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.util.RawValue;
 
 /**
  * The HTTP routes that run the state machine's queries, simulate calls and search past calls. None

@@ -1,6 +1,5 @@
 package io.hotshot4j.server.internal.api;
 
-import com.fasterxml.jackson.databind.util.RawValue;
 import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.program.internal.http.ApiError;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.util.RawValue;
 
 /**
  * The HTTP routes that submit users' signed requests, and answer with their outcomes. Nothing

@@ -1,6 +1,5 @@
 package io.hotshot4j.server.internal.api;
 
-import com.fasterxml.jackson.databind.util.RawValue;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.program.internal.http.ApiError;
 import io.hotshot4j.state.machine.Event;
@@ -12,6 +11,7 @@ import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.util.RawValue;
 
 /** The JSON records and conversions that several of the API's responses share. */
 final class Responses {

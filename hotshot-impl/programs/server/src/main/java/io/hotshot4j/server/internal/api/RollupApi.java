@@ -1,6 +1,5 @@
 package io.hotshot4j.server.internal.api;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.http.ApiError;
 import io.hotshot4j.program.internal.http.ApiSettings;
@@ -30,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The HTTP API of a state machine's node, which it serves until it is closed. Thread-safe. */
 public final class RollupApi implements AutoCloseable {

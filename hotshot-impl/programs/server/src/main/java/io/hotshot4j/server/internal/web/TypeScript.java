@@ -1,9 +1,9 @@
 package io.hotshot4j.server.internal.web;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Translates a state machine's JSON schemas into TypeScript types for the values that the
@@ -42,13 +42,13 @@ public final class TypeScript {
    * only one kind of call, any name is allowed, because the client ignores it.
    */
   private static String calls(JsonNode schema) {
-    return schema.path("type").asText().equals("union")
+    return schema.path("type").asString("").equals("union")
         ? lines(parts(schema.path("cases")))
         : "Record<string, " + type(schema) + ">";
   }
 
   private static String type(JsonNode schema) {
-    return switch (schema.path("type").asText()) {
+    return switch (schema.path("type").asString("")) {
       case "integer", "uint256" -> "bigint";
       case "boolean" -> "boolean";
       case "string" -> "string";
@@ -65,7 +65,7 @@ public final class TypeScript {
   }
 
   private static Stream<String> parts(JsonNode all) {
-    return all.valueStream().map(it -> it.path("name").asText() + ": " + type(it));
+    return all.valueStream().map(it -> it.path("name").asString("") + ": " + type(it));
   }
 
   private static Stream<String> members(JsonNode all, Function<JsonNode, String> type) {

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
@@ -29,6 +28,7 @@ import java.util.Scanner;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** A node with a heap of 256 MiB serves a client while many others misbehave. */
 @Tag("slow")
@@ -72,7 +72,8 @@ class CrowdedApiTest {
   }
 
   private void crowd(Visitor visitor) throws Exception {
-    Genesis genesis = Genesis.decode(Bytes.ofHex(visitor.get("/v0/info").path("genesis").asText()));
+    Genesis genesis =
+        Genesis.decode(Bytes.ofHex(visitor.get("/v0/info").path("genesis").asString("")));
     execute(visitor, genesis, "large 1000000");
     String large = "?key=" + Responses.hex(Notes.TEXTS.storeKey("large"));
 
@@ -112,7 +113,7 @@ class CrowdedApiTest {
     }
     assertEquals(
         "1",
-        visitor.get("/v0/tables/counts?key=small&consistency=at_least:1").path("value").asText());
+        visitor.get("/v0/tables/counts?key=small&consistency=at_least:1").path("value").asString());
     assertTrue(
         visitor.get("/v0/proof?key=" + Responses.hex(Notes.COUNTS.storeKey("small"))).has("proof"));
     assertEquals(200, visitor.fetch("/readyz").statusCode());
@@ -122,7 +123,7 @@ class CrowdedApiTest {
     Eventually.until("the end of all streams", () -> visitor.metric(STREAMS) == 0);
     Eventually.until(
         "memory for a large value",
-        () -> visitor.get("/v0/state" + large).path("value").asText().length() > 2_000_000);
+        () -> visitor.get("/v0/state" + large).path("value").asString("").length() > 2_000_000);
   }
 
   private static JsonNode execute(Visitor visitor, Genesis genesis, String call) {

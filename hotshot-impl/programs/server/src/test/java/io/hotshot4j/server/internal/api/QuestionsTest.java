@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
@@ -67,6 +66,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** Queries, scans, simulations and past calls, over HTTP and through the Java client. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -230,7 +230,7 @@ class QuestionsTest {
         "" + PRICE,
         get("tables/names?key", "{'owner':'" + owner + "','name':'0xCAFE'}")
             .path("value")
-            .asText());
+            .asString());
     assertEquals(1, get("tables/names?prefix", owner + "/0xCA").path("rows").size());
     assertEquals(
         "[\"0xCAFE\"]",
@@ -349,7 +349,7 @@ class QuestionsTest {
     assertEquals(
         List.of(DepositStatus.CREDITED, DepositStatus.REFUNDED),
         List.of(reader.deposit(0).value(), reader.deposit(1).value()));
-    assertEquals("pending", visitor.get("/v0/deposits?index=2").path("status").asText());
+    assertEquals("pending", visitor.get("/v0/deposits?index=2").path("status").asString());
   }
 
   @Test

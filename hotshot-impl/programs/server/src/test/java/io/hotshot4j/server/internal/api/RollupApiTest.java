@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Committee;
@@ -54,6 +53,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RollupApiTest {
@@ -105,17 +105,19 @@ class RollupApiTest {
             .path("paths")
             .propertyStream()
             .map(path ->
-                path.getValue().fieldNames().next().toUpperCase(Locale.ROOT) + " " + path.getKey())
+                path.getValue().propertyNames().iterator().next().toUpperCase(Locale.ROOT)
+                    + " "
+                    + path.getKey())
             .collect(Collectors.toSet()));
     JsonNode info = visitor.get("/v0/info");
-    assertEquals(cluster.genesis().encoded(), Bytes.ofHex(info.path("genesis").asText()));
+    assertEquals(cluster.genesis().encoded(), Bytes.ofHex(info.path("genesis").asString()));
     assertTrue(
         info.path("calls").toString().contains("length") && info.at("/tables/counts").has("key"),
         info::toString);
-    assertEquals("alive", visitor.get("/healthz").path("status").asText());
-    assertEquals("hotshot4j-rollup", visitor.get("/version").path("name").asText());
+    assertEquals("alive", visitor.get("/healthz").path("status").asString());
+    assertEquals("hotshot4j-rollup", visitor.get("/version").path("name").asString());
     Eventually.until(
-        "readiness", () -> visitor.get("/readyz").path("status").asText().equals("ready"));
+        "readiness", () -> visitor.get("/readyz").path("status").asString("").equals("ready"));
   }
 
   @Test
@@ -132,14 +134,14 @@ class RollupApiTest {
     Eventually.until(
         "the call", () -> visitor.get("/v0/tables/counts?key=once").hasNonNull("value"));
     JsonNode again = visitor.execute(request);
-    assertEquals("1", again.path("result").textValue());
-    assertEquals("0x00", again.at("/events/0/data").asText());
+    assertEquals("1", again.path("result").stringValue());
+    assertEquals("0x00", again.at("/events/0/data").asString());
     assertEquals(
         "1",
         visitor
             .get("/v0/tables/counts?key=%22once%22&consistency=linearizable")
             .path("value")
-            .asText());
+            .asString());
   }
 
   @Test
@@ -147,7 +149,7 @@ class RollupApiTest {
     JsonNode outcomes = batch(List.of(sign("nonsense"), sign("batch 0"), sign("batch x")));
     assertError(422, "refused", outcomes.path(0));
     assertFalse(outcomes.path(0).required("in_doubt").asBoolean());
-    assertEquals("1", outcomes.at("/1/result").asText());
+    assertEquals("1", outcomes.at("/1/result").asString());
     assertError(422, "threw", outcomes.path(2));
     assertEquals(256, batch(Collections.nCopies(256, sign("many 0"))).findValues("height").size());
     assertError(413, "too_large", batch(Collections.nCopies(257, sign("more 0"))));
@@ -159,7 +161,7 @@ class RollupApiTest {
       next(page, "```json");
       Visitor.require("Applied", Visitor.parse(page.readLine()));
       next(page, "```text");
-      assertEquals(next(page, "id: "), message(page).path("height").asText());
+      assertEquals(next(page, "id: "), message(page).path("height").asString());
     }
   }
 
@@ -204,7 +206,7 @@ class RollupApiTest {
   void saysWhatIsAllowed(String path, int status, String hint) {
     JsonNode error = visitor.get("/v0/" + path);
     assertEquals(status, error.path("status").asInt(), error::toString);
-    assertTrue(error.path("message").asText().contains(hint), error::toString);
+    assertTrue(error.path("message").asString("").contains(hint), error::toString);
   }
 
   @Test
@@ -215,7 +217,7 @@ class RollupApiTest {
     for (var wanted : Map.of("at:", "\"1\"", "at_least:", "\"2\"").entrySet()) {
       String query = "?key=" + Responses.hex(key) + "&consistency=" + wanted.getKey() + first;
       Bytes value = Bytes.ofUtf8(wanted.getValue());
-      assertEquals(Responses.hex(value), visitor.get("/v0/state" + query).path("value").asText());
+      assertEquals(Responses.hex(value), visitor.get("/v0/state" + query).path("value").asString());
       assertEquals(
           Optional.of(value),
           proof(visitor, query)
@@ -230,7 +232,7 @@ class RollupApiTest {
 
   private static CertifiedStateProof proof(Visitor client, String query) throws DecodeException {
     return CertifiedStateProof.decode(
-        Bytes.ofHex(client.get("/v0/proof" + query).required("proof").asText()));
+        Bytes.ofHex(client.get("/v0/proof" + query).required("proof").asString("")));
   }
 
   @Test
@@ -256,8 +258,8 @@ class RollupApiTest {
     List<List<String>> pages = new ArrayList<>();
     for (String from = Responses.hex(Notes.TEXTS.storeKey("z1")); from != null; ) {
       JsonNode page = visitor.get("/v0/tables/texts?limit=2&from=" + from);
-      pages.add(page.findValuesAsText("key"));
-      from = page.path("next").textValue();
+      pages.add(page.findValuesAsString("key"));
+      from = page.path("next").stringValue(null);
     }
     assertEquals(List.of(List.of("z1", "z2"), List.of("z3"), List.of("z4")), pages);
     assertEquals(
@@ -276,8 +278,8 @@ class RollupApiTest {
         Visitor.require(
             "Claim",
             Visitor.parse(Bytes.wrap(Json.bytes(NetworkRoutes.Claimable.of(claim))).utf8()));
-    assertEquals(claim, Claim.decode(Bytes.ofHex(json.path("encoded").asText())));
-    assertEquals("7", json.path("refund_of").asText());
+    assertEquals(claim, Claim.decode(Bytes.ofHex(json.path("encoded").asString())));
+    assertEquals("7", json.path("refund_of").asString());
     assertEquals(
         "{\"Filled\":{\"id\":\"1\"}}",
         Bytes.wrap(Json.bytes(Objects.requireNonNull(Responses.result(new Filled(1))))).utf8());
@@ -305,7 +307,7 @@ class RollupApiTest {
       cluster.deposit(Bytes.wrap(new byte[20]), 1, Bytes.ofUtf8("x"));
       for (var stream : List.of(resumed, fresh)) {
         assertEquals(live, message(stream).path("height").asLong());
-        assertEquals("0", message(stream).at("/l1_messages/0/index").asText());
+        assertEquals("0", message(stream).at("/l1_messages/0/index").asString());
       }
     }
     assertEquals(1, visitor.get("/v0/info").path("l1_messages").asInt());

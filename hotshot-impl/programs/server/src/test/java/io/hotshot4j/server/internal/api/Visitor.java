@@ -3,15 +3,12 @@ package io.hotshot4j.server.internal.api;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.program.internal.http.WebServer;
 import io.hotshot4j.state.request.Request;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -20,6 +17,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A client of the API, which checks each JSON response against the OpenAPI file. */
 record Visitor(int port) {
@@ -103,17 +102,13 @@ record Visitor(int port) {
   }
 
   static JsonNode parse(String json) {
-    try {
-      return new ObjectMapper().readTree(json);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return new ObjectMapper().readTree(json);
   }
 
   static void assertError(int status, String code, JsonNode error) {
     assertEquals(
         status + " " + code,
-        error.path("status") + " " + error.path("code").asText(),
+        error.path("status") + " " + error.path("code").asString(),
         error::toString);
   }
 
@@ -130,7 +125,7 @@ record Visitor(int port) {
       return require("Error", body);
     }
     String path = response.uri().getPath().replaceFirst("(tables|queries)/.*", "$1/{name}");
-    JsonNode operation = DESCRIPTION.path("paths").path(path).elements().next();
+    JsonNode operation = DESCRIPTION.path("paths").path(path).iterator().next();
     assertTrue(
         fits(operation.requiredAt("/responses/200/content/application~1json/schema"), body),
         body::toString);
@@ -139,16 +134,19 @@ record Visitor(int port) {
 
   private static boolean fits(JsonNode schema, JsonNode value) {
     if (schema.has("$ref")) {
-      return fits(DESCRIPTION.requiredAt(schema.path("$ref").asText().substring(1)), value);
+      return fits(DESCRIPTION.requiredAt(schema.path("$ref").asString("").substring(1)), value);
     }
     if (schema.has("oneOf")) {
       return schema.path("oneOf").valueStream().filter(form -> fits(form, value)).count() == 1;
     }
     JsonNode fields = schema.path("properties");
-    return switch (schema.path("type").asText()) {
+    return switch (schema.path("type").asString("")) {
       case "object" ->
           value.isObject()
-              && schema.path("required").valueStream().allMatch(name -> value.has(name.asText()))
+              && schema
+                  .path("required")
+                  .valueStream()
+                  .allMatch(name -> value.has(name.asString("")))
               && (fields.isEmpty()
                   || value
                       .propertyStream()
@@ -158,7 +156,7 @@ record Visitor(int port) {
       case "array" ->
           value.isArray() && value.valueStream().allMatch(item -> fits(schema.path("items"), item));
       case "string" ->
-          value.isTextual() && value.asText().matches(schema.path("pattern").asText("(?s).*"));
+          value.isString() && value.asString("").matches(schema.path("pattern").asString("(?s).*"));
       case "integer" -> value.isInt();
       case "boolean" -> value.isBoolean();
       case "null" -> value.isNull();

@@ -2,11 +2,6 @@ package io.hotshot4j.examples.sequencer.http;
 
 import static io.hotshot4j.fuzz.Laws.require;
 
-import com.fasterxml.jackson.core.JacksonException;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
@@ -18,7 +13,6 @@ import io.hotshot4j.program.internal.http.ApiError;
 import io.hotshot4j.program.internal.http.Json;
 import io.hotshot4j.program.internal.http.Parameters;
 import io.javalin.http.Context;
-import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -27,8 +21,12 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * H-01, H-02, H-04, R-14: bodies and path parameters of the HTTP API. The first byte selects the
@@ -81,13 +79,11 @@ public final class HttpFuzz {
   private static void body(SubmitBody form, String legacyName, byte[] body) {
     Transaction read = form.read(ByteBuffer.wrap(body), LIMIT);
     require(read.bytes().length() <= LIMIT + Long.BYTES, "a payload beyond the limit");
-    requireSame(read, () -> form.parse(ByteBuffer.wrap(body), LIMIT));
     requireMeaning(read, tree(body), legacyName);
   }
 
   private static void batch(byte[] body) {
     List<Transaction> read = SubmitBody.CURRENT.batch(ByteBuffer.wrap(body));
-    requireSame(read, () -> SubmitBody.CURRENT.parseBatch(ByteBuffer.wrap(body)));
     JsonNode tree = tree(body);
     require(tree.isArray() && tree.size() == read.size() && !read.isEmpty(), "another count");
     for (int i = 0; i < read.size(); i++) {
@@ -108,15 +104,6 @@ public final class HttpFuzz {
     Transaction read = BinaryBody.single(ByteBuffer.wrap(body));
     require(NamespacedTransaction.hasNamespace(read), "a transaction without a namespace");
     require(read.bytes().equals(Bytes.wrap(body)), "other bytes");
-  }
-
-  /** The fast reader accepts nothing that the general one refuses or reads otherwise. */
-  private static void requireSame(Object read, Supplier<Object> general) {
-    try {
-      require(read.equals(general.get()), "the two readers differ");
-    } catch (ApiError e) {
-      throw new AssertionError("only the fast reader accepts it", e);
-    }
   }
 
   private static void requireMeaning(Transaction transaction, JsonNode tree, String legacyName) {
@@ -143,8 +130,6 @@ public final class HttpFuzz {
       return LENIENT.readTree(body);
     } catch (JacksonException e) {
       throw new AssertionError("accepted, but no JSON", e);
-    } catch (IOException e) {
-      throw new AssertionError(e);
     }
   }
 
@@ -152,9 +137,9 @@ public final class HttpFuzz {
     if (payload == null) {
       throw new AssertionError("accepted without a payload");
     }
-    if (payload.isTextual()) {
+    if (payload.isString()) {
       // White space in base64, if the JSON may hold it, is no part of the payload.
-      return Base64.getDecoder().decode(payload.asText().replaceAll("[\\x00-\\x20]", ""));
+      return Base64.getDecoder().decode(payload.asString("").replaceAll("[\\x00-\\x20]", ""));
     }
     byte[] bytes = new byte[payload.size()];
     for (int i = 0; i < bytes.length; i++) {

@@ -2,9 +2,6 @@ package io.hotshot4j.examples.sequencer.node;
 
 import static io.hotshot4j.fuzz.Laws.require;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.fuzz.Laws;
@@ -13,6 +10,9 @@ import io.hotshot4j.program.internal.members.GenesisFile;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** H-01, H-02, H-04, B-18: genesis files. The input is the text. */
 public final class GenesisFileFuzz {
@@ -42,17 +42,17 @@ public final class GenesisFileFuzz {
     JsonNode root;
     try {
       root = MAPPER.readTree(text);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new AssertionError("accepted, but no JSON", e);
     }
     for (String field : new String[] {"application", "hash"}) {
-      require(!root.has(field) || root.get(field).isTextual(), field + " is no text");
+      require(!root.has(field) || root.get(field).isString(), field + " is no text");
     }
     require(
         !root.has("daCommittee") || root.get("daCommittee").isIntegralNumber(),
         "a committee's size");
     for (JsonNode member : root.get("members")) {
-      require(member.get("key").isTextual(), "a key is no text");
+      require(member.get("key").isString(), "a key is no text");
       require(!member.has("stake") || member.get("stake").isIntegralNumber(), "a stake");
     }
   }
