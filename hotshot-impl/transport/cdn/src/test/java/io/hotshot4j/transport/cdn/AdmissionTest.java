@@ -212,6 +212,47 @@ class AdmissionTest extends CdnTestBase {
   }
 
   @Test
+  void oneMemberThatAloneKnowsTheEndCannotCutOffALeaver() throws IOException {
+    CdnServer server = closed(0);
+    Node lagging = restarted(0, server, new Ends(0, 1));
+    Node leaver = restarted(1, server, new Ends(0, 1));
+    talk(lagging, leaver);
+    talk(restarted(5, server, ends.then(0, 5)), lagging);
+    // A key that is refused after a later round of checks shows that the leaver has passed one.
+    listed.add(Node.key(9));
+    Node observer = restarted(9, server, ends);
+    talk(observer, lagging);
+    listed.clear();
+    awaitRefusal(observer);
+    assertEquals(Optional.empty(), leaver.client.transport().submissionProblem());
+    talk(leaver, lagging);
+    lagging.learn(ends.last());
+    awaitRefusal(leaver);
+  }
+
+  @Test
+  void aServerWithACheckpointAdmitsNoFounderBeforeItIsProved() throws IOException {
+    Hash checkpoint = ends.then(2, 3).then(4, 5).last().block().commitment();
+    CdnServer server = closed(0, builder -> builder.checkpoint(checkpoint));
+    Node founder = node(0, server);
+    founder.awaitHeardPart("no node has proved the server's checkpoint");
+    talk(restarted(4, server, ends), restarted(5, server, ends));
+  }
+
+  @Test
+  void aRemovedFounderThatConnectsFirstNeverMeetsAMember() throws IOException {
+    CdnServer server = closed(0);
+    Node removed = restarted(1, server, new Ends(0, 1));
+    removed.client.transport().onMembersNamed(peers(9));
+    Node stranger = restarted(9, server, new Ends(0, 1));
+    talk(removed, stranger);
+    Node member = restarted(0, server, ends.then(0, 2).then(0, 3));
+    talk(member, restarted(3, server, ends));
+    assertFalse(member.inbox.met.contains(removed.peer()));
+    assertFalse(member.inbox.met.contains(stranger.peer()));
+  }
+
+  @Test
   void aRestartAfterAllFoundersHaveLeftAdmitsOnlyThePresentNetwork() throws IOException {
     ends.then(2, 3).then(4, 5).then(5, 6, 7);
     CdnServer first = closed(0);
@@ -219,6 +260,8 @@ class AdmissionTest extends CdnTestBase {
     awaitRefusal(wiped);
     Node member = restarted(6, first, ends, 2);
     talk(wiped.start(), member);
+    wiped.client.transport().onFormerMembers(peers(2));
+    ends.all.forEach(wiped::learn);
     Node leaver = restarted(2, first, ends);
     talk(leaver, member);
     first.close();

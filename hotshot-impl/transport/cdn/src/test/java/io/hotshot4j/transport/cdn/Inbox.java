@@ -27,6 +27,7 @@ public final class Inbox implements InboundHandler {
   }
 
   final Set<PeerId> present = ConcurrentHashMap.newKeySet();
+  final Set<PeerId> met = ConcurrentHashMap.newKeySet();
   final BlockingQueue<Frame> frames = new LinkedBlockingQueue<>();
   volatile Admission answer = Admission.ACCEPTED;
 
@@ -41,6 +42,7 @@ public final class Inbox implements InboundHandler {
   @Override
   public void onPeer(PeerId peer, boolean isPresent) {
     if (isPresent) {
+      met.add(peer);
       present.add(peer);
     } else {
       present.remove(peer);

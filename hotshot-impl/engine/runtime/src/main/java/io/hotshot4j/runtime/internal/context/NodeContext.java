@@ -96,6 +96,7 @@ public record NodeContext(
     leavers.onEnd(
         epochs.history().membership(end.epoch()).orElseThrow().committee(),
         next,
+        end.block().height().value(),
         end.block().header().timestampMillis());
     components.transport().onEpochEnd(end.encoded().toFrame());
     net.members().update();

@@ -115,7 +115,7 @@ public final class PastPayloadTakeover {
   }
 
   private void expireLeavers() {
-    node.leavers().expire();
+    node.leavers().expire(log.lastDecided().value());
     loop.after(EXPIRY_NANOS, this::expireLeavers);
   }
 

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class LeavingMembersTest {
   private static final long WEEK = LeavingMembers.AFTER_REMOVAL.toMillis();
+  private static final long BLOCKS = LeavingMembers.BLOCKS_AFTER_REMOVAL;
 
   private Set<PeerId> admitted = Set.of();
   private long now;
@@ -27,15 +28,15 @@ class LeavingMembersTest {
 
   private Set<PeerId> admittedAt(long millis) {
     now = millis;
-    leavers.expire();
+    leavers.expire(BLOCKS);
     return admitted;
   }
 
   @Test
   void aLeaverStaysAdmittedForAWeekHoweverManyEpochsPass() {
-    leavers.onEnd(committee(0, 1), committee(1, 2), 0);
-    leavers.onEnd(committee(1, 2), committee(2, 3), 1_000);
-    leavers.onEnd(committee(2, 3), committee(2, 3, 4), 2_000);
+    leavers.onEnd(committee(0, 1), committee(1, 2), 0, 0);
+    leavers.onEnd(committee(1, 2), committee(2, 3), 0, 1_000);
+    leavers.onEnd(committee(2, 3), committee(2, 3, 4), 0, 2_000);
     assertEquals(Set.of(peer(0), peer(1)), admittedAt(WEEK));
     assertEquals(Set.of(peer(1)), admittedAt(WEEK + 1));
     assertEquals(Set.of(), admittedAt(WEEK + 1_001));
@@ -44,13 +45,24 @@ class LeavingMembersTest {
   @Test
   void aRestartDoesNotAdmitEarlierLeaversAgain() {
     now = 2 * WEEK;
-    leavers.onEnd(committee(0, 1), committee(1), 0);
+    leavers.onEnd(committee(0, 1), committee(1), 0, 0);
+    leavers.expire(BLOCKS);
+    assertEquals(Set.of(), admitted);
+  }
+
+  @Test
+  void aHaltAroundTheChangeDoesNotUseUpTheWeek() {
+    now = 2 * WEEK;
+    leavers.onEnd(committee(0, 1), committee(1), 50, 0);
+    leavers.expire(49 + BLOCKS);
+    assertEquals(Set.of(peer(0)), admitted);
+    leavers.expire(50 + BLOCKS);
     assertEquals(Set.of(), admitted);
   }
 
   @Test
   void aLeaverWhoseBlocksAreStillFetchedStaysLonger() {
-    leavers.onEnd(committee(0, 1), committee(1), 0);
+    leavers.onEnd(committee(0, 1), committee(1), 0, 0);
     now = WEEK;
     leavers.need(peer(0));
     long end = WEEK + LeavingMembers.AFTER_NEED.toMillis();

@@ -120,6 +120,7 @@ final class PeerSessionTable {
     if (isIgnored != session.isIgnored || isHidden != session.isHidden) {
       session.isIgnored = isIgnored;
       session.isHidden = isHidden;
+      limit(session, session.maxMessage);
       note(session.contact.peer());
     }
   }
@@ -158,14 +159,18 @@ final class PeerSessionTable {
         isMember(session.contact.peer()) ? NatsEnvelope.MIN_MAX_PAYLOAD : OBSERVERS_MIN_MESSAGE;
     long limit = maxPayload <= 0 ? Long.MAX_VALUE : Math.max(maxPayload, min);
     session.maxMessage = limit;
-    if (limit < maxMessage) {
+    if (limit < maxMessage && !session.isIgnored) {
       findMaxMessage();
     }
   }
 
   private synchronized void findMaxMessage() {
     maxMessage =
-        sessions.values().stream().mapToLong(each -> each.maxMessage).min().orElse(Long.MAX_VALUE);
+        sessions.values().stream()
+            .filter(each -> !each.isIgnored)
+            .mapToLong(each -> each.maxMessage)
+            .min()
+            .orElse(Long.MAX_VALUE);
   }
 
   boolean isMember(PeerId peer) {
@@ -183,7 +188,13 @@ final class PeerSessionTable {
   boolean hasRoomFor(PeerId peer) {
     return isMember(peer)
         || entries.containsKey(peer)
-        || entries.size() < maxObservers + members.size();
+        || entries.size() < maxObservers + members.size()
+        || admission.admits(peer) && admittedPeers() < maxObservers + members.size();
+  }
+
+  /** Returns the number of peers without the ignored ones, which must not take all places. */
+  private long admittedPeers() {
+    return entries.keySet().stream().filter(admission::admits).count();
   }
 
   @Nullable PeerSession session(SessionId id) {

@@ -9,7 +9,9 @@ import io.hotshot4j.support.internal.transport.EndsFrames;
 import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.nats.Nodes;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Members ignore keys that are neither the network's nor listed. */
@@ -57,6 +59,25 @@ class PeerAdmissionTest {
     broker.isListed = _ -> false;
     assertFalse(isHeard());
     assertEquals(List.of(new PeerSessionTable.Change(other.id, false)), member.peers.changes());
+  }
+
+  @Test
+  void anIgnoredKeyDoesNotShortenTheMembersMessages() {
+    broker.tick(2);
+    member.peers.limit(Objects.requireNonNull(member.peers.session(other.id)), 1);
+    broker.tick(1);
+    assertEquals(Long.MAX_VALUE, member.peers.maxMessage());
+  }
+
+  @Test
+  void ignoredKeysDoNotTakeThePlaceOfANamedOne() {
+    broker.maxObservers = 0;
+    Broker.Process crowded = broker.start(1);
+    IntStream.range(20, 24).forEach(broker::start);
+    Broker.Process newcomer = broker.create(5);
+    assertFalse(crowded.peers.hasRoomFor(newcomer.id));
+    crowded.admission.change(keys -> keys.naming(Set.of(newcomer.id)));
+    assertTrue(crowded.peers.hasRoomFor(newcomer.id));
   }
 
   @Test

@@ -70,6 +70,7 @@ final class AcceptedClientConnection extends ChannelInboundHandlerAdapter
   private long deadlineNanos;
   private CdnTrafficLane lane = CdnTrafficLane.CONTROL;
   private ControlMessages.@Nullable Hello hello;
+  private ControlMessages.@Nullable Subscribe subscription;
   private long sessionId;
   private Bytes memberData = Bytes.EMPTY;
   private @Nullable ClientSession session;
@@ -245,6 +246,7 @@ final class AcceptedClientConnection extends ChannelInboundHandlerAdapter
     } else if (type == CdnWireFormat.ENDS && handover != null) {
       handover.onEnds(EpochMessages.Ends.decode(CdnWireFormat.body(frame)));
       finishRegistration();
+      finishSubscription();
     } else if (state == State.READY && session != null) {
       receiveReady(session, type, frame);
     } else {
@@ -258,7 +260,8 @@ final class AcceptedClientConnection extends ChannelInboundHandlerAdapter
     } else if (type == CdnWireFormat.BROADCAST) {
       relay.broadcast(sender, frame);
     } else if (type == CdnWireFormat.SUBSCRIBE && lane == CdnTrafficLane.CONTROL) {
-      hub.subscribe(sender, ControlMessages.Subscribe.decode(CdnWireFormat.body(frame)).topics());
+      subscription = ControlMessages.Subscribe.decode(CdnWireFormat.body(frame));
+      finishSubscription();
     } else if (type == CdnWireFormat.NAMES && lane == CdnTrafficLane.CONTROL && hasAdmission()) {
       hub.name(sender, EpochMessages.Names.decode(CdnWireFormat.body(frame)));
     } else {
@@ -355,6 +358,17 @@ final class AcceptedClientConnection extends ChannelInboundHandlerAdapter
         && handover != null
         && hub.register(session, handover.isAsking())) {
       state = State.READY;
+    }
+  }
+
+  /**
+   * Makes the client present to the others, once its ends are verified. They may show that a
+   * connected client is no member any more, and the two must not meet.
+   */
+  private void finishSubscription() {
+    if (subscription != null && session != null && handover != null && !handover.isAsking()) {
+      hub.subscribe(session, subscription.topics());
+      subscription = null;
     }
   }
 

@@ -1,16 +1,18 @@
 package io.hotshot4j.transport.cdn.internal.server;
 
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
 import io.hotshot4j.transport.cdn.internal.protocol.ConnectionRefusal;
-import io.hotshot4j.transport.cdn.internal.protocol.EpochMessages;
+import io.hotshot4j.transport.cdn.internal.protocol.Nonces;
 import io.hotshot4j.transport.netty.internal.LogBudget;
 import java.util.Collection;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -29,6 +31,7 @@ final class AdmittedKeys {
   private final EpochChainSelector chains;
   private final Collection<ClientSession> sessions;
   private final LogBudget lines;
+  private final Hash salt = Nonces.next();
 
   /** The keys whose refusal is in the log, oldest first. A refused client keeps retrying. */
   private final SequencedSet<PublicKey> logged = new LinkedHashSet<>();
@@ -47,14 +50,22 @@ final class AdmittedKeys {
     this.lines = lines;
   }
 
+  /** Returns keys in the form that {@link #name} takes. This needs no lock. */
+  KeyDigests digests(List<PublicKey> keys) {
+    return new KeyDigests(salt, keys);
+  }
+
   /** Records the keys that a member names, and ignores those of any other client. */
-  void name(ClientSession session, EpochMessages.Names names) {
+  void name(ClientSession session, Epoch epoch, KeyDigests keys) {
     if (session.isMember()) {
-      Set<PublicKey> keys = Set.copyOf(names.keys());
       // Honest members name the same keys, so they share one set.
       session.name(
-          names.epoch(),
-          sessions.stream().map(ClientSession::named).filter(keys::equals).findAny().orElse(keys));
+          epoch,
+          sessions.stream()
+              .map(ClientSession::named)
+              .filter(keys::hasSameKeys)
+              .findAny()
+              .orElse(keys));
     }
   }
 
@@ -65,11 +76,14 @@ final class AdmittedKeys {
     if (chain == null || admits(chain, key)) {
       return Optional.empty();
     }
+    String reason =
+        chain.missingCheckpoint().isPresent()
+            ? "no node has proved the server's checkpoint yet"
+            : "it is not a member of epoch " + chain.epoch();
     String text =
-        ("the key %s is not admitted, because it is not a member of epoch %s. Ask the operator of"
-                + " the CDN server to list this key as an observer (cdn-server --observers), or"
-                + " the members to add it")
-            .formatted(key, chain.epoch());
+        ("the key %s is not admitted, because %s. Ask the operator of the CDN server to list this"
+                + " key as an observer (cdn-server --observers), or the members to add it")
+            .formatted(key, reason);
     // An older client cannot read the text of a reason that it does not know.
     boolean knowsReason = session.control().hasAdmission();
     return Optional.of(
@@ -77,13 +91,25 @@ final class AdmittedKeys {
   }
 
   private boolean admits(EpochChainSummary chain, PublicKey key) {
+    if (chain.missingCheckpoint().isPresent()) {
+      // The server knows only the founders, and the checkpoint says that those may have left.
+      return isListed(key);
+    }
     return chain.isMember(key)
         || isListed(key)
         || chains.mayFollowFor(key)
         || sessions.stream().anyMatch(member -> member.named().contains(key))
-        // Those that have just left may be the only ones that know of the latest epoch.
-        || chain.wasMember(key)
-            && sessions.stream().noneMatch(member -> member.hasNamedIn(chain.epoch()));
+        || chain.wasMember(key) && !isKnownToMembers(chain.epoch());
+  }
+
+  /**
+   * Returns whether members are connected that know an epoch, and none that lags. Until then, those
+   * that have just left may be the only honest nodes with the proof that it has begun, or be needed
+   * for it. One member's word is not enough to end their admission.
+   */
+  private boolean isKnownToMembers(Epoch epoch) {
+    return sessions.stream().anyMatch(member -> member.hasNamedIn(epoch))
+        && sessions.stream().noneMatch(member -> member.isMemberBehind(epoch));
   }
 
   private boolean isListed(PublicKey key) {

@@ -1,6 +1,7 @@
 package io.hotshot4j.transport.cdn.internal.server;
 
 import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
+import io.hotshot4j.transport.netty.internal.ConnectionLimiter;
 import io.hotshot4j.transport.netty.internal.FairReadLimiter;
 import io.hotshot4j.transport.netty.internal.FrameDecoder;
 import io.hotshot4j.transport.netty.internal.tls.TlsReader;
@@ -10,6 +11,7 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;
 import io.netty.channel.group.ChannelGroup;
+import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -18,13 +20,13 @@ import java.util.concurrent.Executor;
 final class ClientPipeline extends ChannelInitializer<TlsSocket> {
   private final SharedServerState hub;
   private final ChannelGroup connections;
-  private final Executor handshakes;
+  private final HandshakeQueue handshakes;
   private final Map<EventLoop, TlsSocketFactory> buffers = new ConcurrentHashMap<>();
 
   ClientPipeline(SharedServerState hub, ChannelGroup connections, Executor handshakes) {
     this.hub = hub;
     this.connections = connections;
-    this.handshakes = handshakes;
+    this.handshakes = new HandshakeQueue(handshakes);
   }
 
   @Override
@@ -51,10 +53,16 @@ final class ClientPipeline extends ChannelInitializer<TlsSocket> {
     reads.readInto(shared.allocator());
     socket.config().setAllocator(FrameMemory.HEAP);
     return new TlsDetector(
-        () -> new TlsReader(shared, socket, decoder, tls.context(), false, handshakes),
+        () -> new TlsReader(shared, socket, decoder, tls.context(), false, handshakeSteps(socket)),
         () -> {
           reads.readInto(null);
           socket.config().setAllocator(hub.memory().pool(false));
         });
+  }
+
+  private Executor handshakeSteps(TlsSocket socket) {
+    ByteBuffer address = ConnectionLimiter.network(socket.remoteAddress().getAddress());
+    socket.closeFuture().addListener(_ -> handshakes.remove(address, socket));
+    return step -> handshakes.add(address, socket, step);
   }
 }

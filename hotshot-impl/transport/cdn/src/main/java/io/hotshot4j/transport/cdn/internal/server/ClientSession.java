@@ -2,7 +2,6 @@ package io.hotshot4j.transport.cdn.internal.server;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
-import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.support.internal.transport.ControlLaneDataBudget;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Topic;
@@ -11,7 +10,6 @@ import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
 import io.hotshot4j.transport.cdn.internal.protocol.RelayHeader;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A registered client: its control connection and, once there, its bulk connection. */
@@ -36,7 +34,7 @@ final class ClientSession {
   private boolean contested;
 
   // What a member has last named. Guarded by the lock of SharedServerState.
-  private Set<PublicKey> named = Set.of();
+  private KeyDigests named = KeyDigests.NONE;
   private @Nullable Epoch namedIn;
 
   ClientSession(long id, ClientJoinRequest registrant, AcceptedClientConnection control) {
@@ -131,7 +129,7 @@ final class ClientSession {
       keyRole = now;
       control.serve(isMember());
       bulk(bulk);
-      named = Set.of();
+      named = KeyDigests.NONE;
       namedIn = null;
       if (isMember() && control.hasAdmission()) {
         control.post(CdnWireFormat.NAMES_REQUEST, Bytes.EMPTY);
@@ -140,11 +138,11 @@ final class ClientSession {
   }
 
   /** Returns the keys that this member asks the server to admit. A non-member has none. */
-  Set<PublicKey> named() {
+  KeyDigests named() {
     return named;
   }
 
-  void name(Epoch epoch, Set<PublicKey> keys) {
+  void name(Epoch epoch, KeyDigests keys) {
     namedIn = epoch;
     named = keys;
   }
@@ -152,6 +150,11 @@ final class ClientSession {
   /** Returns whether this member has named its keys with knowledge of an epoch. */
   boolean hasNamedIn(Epoch epoch) {
     return namedIn != null && namedIn.compareTo(epoch) >= 0;
+  }
+
+  /** Returns whether this is a member that has named keys for an earlier epoch, or names none. */
+  boolean isMemberBehind(Epoch epoch) {
+    return isMember() && (!control.hasAdmission() || namedIn != null && !hasNamedIn(epoch));
   }
 
   /**

@@ -15,6 +15,9 @@ public record ServerTls(TlsContext context, ServerIdentity identity) {
    */
   static final int CONNECTION_BYTES = 128 << 10;
 
+  /** The heap for the unsent and the decrypted bytes of a member's two connections. */
+  private static final int MEMBER_BYTES = 2 * (160 + 177 << 10);
+
   private static final int MIN_HANDSHAKES = 8;
 
   /**
@@ -45,7 +48,7 @@ public record ServerTls(TlsContext context, ServerIdentity identity) {
    */
   static ConnectionLimiter.Limits fit(
       ConnectionLimiter.Limits wanted, int members, long heapBytes) {
-    long fitting = heapBytes / 4 / CONNECTION_BYTES;
+    long fitting = (heapBytes / 4 - (long) members * MEMBER_BYTES) / CONNECTION_BYTES;
     if (wanted.total() <= fitting) {
       return wanted;
     }

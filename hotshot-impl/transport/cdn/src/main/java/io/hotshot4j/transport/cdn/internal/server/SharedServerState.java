@@ -202,6 +202,8 @@ final class SharedServerState {
       Map<PublicKey, ConnectionRefusal> evicted = bootstrap.follow(next.get());
       evicted.forEach(this::evict);
       assignRoles();
+      // At once, so that a former member that has connected first gets no frame of the real ones.
+      evictUnadmitted();
       chainSelector.log(next.get());
       startIfTime();
     }
@@ -240,8 +242,13 @@ final class SharedServerState {
   }
 
   /** Records the keys that a client asks the server to admit. */
-  synchronized void name(ClientSession session, EpochMessages.Names names) {
-    keys.name(session, names);
+  void name(ClientSession session, EpochMessages.Names names) {
+    if (session.isMember()) {
+      KeyDigests named = keys.digests(names.keys());
+      synchronized (this) {
+        keys.name(session, names.epoch(), named);
+      }
+    }
   }
 
   /** Disconnects the clients whose keys are no longer admitted. Call this periodically. */
