@@ -21,33 +21,34 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: ${{ inputs.full && 360 || 90 }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
           # The history shows what recent commits affect, and has the previous release.
           fetch-depth: 0
       # The published jars also run on the newest Java, unless this step fails.
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         continue-on-error: true
         with:
           distribution: temurin
           java-version: '>=26'
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           # The last one that is set up builds.
           java-version: 25
           cache: maven
-      - uses: actions/setup-node@v5
+      - uses: ./.github/maven
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
-      - uses: actions/cache@v5
+      - uses: actions/cache@v6
         with:
           path: ~/.cache/hotshot4j
           key: solc-${{ hashFiles('examples/contracts/**/*.sol', 'examples/contracts/foundry.toml', 'examples/contracts/package-lock.json') }}
       - run: .ci/run ${{ inputs.full && '--full' || '' }}
       - if: failure()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: test-logs
           path: |
@@ -62,14 +63,15 @@ jobs:
       run:
         shell: zsh -e {0}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
           cache: maven
+      - uses: ./.github/maven
       - run: |
           examples/demo --background
           examples/demo down

@@ -1,6 +1,6 @@
 # Usage: delay.py DEVICE MILLISECONDS
 # Writes each packet that is routed to a tun device back to it after a delay. Not every kernel has
-# netem, and Java 17 cannot attach to a tun device.
+# netem, and Java has no API for a tun device.
 import collections, fcntl, os, select, struct, sys, time
 
 TUNSETIFF, IFF_TUN, IFF_NO_PI = 0x400454CA, 0x0001, 0x1000
