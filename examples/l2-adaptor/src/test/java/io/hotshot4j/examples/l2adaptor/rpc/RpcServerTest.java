@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import java.util.stream.Collectors;
+import java.util.List;
+import java.util.StringJoiner;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.ethereum.internal.http.JsonRpc;
 import io.hotshot4j.ethereum.internal.types.SignedTransaction;
@@ -297,5 +301,31 @@ class RpcServerTest {
   @Test
   void bodiesHaveABound() throws Exception {
     assertEquals(413, post(" ".repeat(3 << 20)).statusCode());
+  }
+
+  /** Each value stands for all parameters, and for each field of a call or filter. */
+  @ParameterizedTest
+  @ValueSource(strings = {"{}", "[[]]", "null", "true", "1.5", "-1", "1e400", "18446744073709551616"})
+  void noMethodFailsOnAValueOfAnotherType(String value) throws Exception {
+    String fields =
+        Stream.of("address", "topics", "fromBlock", "toBlock", "blockHash", "blockNumber", "from", "gas")
+            .map(name -> "\"" + name + "\":" + value)
+            .collect(Collectors.joining(",", "{", "}"));
+    String methods =
+        """
+        sendRawTransaction getTransactionCount fillTransaction getTransactionByHash
+        getTransactionReceipt getBlockByNumber getBalance getStorageAt feeHistory getProof call
+        estimateGas getLogs newFilter getFilterChanges getFilterLogs uninstallFilter subscribe""";
+    StringJoiner batch = new StringJoiner(",", "[", "]");
+    for (String method : methods.split("\\s")) {
+      for (String each : List.of(value, fields)) {
+        batch.add("{\"id\":\"%s\",\"method\":\"eth_%1$s\",\"params\":[%s,%2$s,%2$s]}".formatted(method, each));
+      }
+    }
+    JsonNode answers = ask(batch.toString());
+    assertEquals(36, answers.size());
+    for (JsonNode answer : answers) {
+      assertTrue(answer.at("/error/code").asInt() != RpcError.INTERNAL, answer::toString);
+    }
   }
 }

@@ -85,6 +85,12 @@ class SubmitApiTest {
         api.post(SUBMIT, "\uFEFF" + json("1", "marked")), SampleChain.transaction(1, "marked"));
   }
 
+  @Test
+  void base64MayHaveLineBreaksAndNoPadding() throws Exception {
+    String body = "{\"namespace\":1,\"payload\":\"aGVs\\r\\nbG8\\n\"}";
+    accepted(api.post(SUBMIT, body), SampleChain.transaction(1, "hello"));
+  }
+
   /** What curl -d sends. */
   @Test
   void takesJsonThatIsCalledAForm() throws Exception {
