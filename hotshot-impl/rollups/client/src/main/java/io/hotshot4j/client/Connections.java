@@ -1,61 +1,63 @@
 package io.hotshot4j.client;
 
-import io.hotshot4j.ethereum.internal.http.BoundedBody;
-import io.hotshot4j.ethereum.internal.http.ClientThreads;
-import io.hotshot4j.ethereum.internal.http.ContainerHosts;
+import io.hotshot4j.ethereum.internal.http.Http;
+import io.hotshot4j.ethereum.internal.http.RpcException;
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import io.hotshot4j.support.internal.thread.FutureFailures;
-import io.hotshot4j.support.internal.thread.FutureTimeouts;
-import java.io.IOException;
-import java.net.ConnectException;
-import java.net.UnknownHostException;
-import java.net.http.HttpClient;
-import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.util.Set;
+import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Sends HTTP requests to all nodes, with limits on response size and time, until it is closed.
- * Thread-safe.
+ * A client's HTTP connections and threads. Once it is closed, or the calling thread is interrupted,
+ * each blocking method throws a {@link CancellationException}. Thread-safe.
  */
 final class Connections implements AutoCloseable {
-  private final ClientThreads own = new ClientThreads("hotshot-client");
-  private final ExecutorService threads = Executors.newCachedThreadPool(own);
-  final FutureTimeouts deadlines = new FutureTimeouts(own);
+  private static final String NAME = "hotshot-client";
+
+  private final Http http = new Http(NAME, NodeConnection.SMALL_BYTES, Duration.ofSeconds(5));
+  private final DaemonThreads own = new DaemonThreads();
+  private final ExecutorService waiters = own.virtual(NAME);
+  private final ExecutorService verifiers = Executors.newCachedThreadPool(own.platform(NAME));
   private final CountDownLatch closed = new CountDownLatch(1);
-  private final Set<CompletableFuture<?>> underWay = ConcurrentHashMap.newKeySet();
 
-  private final HttpClient http =
-      HttpClient.newBuilder()
-          .executor(threads)
-          .version(HttpClient.Version.HTTP_1_1)
-          .connectTimeout(Duration.ofSeconds(5))
-          .build();
-
-  /** Returns the executor on which responses are verified. */
-  ExecutorService threads() {
-    return threads;
+  /** Runs a task that mostly waits, on a virtual thread. */
+  void execute(Runnable task) {
+    execute(waiters, task);
   }
 
-  /** Runs a task on one of the client's threads or, once they have ended, on the caller's. */
-  void execute(Runnable task) {
+  /** Runs a task that verifies proofs, on a platform thread. */
+  void executeVerifying(Runnable task) {
+    execute(verifiers, task);
+  }
+
+  private static void execute(Executor threads, Runnable task) {
     try {
       threads.execute(task);
-    } catch (RejectedExecutionException e) {
-      task.run();
+    } catch (RejectedExecutionException closed) {
+      task.run(); // It ends at its first request, and completes its result.
     }
+  }
+
+  /** Starts a task that verifies proofs. Cancelling the result aborts its request. */
+  <T> Future<T> startVerifying(Callable<T> call) {
+    FutureTask<T> task = new FutureTask<>(call);
+    executeVerifying(task);
+    return task;
   }
 
   boolean isOwnThread() {
@@ -76,87 +78,58 @@ final class Connections implements AutoCloseable {
   }
 
   /**
-   * Sends a request.
+   * Sends a request, and waits for the answer.
    *
    * @param maxBytes the size limit of the response
    * @param timeout the time limit for the whole response
-   * @return the answer, or a {@link NodeFault} that says why there is none
+   * @throws NodeFault with the reason why there is no answer
    */
-  CompletableFuture<Answer> send(HttpRequest request, int maxBytes, Duration timeout) {
-    if (isClosed()) {
-      return CompletableFuture.failedFuture(new CancellationException("the client is closed"));
-    }
-    CompletableFuture<HttpResponse<byte[]>> sent = exchange(request, maxBytes);
-    underWay.add(sent);
-    if (isClosed()) {
-      sent.cancel(true);
-    }
-    return linked(
-        sent,
-        deadlines
-            .orTimeout(sent.thenApply(it -> new Answer(it.statusCode(), it.body())), timeout)
-            .whenComplete((answer, failure) -> {
-              underWay.remove(sent);
-              if (failure != null) {
-                sent.cancel(true);
-              }
-            })
-            .exceptionally(failure -> {
-              throw fault(FutureFailures.cause(failure), timeout);
-            }));
-  }
-
-  /**
-   * Sends a request with a blocking call on one of this client's threads. It avoids {@code
-   * sendAsync}, which depends on the JVM's common pool.
-   */
-  private CompletableFuture<HttpResponse<byte[]>> exchange(HttpRequest request, int maxBytes) {
-    var sent = new CompletableFuture<HttpResponse<byte[]>>();
-    var body = BoundedBody.atMost(maxBytes, NodeFault::of);
-    Runnable send =
-        () -> {
-          try {
-            sent.complete(http.send(ContainerHosts.resolve(request), body));
-          } catch (UnknownHostException e) {
-            sent.completeExceptionally(new ConnectException(e.getMessage()));
-          } catch (IOException | InterruptedException | RuntimeException | Error e) {
-            sent.completeExceptionally(e.getCause() instanceof NodeFault fault ? fault : e);
-          }
-        };
-    var task = new FutureTask<>(send, null);
-    sent.whenComplete((response, failure) -> task.cancel(sent.isCancelled()));
+  Answer send(HttpRequest.Builder request, int maxBytes, Duration timeout) {
     try {
-      threads.execute(task);
-    } catch (RejectedExecutionException closing) {
-      sent.cancel(false);
-    }
-    return sent;
-  }
-
-  /** Returns {@code result}, and makes cancelling it also cancel {@code source}. */
-  static <T> CompletableFuture<T> linked(CompletableFuture<?> source, CompletableFuture<T> result) {
-    result.whenComplete((value, failure) -> {
-      if (result.isCancelled()) {
-        source.cancel(true);
+      Http.Response response = http.send(request, timeout, maxBytes);
+      return new Answer(response.status(), response.body());
+    } catch (RpcException e) {
+      if (isClosed() || Thread.currentThread().isInterrupted()) {
+        throw new CancellationException();
       }
-    });
-    return result;
+      String reason = String.valueOf(e.getMessage());
+      throw switch (e.kind()) {
+        case TIMEOUT ->
+            NodeFault.silence("no complete response within " + timeout.toMillis() + " ms");
+        case UNREACHABLE -> NodeFault.silence("cannot connect to the node");
+        case LOST, NOT_HTTP -> NodeFault.undelivered(reason);
+        case TOO_LARGE, MALFORMED, BEHIND, OTHER -> NodeFault.of(reason);
+      };
+    }
   }
 
-  private static RuntimeException fault(Throwable failure, Duration timeout) {
-    if (failure instanceof NodeFault || failure instanceof CancellationException) {
-      return (RuntimeException) failure;
+  /** Waits for the result of a task, and throws what the task has thrown. */
+  static <T> T await(Future<T> task) {
+    try {
+      return task.get();
+    } catch (InterruptedException e) {
+      throw interrupted();
+    } catch (ExecutionException e) {
+      throw FutureFailures.cause(e) instanceof RuntimeException known
+          ? known
+          : new CompletionException(e.getCause());
     }
-    if (failure instanceof TimeoutException) {
-      return NodeFault.silence("no complete response within " + timeout.toMillis() + " ms");
+  }
+
+  /** Waits for a limited time until a task has ended in any way. */
+  static void awaitEnd(Future<?> task, long nanos) {
+    try {
+      task.get(nanos, TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
+      throw interrupted();
+    } catch (ExecutionException | TimeoutException _) {
+      // The caller does not need the result.
     }
-    if (failure instanceof ConnectException || failure instanceof HttpConnectTimeoutException) {
-      return NodeFault.silence("cannot connect to the node");
-    }
-    if (failure instanceof IOException) {
-      return NodeFault.undelivered("the connection was lost: " + failure.getMessage());
-    }
-    return new CompletionException(failure);
+  }
+
+  private static CancellationException interrupted() {
+    Thread.currentThread().interrupt();
+    return new CancellationException();
   }
 
   /** Waits for this time, and returns true early if the client is closed. */
@@ -171,8 +144,7 @@ final class Connections implements AutoCloseable {
   @Override
   public void close() {
     closed.countDown();
-    underWay.forEach(request -> request.cancel(true));
-    deadlines.close();
-    own.end(http, threads);
+    http.close();
+    own.end(List.of(waiters, verifiers));
   }
 }

@@ -10,7 +10,6 @@ import io.hotshot4j.light.EpochFollower;
 import io.hotshot4j.light.FinalityVerifier;
 import java.net.URI;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /**
@@ -68,16 +67,19 @@ final class EndsFetch {
    * more that this release can verify. Fails with a {@link NodeFault} if the verifier has a trusted
    * checkpoint and the proofs do not reach it.
    */
-  static CompletableFuture<Void> start(
-      URI uri,
-      Connections connections,
-      FinalityVerifier verifier,
-      Epoch target,
-      ClientTimeouts timeouts) {
-    return new EndsFetch(uri, connections, verifier, target, timeouts, System::nanoTime).nextPage();
+  void run() {
+    boolean hasMore;
+    do {
+      hasMore = nextPage();
+    } while (hasMore && !verifier.knows(target));
+    if (!verifier.knows(Epoch.FIRST)) {
+      throw NodeFault.of(
+          "the node's ends of epochs do not reach the checkpoint: it is behind, or the checkpoint"
+              + " is not the last block of an epoch of this network");
+    }
   }
 
-  CompletableFuture<Void> nextPage() {
+  private boolean nextPage() {
     if (timeLeft.isNegative()) {
       throw NodeFault.of(
           "the ends of epochs took more than "
@@ -86,22 +88,13 @@ final class EndsFetch {
     }
     Epoch from = follower.next();
     long askedAt = nanos.getAsLong();
-    return connections
-        .send(
-            NodeConnection.request(uri, "node/epoch-ends/" + from).build(),
-            PAGE_BYTES,
-            responseTime)
-        .thenComposeAsync(
-            answer -> {
-              timeLeft = timeLeft.minusNanos(nanos.getAsLong() - askedAt);
-              // Releases without epochs lack the route.
-              boolean hasMore =
-                  answer.status() != 404
-                      && NodeConnection.decode(
-                          NodeConnection.successful(answer), page -> take(from, page));
-              return hasMore && !verifier.knows(target) ? nextPage() : finish();
-            },
-            connections.threads());
+    Answer answer =
+        connections.send(
+            NodeConnection.request(uri, "node/epoch-ends/" + from), PAGE_BYTES, responseTime);
+    timeLeft = timeLeft.minusNanos(nanos.getAsLong() - askedAt);
+    // Releases without epochs lack the route.
+    return answer.status() != 404
+        && NodeConnection.decode(NodeConnection.successful(answer), page -> take(from, page));
   }
 
   /**
@@ -128,14 +121,5 @@ final class EndsFetch {
     }
     reader.end();
     return count > 0 && from.value() + count < latest;
-  }
-
-  private CompletableFuture<Void> finish() {
-    if (!verifier.knows(Epoch.FIRST)) {
-      throw NodeFault.of(
-          "the node's ends of epochs do not reach the checkpoint: it is behind, or the checkpoint"
-              + " is not the last block of an epoch of this network");
-    }
-    return CompletableFuture.completedFuture(null);
   }
 }

@@ -28,9 +28,15 @@ public final class EpochEnds {
     try (Connections connections = new Connections()) {
       for (URI uri : uris) {
         try {
-          HotShotClient.await(
-              uri,
-              EndsFetch.start(uri, connections, verifier, EndsFetch.ALL, ClientTimeouts.DEFAULT));
+          var fetch =
+              new EndsFetch(
+                  uri,
+                  connections,
+                  verifier,
+                  EndsFetch.ALL,
+                  ClientTimeouts.DEFAULT,
+                  System::nanoTime);
+          HotShotClient.run(uri, fetch::run);
         } catch (NodeFault e) {
           problems.add(NodeUrls.shown(uri) + ": " + e.reason());
         }

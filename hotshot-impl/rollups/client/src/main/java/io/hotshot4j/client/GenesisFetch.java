@@ -21,31 +21,32 @@ final class GenesisFetch {
     List<CompletableFuture<Genesis>> answers = new ArrayList<>();
     for (URI uri : uris) {
       CompletableFuture<Genesis> answer =
-          NodeConnection.genesis(uri, connections, timeouts.answer())
-              .thenApply(genesis -> {
+          CompletableFuture.supplyAsync(
+              () -> {
+                Genesis genesis = NodeConnection.genesis(uri, connections, timeouts.answer());
                 if (genesis.hash().equals(wanted)) {
                   found.complete(genesis);
                 }
                 return genesis;
-              });
+              },
+              connections::execute);
       answers.add(answer);
-      HotShotClient.await(
-          uri, connections.deadlines.orElse(either(found, answer), true, timeouts.lag()));
+      awaitEither(uri, found, answer, timeouts.lag().toNanos());
       if (found.isDone()) {
         return found.join();
       }
     }
-    HotShotClient.await(
-        uris.get(0),
-        either(found, CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))));
+    var all = CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new));
+    awaitEither(uris.getFirst(), found, all, Long.MAX_VALUE);
     if (found.isDone()) {
       return found.join();
     }
     throw failure(wanted, uris, answers);
   }
 
-  private static CompletableFuture<Boolean> either(CompletableFuture<?> a, CompletableFuture<?> b) {
-    return CompletableFuture.anyOf(a, b).handle((value, failure) -> true);
+  private static void awaitEither(
+      URI node, CompletableFuture<?> a, CompletableFuture<?> b, long nanos) {
+    HotShotClient.run(node, () -> Connections.awaitEnd(CompletableFuture.anyOf(a, b), nanos));
   }
 
   private static ClientException failure(
@@ -55,7 +56,8 @@ final class GenesisFetch {
     for (int i = 0; i < uris.size(); i++) {
       String problem;
       try {
-        Hash other = HotShotClient.await(uris.get(i), answers.get(i)).hash();
+        CompletableFuture<Genesis> answer = answers.get(i);
+        Hash other = HotShotClient.call(uris.get(i), () -> Connections.await(answer)).hash();
         problem = "its genesis is " + other + ", not " + wanted;
       } catch (NodeFault e) {
         problem = e.reason();

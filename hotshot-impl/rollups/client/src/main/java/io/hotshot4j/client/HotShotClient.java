@@ -19,7 +19,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -68,8 +67,10 @@ public final class HotShotClient implements AutoCloseable {
             listener,
             System::nanoTime);
     this.overdue =
-        new OverdueWatch(failover, connections, timeouts, System::nanoTime, connections::execute);
-    this.heights = new ProvenHeight(failover, timeouts, connections.deadlines, System::nanoTime);
+        new OverdueWatch(
+            failover, connections, timeouts, System::nanoTime, connections::executeVerifying);
+    this.heights =
+        new ProvenHeight(failover, timeouts, connections::executeVerifying, System::nanoTime);
     this.submissions = new AsyncSubmissions(failover, connections, timeouts, overdue);
   }
 
@@ -245,12 +246,13 @@ public final class HotShotClient implements AutoCloseable {
     return ask(node -> {
       long sentAt = overdue.now();
       CompletableFuture<Hash> sent = node.submit(transaction);
-      return Connections.linked(
-          sent,
-          sent.thenApply(hash -> {
-            overdue.accepted(node, hash, sentAt);
-            return hash;
-          }));
+      try {
+        Hash hash = Connections.await(sent);
+        overdue.accepted(node, hash, sentAt);
+        return hash;
+      } finally {
+        sent.cancel(true); // Withdraws the transaction after an interrupt.
+      }
     });
   }
 
@@ -298,9 +300,9 @@ public final class HotShotClient implements AutoCloseable {
    */
   public long height() {
     requireOpen();
-    CompletableFuture<?> others = heights.askOthers();
+    Runnable awaitOthers = heights.askOthers();
     ProvenHeight.Report report = ask(heights::ask);
-    await(report.node().uri(), others);
+    run(report.node().uri(), awaitOthers);
     return heights.accept(report);
   }
 
@@ -389,12 +391,12 @@ public final class HotShotClient implements AutoCloseable {
   }
 
   /** Sends a request to one node after another, and returns the first successful answer. */
-  private <T> T ask(Function<NodeConnection, CompletableFuture<T>> question) {
+  private <T> T ask(Function<NodeConnection, T> question) {
     requireOpen();
     Round round = new Round(failover);
     while (true) {
       try {
-        T answer = await(round.node().uri(), question.apply(round.node()));
+        T answer = call(round.node().uri(), () -> question.apply(round.node()));
         round.succeeded();
         return answer;
       } catch (NodeFault e) {
@@ -411,22 +413,30 @@ public final class HotShotClient implements AutoCloseable {
     }
   }
 
-  static <T> T await(URI node, CompletableFuture<T> answer) {
+  /**
+   * Makes a blocking call to a node. It throws only a {@link NodeFault} or a {@link
+   * ClientException}.
+   */
+  static <T> T call(URI node, Supplier<T> call) {
     try {
-      return answer.get();
-    } catch (InterruptedException e) {
-      answer.cancel(true);
-      Thread.currentThread().interrupt();
-      throw new ClientException(node, "interrupted during the request", e);
-    } catch (CancellationException e) {
-      throw unanswered(node, e);
-    } catch (ExecutionException e) {
-      Throwable cause = FutureFailures.cause(e);
-      if (cause instanceof NodeFault fault) {
-        throw fault;
-      }
-      throw unanswered(node, cause);
+      return call.get();
+    } catch (NodeFault e) {
+      throw e;
+    } catch (RuntimeException e) {
+      throw e instanceof CancellationException && Thread.currentThread().isInterrupted()
+          ? new ClientException(node, "interrupted during the request", new InterruptedException())
+          : unanswered(node, FutureFailures.cause(e));
     }
+  }
+
+  /** Like {@link #call}, without a result. */
+  static void run(URI node, Runnable call) {
+    call(
+        node,
+        () -> {
+          call.run();
+          return true;
+        });
   }
 
   /** Returns the exception for a failure that is not the node's fault. */

@@ -83,7 +83,8 @@ final class Lag {
     long now = System.nanoTime();
     Question asked = question;
     if (asked == null || now - asked.askedAt() > maxLagNanos) {
-      question = failover.other().map(node -> new Question(node, node.height(), now)).orElse(null);
+      question =
+          failover.other().map(node -> new Question(node, node.heightLater(), now)).orElse(null);
     } else if (asked.height().isDone() && !asked.height().isCompletedExceptionally()) {
       long height = asked.height().join();
       if (height >= next) {

@@ -144,7 +144,7 @@ public final class NamespaceStream implements AutoCloseable {
   }
 
   private Request ask(NodeConnection node) {
-    Request asked = new Request(node, node.blocks(namespace, next, timeouts.poll()));
+    Request asked = new Request(node, connections, namespace, next, timeouts.poll());
     request = asked;
     return asked;
   }
@@ -195,7 +195,7 @@ public final class NamespaceStream implements AutoCloseable {
       return Optional.empty();
     }
     NodeConnection other = suspicion.get();
-    Request asked = new Request(other, other.blocks(namespace, next, Duration.ZERO));
+    Request asked = new Request(other, connections, namespace, next, Duration.ZERO);
     try {
       Optional<NodeConnection.Batch> answer = asked.await(timeouts.lag().toNanos());
       if (answer.isEmpty()) {

@@ -26,10 +26,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 
 /**
  * Sends requests to one node, and verifies the chain data in its responses. Data that fails
- * verification causes a {@link NodeFault}. Thread-safe.
+ * verification causes a {@link NodeFault}. A request blocks, unless its method returns a future.
+ * Thread-safe.
  */
 final class NodeConnection {
   /**
@@ -44,7 +47,7 @@ final class NodeConnection {
    */
   private static final int PROOF_BYTES = 6 << 20;
 
-  private static final int SMALL_BYTES = 64 * 1024;
+  static final int SMALL_BYTES = 64 * 1024;
   private static final int MAX_BLOCKS = 10_000;
   private static final String BINARY = "application/octet-stream";
 
@@ -67,7 +70,7 @@ final class NodeConnection {
    * The latest fetch of end-of-epoch proofs from this node; only one runs at a time. Guarded by
    * this.
    */
-  private CompletableFuture<Void> fetching = CompletableFuture.completedFuture(null);
+  private Future<?> fetching = CompletableFuture.completedFuture(null);
 
   NodeConnection(
       URI uri,
@@ -89,7 +92,7 @@ final class NodeConnection {
   }
 
   SettledReads settled() {
-    return new SettledReads(this, network, connections, timeouts);
+    return new SettledReads(this, network, timeouts);
   }
 
   URI uri() {
@@ -111,10 +114,9 @@ final class NodeConnection {
   }
 
   /** Fetches a node's genesis, without checking which network it belongs to. */
-  static CompletableFuture<Genesis> genesis(URI uri, Connections connections, Duration timeout) {
-    return connections
-        .send(request(uri, "config/genesis").build(), GENESIS_BYTES, timeout)
-        .thenApply(answer -> decode(successful(answer), Genesis::decode));
+  static Genesis genesis(URI uri, Connections connections, Duration timeout) {
+    Answer answer = connections.send(request(uri, "config/genesis"), GENESIS_BYTES, timeout);
+    return decode(successful(answer), Genesis::decode);
   }
 
   /**
@@ -131,95 +133,84 @@ final class NodeConnection {
             .header("Content-Type", BINARY)
             .POST(HttpRequest.BodyPublishers.ofByteArray(body));
     token.ifPresent(known -> request.header("Authorization", "Bearer " + known));
-    return ask(request.build(), SMALL_BYTES, timeouts.answer());
+    return CompletableFuture.supplyAsync(
+        () -> ask(request, SMALL_BYTES, timeouts.answer()), connections::execute);
   }
 
   /** Fetches the height of the node's latest block, which is an unverified claim. */
-  CompletableFuture<Long> height() {
-    return ask(request(uri, "status/block-height").build(), SMALL_BYTES, timeouts.answer())
-        .thenApply(answer -> {
-          String height = successful(answer).text().strip();
-          if (!height.matches("[0-9]{1,18}")) {
-            throw NodeFault.of("the block height is not a number: " + answer.problem());
-          }
-          return Long.parseLong(height);
-        });
+  long height() {
+    Answer answer = ask(request(uri, "status/block-height"), SMALL_BYTES, timeouts.answer());
+    String height = successful(answer).text().strip();
+    if (!height.matches("[0-9]{1,18}")) {
+      throw NodeFault.of("the block height is not a number: " + answer.problem());
+    }
+    return Long.parseLong(height);
+  }
+
+  /** Starts {@link #height} in the background. */
+  CompletableFuture<Long> heightLater() {
+    return CompletableFuture.supplyAsync(this::height, connections::execute);
   }
 
   /** Fetches a transaction's status, and verifies the proof if it is decided. */
-  CompletableFuture<TransactionStatus> status(Hash transaction) {
-    return ask(request(uri, "submit/status/" + transaction).build(), SMALL_BYTES, timeouts.answer())
-        .thenCompose(answer ->
-            switch (decode(successful(answer), bytes -> new CanonicalReader(bytes).u8())) {
-              case 0 -> CompletableFuture.completedFuture(TransactionStatus.UNKNOWN);
-              case 1 -> CompletableFuture.completedFuture(TransactionStatus.PENDING);
-              default -> place(transaction).thenApply(TransactionStatus::decided);
-            });
+  TransactionStatus status(Hash transaction) {
+    Answer answer =
+        ask(request(uri, "submit/status/" + transaction), SMALL_BYTES, timeouts.answer());
+    return switch (decode(successful(answer), bytes -> new CanonicalReader(bytes).u8())) {
+      case 0 -> TransactionStatus.UNKNOWN;
+      case 1 -> TransactionStatus.PENDING;
+      default -> TransactionStatus.decided(place(transaction));
+    };
   }
 
   /** Fetches and verifies the height at which a transaction was decided. */
-  private CompletableFuture<Long> place(Hash transaction) {
-    return askForProof("availability/transaction/hash/" + transaction, timeouts.answer())
-        .thenComposeAsync(
-            answer -> decode(successful(answer), bytes -> provenPlace(transaction, bytes)),
-            connections.threads());
+  private long place(Hash transaction) {
+    Answer answer = askForProof("availability/transaction/hash/" + transaction, timeouts.answer());
+    return decode(successful(answer), bytes -> provenPlace(transaction, bytes));
   }
 
-  private CompletableFuture<Long> provenPlace(Hash transaction, Bytes answer)
-      throws DecodeException {
+  private long provenPlace(Hash transaction, Bytes answer) throws DecodeException {
     CanonicalReader reader = new CanonicalReader(answer);
     Block block = Block.read(reader);
     CommitProof finality =
         CommitProof.read(
             new CanonicalReader(reader.bytes(reader.remaining(), "length of a commit proof")));
     reader.bytes(reader.remaining(), "length of a transaction");
-    String failure = "the node failed to prove that transaction " + transaction + " is decided";
-    if (!TransactionProof.read(reader).verify(transaction, block.header().payloadCommitment())) {
-      throw NodeFault.of(failure);
+    if (!TransactionProof.read(reader).verify(transaction, block.header().payloadCommitment())
+        || !isFinal(block, Optional.of(finality))
+        || network.hasDaCommittee() && !settled().entry(block).form().equals(block)) {
+      throw NodeFault.of(
+          "the node failed to prove that transaction " + transaction + " is decided");
     }
-    return isFinal(block, Optional.of(finality))
-        .thenCompose(isFinal ->
-            isFinal && network.hasDaCommittee()
-                ? settled().entry(block).thenApply(entry -> entry.form().equals(block))
-                : CompletableFuture.completedFuture(isFinal))
-        .thenApply(holds -> {
-          if (!holds) {
-            throw NodeFault.of(failure);
-          }
-          return block.height().value();
-        });
+    return block.height().value();
   }
 
-  CompletableFuture<Boolean> isFinal(Block block, Optional<CommitProof> proof) {
+  boolean isFinal(Block block, Optional<CommitProof> proof) {
     Leaf leaf = block.leaf();
     FinalityVerifier verifier = network.finality();
     return evidence(FinalityVerifier.epochAfter(block), leaf.height(), leaf)
-        .thenApply(ancestry ->
-            ancestry
-                .map(known -> known.proof().verify(leaf, known.end()))
-                .orElseGet(() ->
-                    proof
-                        .map(it -> verifier.isFinal(leaf, it))
-                        .orElseGet(() -> verifier.isGenesis(leaf))));
+        .map(known -> known.proof().verify(leaf, known.end()))
+        .or(() -> proof.map(it -> verifier.isFinal(leaf, it)))
+        .orElseGet(() -> verifier.isGenesis(leaf));
   }
 
   /**
    * Fetches and verifies all epochs that the node has, and returns the client's verified epochs.
    */
-  CompletableFuture<EpochHistory> epochs() {
-    return confirmed()
-        .thenCompose(ignored -> fetchEnds(EndsFetch.ALL))
-        .thenApply(ignored -> network.finality().epochs());
+  EpochHistory epochs() {
+    confirmNetwork();
+    fetchEnds(EndsFetch.ALL);
+    return network.finality().epochs();
   }
 
   /**
    * Fetches the end-of-epoch proofs that the client needs to know the committee of {@code epoch},
    * as far as the node has them.
    */
-  CompletableFuture<Void> learn(Epoch epoch) {
-    return network.finality().knows(epoch)
-        ? CompletableFuture.completedFuture(null)
-        : fetchEnds(epoch);
+  void learn(Epoch epoch) {
+    if (!network.finality().knows(epoch)) {
+      fetchEnds(epoch);
+    }
   }
 
   void requireKnown(Epoch epoch) {
@@ -232,22 +223,26 @@ final class NodeConnection {
 
   /**
    * Fetches end-of-epoch proofs up to {@code target}. It first waits for any fetch in progress,
-   * which may stop at a lower epoch.
+   * which may stop at a lower epoch. Callers share a fetch and its failure, so it has its own
+   * thread.
    */
-  private CompletableFuture<Void> fetchEnds(Epoch target) {
-    CompletableFuture<Void> earlier;
-    synchronized (this) {
-      earlier = fetching.isDone() ? CompletableFuture.completedFuture(null) : fetching;
-    }
-    return earlier.thenCompose(ignored -> startOrJoin(target));
+  private void fetchEnds(Epoch target) {
+    fetchInProgress().ifPresent(Connections::await);
+    Connections.await(startOrJoin(target));
   }
 
-  private synchronized CompletableFuture<Void> startOrJoin(Epoch target) {
+  private synchronized Optional<Future<?>> fetchInProgress() {
+    return fetching.isDone() ? Optional.empty() : Optional.of(fetching);
+  }
+
+  private synchronized Future<?> startOrJoin(Epoch target) {
     if (network.finality().knows(target)) {
       return CompletableFuture.completedFuture(null);
     }
     if (fetching.isDone()) {
-      fetching = EndsFetch.start(uri, connections, network.finality(), target, timeouts);
+      var fetch =
+          new EndsFetch(uri, connections, network.finality(), target, timeouts, System::nanoTime);
+      fetching = connections.startVerifying(Executors.callable(fetch::run));
     }
     return fetching;
   }
@@ -266,55 +261,46 @@ final class NodeConnection {
    *
    * @param first the height of the response's first block
    */
-  CompletableFuture<Optional<Ancestry>> evidence(Epoch epoch, BlockHeight first, Leaf last) {
+  Optional<Ancestry> evidence(Epoch epoch, BlockHeight first, Leaf last) {
     FinalityVerifier verifier = network.finality();
-    return learn(epoch)
-        .thenCompose(ignored -> {
-          network.requireSupported(first);
-          requireKnown(epoch);
-          return verifier
-              .endAbove(last)
-              .filter(end -> !verifier.isGenesis(last))
-              .map(end -> ancestry(last, end))
-              .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
-        });
+    learn(epoch);
+    network.requireSupported(first);
+    requireKnown(epoch);
+    return verifier
+        .endAbove(last)
+        .filter(_ -> !verifier.isGenesis(last))
+        .map(end -> new Ancestry(claimedPath(last, end), end));
   }
 
-  private CompletableFuture<Optional<Ancestry>> ancestry(Leaf leaf, Block end) {
-    return askForProof("block-state/" + end.height() + "/" + leaf.height(), timeouts.answer())
-        .thenApplyAsync(
-            answer ->
-                Optional.of(new Ancestry(decode(successful(answer), NodeConnection::path), end)),
-            connections.threads());
+  private BlockProof claimedPath(Leaf leaf, Block end) {
+    Answer answer =
+        askForProof("block-state/" + end.height() + "/" + leaf.height(), timeouts.answer());
+    return decode(successful(answer), NodeConnection::path);
   }
 
   /**
    * Fetches and verifies the Merkle path from {@code older} to the root over earlier blocks in the
    * header of {@code newer}.
    */
-  CompletableFuture<List<Hash>> auditPath(Block older, Block newer) {
-
-    return ancestry(older.leaf(), newer)
-        .thenApply(claim ->
-            claim
-                .map(Ancestry::proof)
-                .filter(it -> it.verify(older.leaf(), newer))
-                .orElseThrow(() -> NodeFault.of("the audit path is false"))
-                .path());
+  List<Hash> auditPath(Block older, Block newer) {
+    BlockProof claim = claimedPath(older.leaf(), newer);
+    if (!claim.verify(older.leaf(), newer)) {
+      throw NodeFault.of("the audit path is false");
+    }
+    return claim.path();
   }
 
   /**
    * Fetches and verifies the block at a height. It asks for namespace 0, since the proof of any
    * namespace proves the block.
    */
-  CompletableFuture<Block> block(long height) {
+  Block block(long height) {
     if (network.hasDaCommittee()) {
       return settled().block(height);
     }
     String path = "availability/block/" + height + "/" + (height + 1) + "/namespace/0?wait=0";
-    return askForProof(path, timeouts.answer())
-        .thenComposeAsync(answer -> checked(0, height, successful(answer)), connections.threads())
-        .thenApply(batch -> batch.contents().get(0).block());
+    Answer answer = askForProof(path, timeouts.answer());
+    return checked(0, height, successful(answer)).contents().getFirst().block();
   }
 
   /**
@@ -339,33 +325,25 @@ final class NodeConnection {
    * @param wait how long the node may wait for the first block
    * @return as many blocks as it gives at once; none if it has none from that height on
    */
-  CompletableFuture<Optional<Batch>> blocks(long namespace, long from, Duration wait) {
-    Optional<String> upgrade = network.finality().upgradeFor(height(from));
-    if (upgrade.isPresent()) {
-      return CompletableFuture.failedFuture(NodeFault.upgrade(upgrade.get()));
-    }
+  Optional<Batch> blocks(long namespace, long from, Duration wait) {
+    network.requireSupported(height(from));
     if (network.hasDaCommittee()) {
       return settled().blocks(namespace, from, from + MAX_BLOCKS, wait);
     }
     String path =
         "availability/block/%d/%d/namespace/%s?wait=%d"
             .formatted(from, from + MAX_BLOCKS, Long.toUnsignedString(namespace), wait.toMillis());
-    CompletableFuture<Answer> asked = askForProof(path, wait.plus(timeouts.answer()));
-    return Connections.linked(
-        asked,
-        asked.thenComposeAsync(
-            answer ->
-                answer.isNotFound("unknown_height")
-                    ? CompletableFuture.completedFuture(Optional.empty())
-                    : checked(namespace, from, successful(answer)).thenApply(Optional::of),
-            connections.threads()));
+    Answer answer = askForProof(path, wait.plus(timeouts.answer()));
+    return answer.isNotFound("unknown_height")
+        ? Optional.empty()
+        : Optional.of(checked(namespace, from, successful(answer)));
   }
 
   static BlockHeight height(long value) {
     return new BlockHeight(Math.min(value, View.MAX_VALUE));
   }
 
-  private CompletableFuture<Batch> checked(long namespace, long from, Answer answer) {
+  private Batch checked(long namespace, long from, Answer answer) {
     RangeProof range =
         decode(
             answer,
@@ -375,15 +353,11 @@ final class NodeConnection {
               reader.end();
               return read;
             });
-    return evidence(range.epoch(), height(from), range.last())
-        .thenApply(ancestry -> {
-          Optional<String> objection =
-              ancestry
-                  .map(known -> range.objection(namespace, from, known.proof(), known.end()))
-                  .orElseGet(() -> range.objection(namespace, from, network.finality()));
-          NodeFault.refuse(objection);
-          return batch(from, range, answer);
-        });
+    NodeFault.refuse(
+        evidence(range.epoch(), height(from), range.last())
+            .map(known -> range.objection(namespace, from, known.proof(), known.end()))
+            .orElseGet(() -> range.objection(namespace, from, network.finality())));
+    return batch(from, range, answer);
   }
 
   Batch batch(long from, RangeProof range, Answer answer) {
@@ -416,28 +390,21 @@ final class NodeConnection {
         transaction.hash());
   }
 
-  CompletableFuture<Answer> askForProof(String path, Duration timeout) {
-    return ask(
-        request(uri, path).build(), network.genesis().maxBlockBytes() + PROOF_BYTES, timeout);
+  Answer askForProof(String path, Duration timeout) {
+    return ask(request(uri, path), network.genesis().maxBlockBytes() + PROOF_BYTES, timeout);
   }
 
-  /** Sends a request, after checking the node's genesis if that is not confirmed yet. */
-  private CompletableFuture<Answer> ask(HttpRequest request, int maxBytes, Duration timeout) {
-    return isMember
-        ? connections.send(request, maxBytes, timeout)
-        : confirmed().thenCompose(ignored -> connections.send(request, maxBytes, timeout));
+  private Answer ask(HttpRequest.Builder request, int maxBytes, Duration timeout) {
+    confirmNetwork();
+    return connections.send(request, maxBytes, timeout);
   }
 
-  /** Completes once the node has returned this network's genesis. */
-  private CompletableFuture<Void> confirmed() {
-    if (isMember) {
-      return CompletableFuture.completedFuture(null);
+  /** Checks that the node has this network's genesis, unless that is known. */
+  private void confirmNetwork() {
+    if (!isMember) {
+      network.requireSame(genesis(uri, connections, timeouts.answer()));
+      isMember = true;
     }
-    return genesis(uri, connections, timeouts.answer())
-        .thenAccept(found -> {
-          network.requireSame(found);
-          isMember = true;
-        });
   }
 
   static HttpRequest.Builder request(URI uri, String path) {

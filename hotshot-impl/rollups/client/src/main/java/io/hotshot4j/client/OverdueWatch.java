@@ -160,7 +160,8 @@ final class OverdueWatch {
 
   private static boolean isDecided(Accepted entry) {
     try {
-      return HotShotClient.await(entry.node().uri(), entry.node().status(entry.hash())).isDecided();
+      return HotShotClient.call(entry.node().uri(), () -> entry.node().status(entry.hash()))
+          .isDecided();
     } catch (NodeFault | ClientException e) {
       return false;
     }

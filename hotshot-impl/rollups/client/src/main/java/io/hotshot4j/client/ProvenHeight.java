@@ -1,12 +1,10 @@
 package io.hotshot4j.client;
 
-import io.hotshot4j.support.internal.thread.FutureFailures;
-import io.hotshot4j.support.internal.thread.FutureTimeouts;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -20,7 +18,7 @@ final class ProvenHeight {
 
   private final FailoverList failover;
   private final ClientTimeouts timeouts;
-  private final FutureTimeouts deadlines;
+  private final Executor background;
   private final LongSupplier nanos;
 
   // The highest verified height. It and the following fields are guarded by this.
@@ -47,11 +45,8 @@ final class ProvenHeight {
   private long askedOthersAt;
 
   ProvenHeight(
-      FailoverList failover,
-      ClientTimeouts timeouts,
-      FutureTimeouts deadlines,
-      LongSupplier nanos) {
-    this.deadlines = deadlines;
+      FailoverList failover, ClientTimeouts timeouts, Executor background, LongSupplier nanos) {
+    this.background = background;
     this.failover = failover;
     this.timeouts = timeouts;
     this.nanos = nanos;
@@ -81,15 +76,15 @@ final class ProvenHeight {
 
   /**
    * Asks some other nodes for their heights, unless that was done lately. Only the first call has
-   * to wait for them: its result completes once they have answered, or are late.
+   * to wait for them: its result blocks until they have answered, or are late.
    */
-  CompletableFuture<?> askOthers() {
+  Runnable askOthers() {
     boolean isFirst;
     synchronized (this) {
       long now = nanos.getAsLong();
       isFirst = !hasAskedOthers;
       if (!isFirst && now - askedOthersAt < timeouts.answer().toNanos()) {
-        return CompletableFuture.completedFuture(true);
+        return () -> {};
       }
       hasAskedOthers = true;
       askedOthersAt = now;
@@ -98,12 +93,10 @@ final class ProvenHeight {
         Stream.generate(failover::other)
             .limit(Math.min(OTHERS_ASKED, failover.size() - 1))
             .flatMap(Optional::stream)
-            .map(other -> other.height().thenCompose(claim -> verify(other, claim)))
+            .map(other -> CompletableFuture.runAsync(() -> verifiedHeight(other), background))
             .toArray(CompletableFuture<?>[]::new);
-    return isFirst
-        ? deadlines.orElse(
-            CompletableFuture.allOf(answers).handle((all, failure) -> true), true, timeouts.lag())
-        : CompletableFuture.completedFuture(true);
+    long end = nanos.getAsLong() + (isFirst ? timeouts.lag().toNanos() : 0);
+    return () -> Connections.awaitEnd(CompletableFuture.allOf(answers), end - nanos.getAsLong());
   }
 
   /**
@@ -112,35 +105,30 @@ final class ProvenHeight {
    */
   record Report(NodeConnection node, long height, long expected, long takenNanos) {}
 
-  /** Asks for a node's height. The result is a {@link NodeFault} unless the node proves it. */
-  CompletableFuture<Report> ask(NodeConnection node) {
+  /** Asks for a node's height. Throws a {@link NodeFault} unless the node proves it. */
+  Report ask(NodeConnection node) {
     long least = expected();
     long askedAt = nanos.getAsLong();
-    return node.height()
-        .thenCompose(claim -> verify(node, claim))
-        .thenApply(height -> new Report(node, height, least, nanos.getAsLong() - askedAt));
+    long height = verifiedHeight(node);
+    return new Report(node, height, least, nanos.getAsLong() - askedAt);
   }
 
-  private CompletableFuture<Long> verify(NodeConnection node, long claim) {
-    if (claim <= proven(0)) {
-      return CompletableFuture.completedFuture(claim);
+  private long verifiedHeight(NodeConnection node) {
+    long claim = node.height();
+    try {
+      if (claim > proven(0)) {
+        node.block(claim);
+        proven(claim);
+      }
+    } catch (NodeFault fault) {
+      // No node could prove a block of a later protocol version to this release.
+      if (!fault.needsUpgrade()) {
+        throw NodeFault.of(
+            "the node claims height %d, but does not prove it: %s"
+                .formatted(claim, fault.reason()));
+      }
     }
-    return node.block(claim)
-        .handle((block, failure) -> {
-          if (failure == null) {
-            proven(claim);
-            return claim;
-          }
-          if (!(FutureFailures.cause(failure) instanceof NodeFault fault)) {
-            throw new CompletionException(FutureFailures.cause(failure));
-          }
-          if (fault.needsUpgrade()) {
-            return claim; // No node could prove it to this release.
-          }
-          throw NodeFault.of(
-              "the node claims height %d, but does not prove it: %s"
-                  .formatted(claim, fault.reason()));
-        });
+    return claim;
   }
 
   /** Switches away from the node if it is behind or slow, and returns the highest known height. */

@@ -1,27 +1,34 @@
 package io.hotshot4j.client;
 
 import io.hotshot4j.support.internal.thread.FutureFailures;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** A stream's request for blocks, pending or answered, and how long the node has taken. */
 final class Request {
   private final NodeConnection node;
-  private final CompletableFuture<Optional<NodeConnection.Batch>> answer;
+  private final Future<Optional<NodeConnection.Batch>> answer;
   private final long askedAt = System.nanoTime();
 
   /** The time of the answer in nanoseconds, or 0 until it arrives. */
   private volatile long answeredAt;
 
-  Request(NodeConnection node, CompletableFuture<Optional<NodeConnection.Batch>> asked) {
+  /** Starts to fetch and verify blocks in the background. */
+  Request(NodeConnection node, Connections connections, long namespace, long from, Duration wait) {
     this.node = node;
     this.answer =
-        Connections.linked(
-            asked, asked.whenComplete((batch, failure) -> answeredAt = System.nanoTime() | 1));
+        connections.startVerifying(() -> {
+          try {
+            return node.blocks(namespace, from, wait);
+          } finally {
+            answeredAt = System.nanoTime() | 1;
+          }
+        });
   }
 
   NodeConnection node() {

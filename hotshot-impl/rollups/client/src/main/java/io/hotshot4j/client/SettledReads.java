@@ -17,7 +17,6 @@ import io.hotshot4j.light.SettlementProof;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -27,8 +26,7 @@ import java.util.stream.Stream;
  * also be proven against a Merkle root that members have signed. See
  * doc/spec/committee.md#certificates. Thread-safe.
  */
-record SettledReads(
-    NodeConnection node, Network network, Connections connections, ClientTimeouts timeouts) {
+record SettledReads(NodeConnection node, Network network, ClientTimeouts timeouts) {
   private static final String ROUTE = "availability/settled/";
 
   /**
@@ -55,8 +53,7 @@ record SettledReads(
    * Fetches and verifies a namespace's transactions in a range of blocks. Returns empty if the node
    * does not have the first block yet, or cannot prove yet whether its payload counts.
    */
-  CompletableFuture<Optional<NodeConnection.Batch>> blocks(
-      long namespace, long from, long until, Duration wait) {
+  Optional<NodeConnection.Batch> blocks(long namespace, long from, long until, Duration wait) {
     String path = ROUTE + from + "/" + until + "/namespace/" + Long.toUnsignedString(namespace);
     return ask(
         path,
@@ -64,26 +61,20 @@ record SettledReads(
         wait,
         answer ->
             answer.isNotFound("unknown_height") || answer.isNotFound("not_settled")
-                ? CompletableFuture.completedFuture(Optional.empty())
-                : checked(namespace, from, NodeConnection.successful(answer))
-                    .thenApply(Optional::of));
+                ? Optional.empty()
+                : Optional.of(checked(namespace, from, NodeConnection.successful(answer))));
   }
 
-  private CompletableFuture<NodeConnection.Batch> checked(
-      long namespace, long from, Answer answer) {
+  private NodeConnection.Batch checked(long namespace, long from, Answer answer) {
     Range range = NodeConnection.decode(answer, Range::decode);
     RangeProof blocks = range.blocks();
-    return node.evidence(blocks.epoch(), NodeConnection.height(from), blocks.last())
-        .thenAccept(ancestry ->
-            NodeFault.refuse(
-                ancestry
-                    .map(known -> blocks.objectionToBlocks(from, known.proof(), known.end()))
-                    .orElseGet(() -> blocks.objectionToBlocks(from, network.finality()))))
-        .thenCompose(isFinal -> tree(range.proof()))
-        .thenApply(tree -> {
-          NodeFault.refuse(blocks.objectionToContent(namespace, tree, range.proof().paths()));
-          return node.batch(from, blocks, answer);
-        });
+    NodeFault.refuse(
+        node.evidence(blocks.epoch(), NodeConnection.height(from), blocks.last())
+            .map(known -> blocks.objectionToBlocks(from, known.proof(), known.end()))
+            .orElseGet(() -> blocks.objectionToBlocks(from, network.finality())));
+    NodeFault.refuse(
+        blocks.objectionToContent(namespace, tree(range.proof()), range.proof().paths()));
+    return node.batch(from, blocks, answer);
   }
 
   private record Decided(Block block, Optional<CommitProof> proof) {
@@ -103,43 +94,32 @@ record SettledReads(
    * Fetches and verifies the block at a height, with its header as decided. That needs neither the
    * payload nor a proof of whether the payload counts.
    */
-  CompletableFuture<Block> block(long height) {
+  Block block(long height) {
     return block(height, true);
   }
 
-  private CompletableFuture<Block> block(long height, boolean mayUseDescendant) {
-    return node.askForProof("availability/leaf/" + height, timeouts.answer())
-        .thenComposeAsync(
-            answer -> {
-              Decided claim =
-                  NodeConnection.decode(NodeConnection.successful(answer), Decided::decode);
-              Block block = claim.block();
-              if (block.height().value() != height) {
-                throw NodeFault.of(
-                    "the node returned block " + block.height() + " instead of " + height);
-              }
-              long subject = claim.proof().map(it -> it.subject().height().value()).orElse(height);
-              return node.isFinal(block, claim.proof())
-                  .thenCompose(isFinal -> {
-                    if (isFinal) {
-                      return CompletableFuture.completedFuture(block);
-                    }
-                    if (!mayUseDescendant || subject <= height) {
-                      throw NodeFault.of("there is no proof that a quorum decided block " + height);
-                    }
-                    return block(subject, false)
-                        .thenCompose(newer -> node.auditPath(block, newer))
-                        .thenApply(path -> block);
-                  });
-            },
-            connections.threads());
+  private Block block(long height, boolean mayUseDescendant) {
+    Answer answer = node.askForProof("availability/leaf/" + height, timeouts.answer());
+    Decided claim = NodeConnection.decode(NodeConnection.successful(answer), Decided::decode);
+    Block block = claim.block();
+    if (block.height().value() != height) {
+      throw NodeFault.of("the node returned block " + block.height() + " instead of " + height);
+    }
+    if (!node.isFinal(block, claim.proof())) {
+      long subject = claim.proof().map(it -> it.subject().height().value()).orElse(height);
+      if (!mayUseDescendant || subject <= height) {
+        throw NodeFault.of("there is no proof that a quorum decided block " + height);
+      }
+      node.auditPath(block, block(subject, false));
+    }
+    return block;
   }
 
   /**
    * Fetches and verifies the {@link HotShotClient#settled} form of a final block, and the Merkle
    * root over the blocks before it.
    */
-  CompletableFuture<Entry> entry(Block block) {
+  Entry entry(Block block) {
     long height = block.height().value();
     return ask(
         ROUTE + height,
@@ -150,9 +130,8 @@ record SettledReads(
               NodeConnection.decode(
                   NodeConnection.successful(answer), bytes -> rest(new CanonicalReader(bytes), 1));
           return tree(proof)
-              .thenApply(tree ->
-                  tree.flatMap(it -> entry(block, it, proof.paths().get(0)))
-                      .orElseThrow(() -> NodeFault.of("no certificate covers block " + height)));
+              .flatMap(it -> entry(block, it, proof.paths().getFirst()))
+              .orElseThrow(() -> NodeFault.of("no certificate covers block " + height));
         });
   }
 
@@ -165,7 +144,7 @@ record SettledReads(
    * Fetches and verifies the Merkle path from the {@link HotShotClient#settled} form of {@code
    * older} to the root over the blocks before {@code newer}.
    */
-  CompletableFuture<List<Hash>> auditPath(Block older, Block newer) {
+  List<Hash> auditPath(Block older, Block newer) {
     long height = older.height().value();
     long size = newer.height().value();
     return ask(
@@ -175,14 +154,12 @@ record SettledReads(
         answer -> {
           BlockProof path =
               NodeConnection.decode(NodeConnection.successful(answer), SettledReads::path);
-          return entry(newer)
-              .thenApply(top -> {
-                if (Stream.of(older, PayloadVerifier.standIn(older))
-                    .noneMatch(form -> path.verify(form.leaf(), size, top.rootBelow()))) {
-                  throw NodeFault.of("the audit path is false");
-                }
-                return path.path();
-              });
+          Hash root = entry(newer).rootBelow();
+          if (Stream.of(older, PayloadVerifier.standIn(older))
+              .noneMatch(form -> path.verify(form.leaf(), size, root))) {
+            throw NodeFault.of("the audit path is false");
+          }
+          return path.path();
         });
   }
 
@@ -196,20 +173,18 @@ record SettledReads(
    * Verifies the members' signatures on the Merkle root in a proof, and returns the signed tree;
    * empty if the proof has no Merkle paths, and so needs none.
    */
-  private CompletableFuture<Optional<SettlementProof.Tree>> tree(SettlementProof proof) {
+  private Optional<SettlementProof.Tree> tree(SettlementProof proof) {
     if (proof.paths().isEmpty()) {
-      return CompletableFuture.completedFuture(Optional.empty());
+      return Optional.empty();
     }
     TreeCertificate certificate =
         NodeConnection.decode(proof.certificate(), TreeCertificate::decode);
-    return node.learn(certificate.signers())
-        .thenApply(ignored -> {
-          if (!network.finality().knows(certificate.signers())) {
-            network.requireSupported(latest().root().height().next());
-          }
-          node.requireKnown(certificate.signers());
-          return Optional.of(network.certificates().verify(certificate, latest()));
-        });
+    node.learn(certificate.signers());
+    if (!network.finality().knows(certificate.signers())) {
+      network.requireSupported(latest().root().height().next());
+    }
+    node.requireKnown(certificate.signers());
+    return Optional.of(network.certificates().verify(certificate, latest()));
   }
 
   /**
@@ -217,29 +192,23 @@ record SettledReads(
    * learns of a later epoch meanwhile, an honest node's certificate may no longer count, so a
    * request that fails is then repeated.
    */
-  private <T> CompletableFuture<T> ask(
-      String path, long height, Duration wait, Function<Answer, CompletableFuture<T>> verify) {
+  private <T> T ask(String path, long height, Duration wait, Function<Answer, T> verify) {
     Epoch known = latest().epoch();
-    CompletableFuture<Answer> asked =
+    Answer answer =
         node.askForProof(
             path + "?wait=" + wait.toMillis() + "&epoch=" + known, wait.plus(timeouts.answer()));
-    Function<Throwable, CompletableFuture<T>> retry =
-        failure ->
-            latest().epoch().equals(known)
-                ? CompletableFuture.failedFuture(failure)
-                : ask(path, height, wait, verify);
-    return Connections.linked(
-        asked,
-        asked.thenComposeAsync(
-            answer ->
-                answer.isNotFound("dispersed")
-                    ? block(height)
-                        .thenCompose(isFinal -> node.epochs())
-                        .thenApply(epochs -> {
-                          throw beforeTree(height, epochs);
-                        })
-                    : verify.apply(answer).exceptionallyCompose(retry),
-            connections.threads()));
+    if (answer.isNotFound("dispersed")) {
+      block(height); // Shows that the block is final.
+      throw beforeTree(height, node.epochs());
+    }
+    try {
+      return verify.apply(answer);
+    } catch (NodeFault e) {
+      if (latest().epoch().equals(known)) {
+        throw e;
+      }
+      return ask(path, height, wait, verify);
+    }
   }
 
   /**

@@ -154,8 +154,7 @@ class EpochsClientTest {
     try (Connections connections = new Connections()) {
       EndsFetch fetch =
           new EndsFetch(slow.uri(), connections, verifier, EndsFetch.ALL, TIMEOUTS, nanos::get);
-      NodeFault fault =
-          assertThrows(NodeFault.class, () -> HotShotClient.await(slow.uri(), fetch.nextPage()));
+      NodeFault fault = assertThrows(NodeFault.class, fetch::run);
       assertEquals("the ends of epochs took more than 120000 ms", fault.reason());
     }
     assertEquals(new Epoch(8), verifier.epochs().latest().epoch(), "the valid ends are kept");

@@ -2,6 +2,7 @@ package io.hotshot4j.client;
 
 import static io.hotshot4j.client.TestChain.transaction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -305,5 +306,18 @@ class LyingNodesTest {
             .map(Thread::getName)
             .filter(name -> name.startsWith("hotshot-") || name.startsWith("HttpClient-"))
             .toList());
+  }
+
+  @Test
+  void anInterruptedCallerGetsAnExceptionAndKeepsItsStatus() {
+    try (HotShotClient client = client(timeouts(10_000, 10_000))) {
+      for (Runnable call :
+          List.<Runnable>of(client::height, client::epochs, () -> client.block(1))) {
+        Thread.currentThread().interrupt();
+        ClientException e = assertThrows(ClientException.class, call::run);
+        assertTrue(Thread.interrupted());
+        assertInstanceOf(InterruptedException.class, e.getCause());
+      }
+    }
   }
 }

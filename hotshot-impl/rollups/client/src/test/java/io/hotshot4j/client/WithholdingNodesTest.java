@@ -51,7 +51,7 @@ class WithholdingNodesTest {
   private final OverdueWatch watch =
       new OverdueWatch(failover, connections, ClientTimeouts.DEFAULT, nanos::get, task -> {});
   private final ProvenHeight heights =
-      new ProvenHeight(failover, ClientTimeouts.DEFAULT, connections.deadlines, nanos::get);
+      new ProvenHeight(failover, ClientTimeouts.DEFAULT, connections::executeVerifying, nanos::get);
 
   @AfterEach
   void close() {
@@ -191,7 +191,7 @@ class WithholdingNodesTest {
   }
 
   private long height() {
-    return heights.accept(heights.ask(failover.inUse()).join());
+    return heights.accept(heights.ask(failover.inUse()));
   }
 
   @Test

@@ -24,10 +24,10 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.ProposerSchedule;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.engine.internal.relay.Relay;
-import io.hotshot4j.ethereum.internal.http.ClientThreads;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.light.NamespaceTree;
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Transport;
 import java.time.Duration;
@@ -77,7 +77,7 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract sealed class EngineApplication implements ManagedApplication
     permits BasicApplication {
-  private final ClientThreads threads = new ClientThreads("hotshot-engine");
+  private final DaemonThreads threads = new DaemonThreads();
   private final List<ScheduledExecutorService> executors = new ArrayList<>();
   private final InstantSource clock;
   private final SlotSchedule pace;
@@ -324,7 +324,8 @@ public abstract sealed class EngineApplication implements ManagedApplication
 
   private ScheduledExecutorService newThread() {
     var executor =
-        new ScheduledThreadPoolExecutor(1, threads, new ThreadPoolExecutor.DiscardPolicy());
+        new ScheduledThreadPoolExecutor(
+            1, threads.platform("hotshot-engine"), new ThreadPoolExecutor.DiscardPolicy());
     executors.add(executor);
     return executor;
   }
@@ -546,7 +547,7 @@ public abstract sealed class EngineApplication implements ManagedApplication
   @Override
   public void close() {
     executors.forEach(ScheduledExecutorService::shutdownNow);
-    executors.forEach(threads::end);
+    threads.end(executors);
     worker.onClosed();
   }
 }

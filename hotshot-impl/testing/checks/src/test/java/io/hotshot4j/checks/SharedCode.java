@@ -39,8 +39,6 @@ enum SharedCode {
       Map.of(
           "ethereum/internal/http/.*",
           "it is the shared client, which is outside support because the engine needs none",
-          "client/Connections.java",
-          "it sends asynchronously, with the limits and threads of support",
           "(harness|chaos)/.*",
           "test tools use a client that shares no code with the product")),
   JSON(

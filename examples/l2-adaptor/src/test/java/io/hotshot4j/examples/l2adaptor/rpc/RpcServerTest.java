@@ -4,10 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.stream.Collectors;
-import java.util.List;
-import java.util.StringJoiner;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.ethereum.internal.http.JsonRpc;
 import io.hotshot4j.ethereum.internal.types.SignedTransaction;
@@ -21,14 +17,18 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
@@ -305,21 +305,33 @@ class RpcServerTest {
 
   /** Each value stands for all parameters, and for each field of a call or filter. */
   @ParameterizedTest
-  @ValueSource(strings = {"{}", "[[]]", "null", "true", "1.5", "-1", "1e400", "18446744073709551616"})
+  @ValueSource(
+      strings = {"{}", "[[]]", "null", "true", "1.5", "-1", "1e400", "18446744073709551616"})
   void noMethodFailsOnAValueOfAnotherType(String value) throws Exception {
     String fields =
-        Stream.of("address", "topics", "fromBlock", "toBlock", "blockHash", "blockNumber", "from", "gas")
+        Stream.of(
+                "address",
+                "topics",
+                "fromBlock",
+                "toBlock",
+                "blockHash",
+                "blockNumber",
+                "from",
+                "gas")
             .map(name -> "\"" + name + "\":" + value)
             .collect(Collectors.joining(",", "{", "}"));
     String methods =
         """
         sendRawTransaction getTransactionCount fillTransaction getTransactionByHash
         getTransactionReceipt getBlockByNumber getBalance getStorageAt feeHistory getProof call
-        estimateGas getLogs newFilter getFilterChanges getFilterLogs uninstallFilter subscribe""";
+        estimateGas getLogs newFilter getFilterChanges getFilterLogs uninstallFilter subscribe\
+        """;
     StringJoiner batch = new StringJoiner(",", "[", "]");
     for (String method : methods.split("\\s")) {
       for (String each : List.of(value, fields)) {
-        batch.add("{\"id\":\"%s\",\"method\":\"eth_%1$s\",\"params\":[%s,%2$s,%2$s]}".formatted(method, each));
+        batch.add(
+            "{\"id\":\"%s\",\"method\":\"eth_%1$s\",\"params\":[%s,%2$s,%2$s]}"
+                .formatted(method, each));
       }
     }
     JsonNode answers = ask(batch.toString());

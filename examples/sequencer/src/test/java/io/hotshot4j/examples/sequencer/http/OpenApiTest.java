@@ -4,10 +4,10 @@ import static io.hotshot4j.query.SampleChain.transaction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.charset.StandardCharsets;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.query.SampleChain;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -62,12 +62,20 @@ class OpenApiTest {
   @Test
   void everyRouteRefusesBadJsonWithAMessage() throws Exception {
     List<String> bodies =
-        List.of("", "{", "null", "[null]", "{} {}", "[".repeat(2_000), "{\"namespace\":[],\"payload\":{}}");
+        List.of(
+            "",
+            "{",
+            "null",
+            "[null]",
+            "{} {}",
+            "[".repeat(2_000),
+            "{\"namespace\":[],\"payload\":{}}");
     List<String> posts = api.routes().stream().filter(it -> it.startsWith("POST ")).toList();
     assertTrue(posts.size() >= 3, posts::toString);
     for (String route : posts) {
       for (String body : bodies) {
-        var response = api.post(route.substring("POST ".length()).replaceAll("[{].*?[}]", "1"), body);
+        var response =
+            api.post(route.substring("POST ".length()).replaceAll("[{].*?[}]", "1"), body);
         String text = new String(response.body(), StandardCharsets.UTF_8);
         assertEquals(4, response.statusCode() / 100, route + ": " + text);
         assertTrue(text.matches(".*\"message\":\".{10,}") && !text.contains("jackson"), text);

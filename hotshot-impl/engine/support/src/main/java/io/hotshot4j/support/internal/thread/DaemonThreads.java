@@ -1,7 +1,10 @@
 package io.hotshot4j.support.internal.thread;
 
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
@@ -10,6 +13,9 @@ import java.util.concurrent.TimeUnit;
  * that forgets to close the component can still exit. Thread-safe.
  */
 public final class DaemonThreads {
+  /** Limited, because a thread may run a host's callback that waits for the closing thread. */
+  private static final long END_NANOS = TimeUnit.SECONDS.toNanos(1);
+
   private final Set<Thread> all = ConcurrentHashMap.newKeySet();
 
   /** Adds a thread that has not started. */
@@ -18,6 +24,28 @@ public final class DaemonThreads {
     all.removeIf(each -> each.getState() == Thread.State.TERMINATED);
     all.add(thread);
     return thread;
+  }
+
+  /** Returns a factory that adds platform threads, for tasks that compute. */
+  public ThreadFactory platform(String name) {
+    return task -> add(new Thread(task, name));
+  }
+
+  /**
+   * Returns an executor that adds a virtual thread for each task. Its tasks should mostly wait:
+   * while one computes, it holds a carrier that the host's virtual threads need too.
+   */
+  public ExecutorService virtual(String name) {
+    return Executors.newThreadPerTaskExecutor(
+        task -> add(Thread.ofVirtual().name(name).unstarted(task)));
+  }
+
+  /** Shuts executors down, and waits briefly for all threads unless the caller is one of them. */
+  public void end(List<? extends ExecutorService> executors) {
+    executors.forEach(ExecutorService::shutdown);
+    if (!ownsCurrent()) {
+      joinAll(END_NANOS);
+    }
   }
 
   /** Returns whether the calling thread is one of these. */

@@ -26,16 +26,7 @@ public final class FutureTimeouts implements AutoCloseable {
 
   /** Fails a future with a {@link TimeoutException} unless it completes in time, and returns it. */
   public <T> CompletableFuture<T> orTimeout(CompletableFuture<T> future, Duration timeout) {
-    return schedule(future, timeout, () -> future.completeExceptionally(new TimeoutException()));
-  }
-
-  /** Completes a future with a value unless it completes in time, and returns it. */
-  public <T> CompletableFuture<T> orElse(CompletableFuture<T> future, T value, Duration timeout) {
-    return schedule(future, timeout, () -> future.complete(value));
-  }
-
-  private <T> CompletableFuture<T> schedule(
-      CompletableFuture<T> future, Duration timeout, Runnable end) {
+    Runnable end = () -> future.completeExceptionally(new TimeoutException());
     try {
       Future<?> task =
           timer.schedule(end, TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);

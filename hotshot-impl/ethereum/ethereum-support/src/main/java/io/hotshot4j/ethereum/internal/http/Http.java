@@ -4,15 +4,19 @@ import io.hotshot4j.ethereum.internal.http.RpcException.Kind;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
 import io.hotshot4j.support.internal.text.FailureText;
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.ProtocolException;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -22,7 +26,6 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -41,8 +44,10 @@ public final class Http implements AutoCloseable {
 
   private static final Pattern BINARY = Pattern.compile("[\\p{Cntrl}&&\\S]");
 
+  private static final Duration END_TIMEOUT = Duration.ofSeconds(1);
+
   final int maxBytes;
-  private final ClientThreads own;
+  private final DaemonThreads own = new DaemonThreads();
   private final ExecutorService threads;
   private final HttpClient client;
   private final Set<Future<?>> pending = ConcurrentHashMap.newKeySet();
@@ -61,10 +66,14 @@ public final class Http implements AutoCloseable {
     this(threadName, maxBytes, HttpClient.newBuilder());
   }
 
+  /** Creates a client that also limits the time to connect. */
+  public Http(String threadName, int maxBytes, Duration connectTimeout) {
+    this(threadName, maxBytes, HttpClient.newBuilder().connectTimeout(connectTimeout));
+  }
+
   private Http(String threadName, int maxBytes, HttpClient.Builder builder) {
     this.maxBytes = maxBytes;
-    this.own = new ClientThreads(threadName);
-    this.threads = Executors.newCachedThreadPool(own);
+    this.threads = own.virtual(threadName);
     // Handing each step of an exchange to a pool costs more than a call on loopback does.
     this.client = builder.executor(Runnable::run).version(HttpClient.Version.HTTP_1_1).build();
   }
@@ -132,22 +141,44 @@ public final class Http implements AutoCloseable {
 
   /** Sends a request and waits for the whole response, whatever its status. */
   public Response send(HttpRequest.Builder builder, Duration timeout) throws RpcException {
+    return send(builder, timeout, maxBytes);
+  }
+
+  /** Sends a request whose response has its own size limit. */
+  public Response send(HttpRequest.Builder builder, Duration timeout, int most)
+      throws RpcException {
     HttpRequest request = builder.build();
-    return send(request, request.uri(), timeout, maxBytes);
+    return send(request, request.uri(), timeout, most);
   }
 
   private Response send(HttpRequest request, URI url, Duration timeout, int most)
       throws RpcException {
-    HttpResponse.BodyHandler<byte[]> body =
-        BoundedBody.atMost(most, message -> new RpcException(message, Kind.TOO_LARGE));
     return exchange(
         url,
         timeout,
         () -> {
-          HttpResponse<byte[]> response = client.send(ContainerHosts.resolve(request), body);
-          return new Response(
-              response.statusCode(), response.body(), response.headers().firstValue("Retry-After"));
+          HttpResponse<InputStream> response =
+              client.send(
+                  ContainerHosts.resolve(request), HttpResponse.BodyHandlers.ofInputStream());
+          try (InputStream body = response.body()) {
+            long claimed = response.headers().firstValueAsLong("Content-Length").orElse(0);
+            return new Response(
+                response.statusCode(),
+                read(body, claimed, most),
+                response.headers().firstValue("Retry-After"));
+          }
         });
+  }
+
+  /** Reads a body of limited size. Memory grows with the bytes received, not with those claimed. */
+  static byte[] read(InputStream body, long claimed, int most) throws IOException {
+    if (claimed <= most) {
+      byte[] bytes = body.readNBytes(most);
+      if (body.read() < 0) {
+        return bytes;
+      }
+    }
+    throw new RpcException("the response exceeds the limit of " + most + " bytes", Kind.TOO_LARGE);
   }
 
   /**
@@ -171,18 +202,11 @@ public final class Http implements AutoCloseable {
       return send(
           request.POST(HttpRequest.BodyPublishers.ofByteArray(body)).build(), url, timeout, most);
     }
-    UrlConnectionPost post;
-    try {
-      post = new UrlConnectionPost(target, client.proxy().isEmpty(), timeout);
-    } catch (IOException e) {
-      throw describe(e, url);
-    }
-    try {
-      return exchange(url, timeout, () -> post.send(headers, body, most));
-    } catch (RpcException e) {
-      own.newThread(post::abort).start();
-      throw e;
-    }
+    boolean usesProxy = client.proxy().isEmpty();
+    return exchange(
+        url,
+        timeout,
+        () -> new UrlConnectionPost(target, usesProxy, timeout).send(headers, body, most));
   }
 
   private Response exchange(URI url, Duration timeout, Callable<Response> exchange)
@@ -217,7 +241,9 @@ public final class Http implements AutoCloseable {
   }
 
   private static RpcException describe(Throwable failure, URI url) {
-    if (failure instanceof ConnectException || failure instanceof UnknownHostException) {
+    if (failure instanceof ConnectException
+        || failure instanceof HttpConnectTimeoutException
+        || failure instanceof UnknownHostException) {
       return new RpcException("cannot connect", Kind.UNREACHABLE);
     }
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
@@ -243,6 +269,12 @@ public final class Http implements AutoCloseable {
   public void close() {
     closed = true;
     pending.forEach(response -> response.cancel(true));
-    own.end(client, threads);
+    client.shutdownNow();
+    own.end(List.of(threads));
+    try {
+      client.awaitTermination(END_TIMEOUT);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 }

@@ -1,9 +1,7 @@
 package io.hotshot4j.ethereum.internal.http;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.net.Authenticator;
 import java.net.HttpURLConnection;
@@ -15,11 +13,10 @@ import java.util.Optional;
 
 /**
  * One HTTP POST through {@link HttpURLConnection}. It is used for host names with an underscore,
- * such as {@code l1_geth}, which the JDK's {@code HttpClient} refuses.
+ * such as {@code l1_geth}, which the JDK's {@code HttpClient} refuses. It must run on a virtual
+ * thread, where an interrupt closes the socket.
  */
 final class UrlConnectionPost {
-  private static final int CHUNK = 16 * 1024;
-
   private final HttpURLConnection connection;
 
   UrlConnectionPost(URI url, boolean usesProxy, Duration timeout) throws IOException {
@@ -54,34 +51,17 @@ final class UrlConnectionPost {
       out.write(body);
     }
     int status = connection.getResponseCode();
-    ByteArrayOutputStream read = new ByteArrayOutputStream();
+    long claimed = connection.getContentLengthLong();
     try (InputStream in =
         status < HttpURLConnection.HTTP_BAD_REQUEST
             ? connection.getInputStream()
             : connection.getErrorStream()) {
-      byte[] chunk = new byte[CHUNK];
-      for (int length = 0; in != null && length >= 0; length = in.read(chunk)) {
-        if (Thread.currentThread().isInterrupted()) {
-          throw new InterruptedIOException();
-        }
-        if (length > maxBytes - read.size()) {
-          throw new RpcException(BoundedBody.tooLarge(maxBytes), RpcException.Kind.TOO_LARGE);
-        }
-        read.write(chunk, 0, length);
+      byte[] read = in == null ? new byte[0] : Http.read(in, claimed, maxBytes);
+      if (status == Http.OK && read.length < claimed) {
+        throw new IOException("the response is incomplete");
       }
+      return new Http.Response(
+          status, read, Optional.ofNullable(connection.getHeaderField("Retry-After")));
     }
-    if (status == Http.OK && read.size() < connection.getContentLengthLong()) {
-      throw new IOException("the response is incomplete");
-    }
-    return new Http.Response(
-        status, read.toByteArray(), Optional.ofNullable(connection.getHeaderField("Retry-After")));
-  }
-
-  /**
-   * Closes the connection, because interrupting the sending thread does not. May block until a read
-   * of the body returns.
-   */
-  void abort() {
-    connection.disconnect();
   }
 }

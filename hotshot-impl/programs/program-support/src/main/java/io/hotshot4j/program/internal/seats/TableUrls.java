@@ -1,10 +1,10 @@
 package io.hotshot4j.program.internal.seats;
 
-import io.hotshot4j.ethereum.internal.http.ClientThreads;
 import io.hotshot4j.ethereum.internal.http.Http;
 import io.hotshot4j.ethereum.internal.l1.L1AdviceNames;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.text.FailureText;
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import io.hotshot4j.support.internal.thread.RepeatingTaskThread;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -20,7 +20,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -46,8 +45,7 @@ public final class TableUrls implements Supplier<List<URI>>, AutoCloseable {
   }
 
   private final Http seats = new Http("hotshot-seat-http", MAX_PROBE_BYTES);
-  private final ExecutorService threads =
-      Executors.newCachedThreadPool(new ClientThreads("hotshot-seat-probe"));
+  private final ExecutorService threads = new DaemonThreads().virtual("hotshot-seat-probe");
   private final Source source;
   private final Reach reach;
   private final RepeatingTaskThread worker;

@@ -5,7 +5,6 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
-import io.hotshot4j.ethereum.internal.http.ClientThreads;
 import io.hotshot4j.ethereum.internal.http.Http;
 import io.hotshot4j.ethereum.internal.l1.L1AdviceNames;
 import io.hotshot4j.ethereum.internal.types.AbiWriter;
@@ -17,6 +16,7 @@ import io.hotshot4j.settlement.internal.signing.StateCertificate;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.text.FailureText;
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -36,7 +36,6 @@ import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -72,8 +71,7 @@ public final class HttpCertificates implements Certificates, AutoCloseable {
   private final List<URI> order = new ArrayList<>();
 
   private final Supplier<List<URI>> nodes;
-  private final ExecutorService threads =
-      Executors.newCachedThreadPool(new ClientThreads("hotshot-settlement-request"));
+  private final ExecutorService threads = new DaemonThreads().virtual("hotshot-settlement-request");
 
   private final Http http = new Http("hotshot-settlement-http", MAX_ANSWER);
   private Optional<EthereumCommittee> known = Optional.empty();
