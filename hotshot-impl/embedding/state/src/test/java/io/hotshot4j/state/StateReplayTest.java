@@ -261,12 +261,6 @@ class StateReplayTest {
     Files.delete(home.resolve("key.pem"));
     try (var logs = Files.newDirectoryStream(home.resolve("consensus"), "log-*[0-9]")) {
       Path log = logs.iterator().next();
-      byte[] bytes = Files.readAllBytes(log);
-      int end = bytes.length;
-      while (bytes[end - 1] == 0) {
-        end--;
-      }
-      Files.write(log, Arrays.copyOf(bytes, end));
       Files.write(log, new byte[] {0, 0, 1, 7, 7, 7}, StandardOpenOption.APPEND);
     }
     List<String> repairs = new ArrayList<>();

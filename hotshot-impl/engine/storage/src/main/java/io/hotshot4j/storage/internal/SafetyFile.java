@@ -173,7 +173,21 @@ final class SafetyFile implements Closeable {
    * logSequence}.
    */
   void write(Bytes record, long logSequence) throws IOException {
-    Slot next = new Slot(current.sequence() + 1, logSequence, Optional.of(record));
+    write(new Slot(current.sequence() + 1, logSequence, Optional.of(record)));
+  }
+
+  /**
+   * Records that the log is durable up to this frame, by repeating the current record, so that no
+   * start takes damage in those frames for a torn write. Does nothing while a discarded record has
+   * not been replaced, because repeating that would revive it.
+   */
+  void confirmLog(long logSequence) throws IOException {
+    if (file != null && logSequence > current.logSequence()) {
+      write(new Slot(current.sequence() + 1, logSequence, current.record()));
+    }
+  }
+
+  private void write(Slot next) throws IOException {
     StorageFile present = file;
     if (present == null || next.bytes() + SEAL_BYTES > buffer.capacity()) {
       replace(next);

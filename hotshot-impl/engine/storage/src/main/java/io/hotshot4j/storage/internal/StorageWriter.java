@@ -134,6 +134,7 @@ final class StorageWriter {
     }
     if (last) {
       attempt(this::sync);
+      attempt(() -> safety.confirmLog(log.durableSequence()));
       attempt(safety::syncSeal);
       attempt(log::trim);
       attempt(log::dropSpare);

@@ -1,5 +1,6 @@
 package io.hotshot4j.storage.internal;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -35,10 +36,15 @@ class DiskStorageDamageTest {
   private static final int SEGMENT_BYTES = 450;
   private static final int SALT = 5;
 
+  /** The files after a kill, unless a test replaces them. */
   private SimulatedDisk disk = new SimulatedDisk();
+
+  /** The same files after a clean stop. */
+  private SimulatedDisk stopped = new SimulatedDisk();
 
   @BeforeEach
   void fill() throws IOException {
+    SimulatedDisk closing = disk;
     try (DiskStorage storage = open(disk)) {
       storage.recover();
       for (int i = 1; i <= VOTES; i++) {
@@ -47,8 +53,50 @@ class DiskStorageDamageTest {
           append(storage, Batches.decision(i - 1, i - 1));
         }
       }
+      kill();
     }
+    stopped = closing.copy();
+  }
+
+  /** Continues on the files as they are before the storage closes. */
+  private void kill() {
     disk = disk.copy();
+  }
+
+  @Test
+  void afterACleanStopNoDamageIsTakenForATornWrite() throws IOException {
+    disk = stopped;
+    assertEquals(OptionalLong.of(VOTES - 1), recoverAndReadAll(disk.copy()));
+    String name = lastSegment();
+    byte[] whole = disk.content(name);
+    for (int i = (int) lastFrame(); i < whole.length; i++) {
+      assertEquals(OptionalLong.empty(), recoverAndReadAll(flipped(name, i)), "byte " + i);
+      SimulatedDisk cut = disk.copy();
+      cut.overwrite(name, Arrays.copyOf(whole, i));
+      assertEquals(OptionalLong.empty(), recoverAndReadAll(cut), "cut to " + i);
+    }
+  }
+
+  @Test
+  void aCleanStopRevivesNoDiscardedRecordAndInventsNone() throws IOException {
+    byte[] before = disk.content(SafetyFile.NAME);
+    try (DiskStorage storage = open(disk)) {
+      storage.discardSafetyRecord();
+      storage.recover();
+      append(storage, Batches.decision(VOTES, VOTES));
+    }
+    assertArrayEquals(before, disk.content(SafetyFile.NAME));
+
+    disk = new SimulatedDisk();
+    try (DiskStorage observer = open(disk)) {
+      observer.recover();
+      append(observer, WriteBatch.ofBlock(Batches.block(1)));
+    }
+    try (DiskStorage observer = open(disk.copy())) {
+      assertEquals(Optional.empty(), observer.recover().safetyRecord());
+    }
+    disk = flipped(lastSegment(), (int) lastFrame());
+    assertRefused("the log in simulated/ ends with batch 0, but batch 1 was durable");
   }
 
   /** C-05, C-06: no byte of a segment that is not the last may change unnoticed. */
@@ -114,6 +162,7 @@ class DiskStorageDamageTest {
       append(storage, Batches.vote(1));
       append(storage, Batches.decision(1, 1));
       append(storage, WriteBatch.ofBlock(Batches.block(2)));
+      kill();
     }
     String name = Segment.name(1);
     disk = flipped(name, (int) lastFrame() - 1);
@@ -271,6 +320,7 @@ class DiskStorageDamageTest {
       storage.recover();
       append(storage, Batches.vote(7));
       append(storage, Batches.decision(6, 6));
+      kill();
     }
     byte[] newer = disk.content(SafetyFile.NAME);
     disk.overwrite(SafetyFile.NAME, before.content(SafetyFile.NAME));
@@ -339,6 +389,7 @@ class DiskStorageDamageTest {
     try (DiskStorage storage = open(disk)) {
       storage.recover();
       append(storage, WriteBatch.ofBlock(block));
+      kill();
     }
     SimulatedDisk torn = disk.copy();
     byte[] content = torn.content(lastSegment());
@@ -415,6 +466,7 @@ class DiskStorageDamageTest {
           WriteBatch.ofBlock(
               new WriteBatch.BlockRecord(
                   Batches.leaf(2), new View(2), List.of(Bytes.wrap(payload.array())))));
+      kill();
     }
     byte[] content = disk.content(Segment.name(1));
     content[content.length - 1] ^= 1;

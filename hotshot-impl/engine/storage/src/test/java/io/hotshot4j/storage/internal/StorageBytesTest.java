@@ -21,17 +21,20 @@ class StorageBytesTest {
   @Test
   void everyFileHasItsGoldenBytes() throws IOException {
     SimulatedDisk disk = new SimulatedDisk();
+    byte[] safety;
     try (DiskStorage storage = DiskStorage.open(disk, 1000, () -> 0x01020304)) {
       storage.recover();
       storage.append(Batches.vote(1), Durability.SYNCED).toCompletableFuture().join();
       storage.append(Batches.vote(2), Durability.SYNCED).toCompletableFuture().join();
       storage.append(Batches.decision(1, 1), Durability.SYNCED).toCompletableFuture().join();
       storage.prune(new View(3), new BlockHeight(1));
+      safety = disk.content(SafetyFile.NAME); // Closing repeats the record in the other slot.
     }
     StringBuilder dump = new StringBuilder();
     for (String name : List.of(FormatFile.NAME, Segment.name(1), SafetyFile.NAME)) {
-      dump.append(name).append(' ').append(disk.content(name).length).append(" bytes\n");
-      appendRows(dump, disk.content(name));
+      byte[] content = name.equals(SafetyFile.NAME) ? safety : disk.content(name);
+      dump.append(name).append(' ').append(content.length).append(" bytes\n");
+      appendRows(dump, content);
     }
     assertEquals(resource("storage-2.txt"), dump.toString());
   }
