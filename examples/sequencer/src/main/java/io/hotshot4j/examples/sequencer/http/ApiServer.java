@@ -84,7 +84,7 @@ public final class ApiServer implements AutoCloseable {
           config.jetty.modifyServer(ApiServer::addAliases);
           submission.register(config);
           Throttle large = new Throttle(LARGE_ANSWERS);
-          ImmutableCaching lasting = new ImmutableCaching(node);
+          DecidedDataCaching lasting = new DecidedDataCaching(node);
           new AvailabilityRoutes(decided, answers, lasting, large).register(config.routes, BASE);
           streams.register(config.routes, BASE);
           new Proofs(decided, answers, lasting, large, execution.isEmpty())

@@ -15,7 +15,7 @@ import java.io.IOException;
  * @param large limits concurrent responses that read a whole payload
  */
 record AvailabilityRoutes(
-    Chain chain, BlockAnswers answers, ImmutableCaching lasting, Throttle large) {
+    Chain chain, BlockAnswers answers, DecidedDataCaching lasting, Throttle large) {
   static final int SMALL_RANGE = 500;
   static final int LARGE_RANGE = 100;
 

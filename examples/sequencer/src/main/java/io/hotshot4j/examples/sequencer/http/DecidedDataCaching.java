@@ -2,10 +2,10 @@ package io.hotshot4j.examples.sequencer.http;
 
 import io.javalin.http.Handler;
 
-/** Marks responses about decided blocks as cacheable, because they never change. */
-record ImmutableCaching(NodeGateway node) {
-  /** The {@code Cache-Control} value. A year is the longest lifetime that caches honor. */
-  static final String HEADER = "public, max-age=31536000, immutable";
+/** Marks responses about decided blocks as cacheable. */
+record DecidedDataCaching(NodeGateway node) {
+  /** The {@code Cache-Control} value. The lifetime is short, because a recovery from backups may decide other blocks at the same heights. */
+  static final String HEADER = "public, max-age=60";
 
   /**
    * Wraps a handler so that its responses are cacheable. Errors are not, nor are responses before

@@ -37,7 +37,7 @@ final class EspressoRoutes {
   private final Chain chain;
   private final BlockAnswers own;
   private final EspressoAnswers answers;
-  private final ImmutableCaching lasting;
+  private final DecidedDataCaching lasting;
   private final Throttle large;
   private final SecondHashes hashes;
 
@@ -50,7 +50,7 @@ final class EspressoRoutes {
     this.chain = chain;
     this.own = own;
     this.answers = new EspressoAnswers(chain, own, node);
-    this.lasting = new ImmutableCaching(node);
+    this.lasting = new DecidedDataCaching(node);
     this.large = large;
     this.hashes = chain.reader().bySecondHash(EspressoEncoding::hash);
   }

@@ -28,7 +28,7 @@ import java.util.Optional;
 record Proofs(
     Chain chain,
     BlockAnswers answers,
-    ImmutableCaching lasting,
+    DecidedDataCaching lasting,
     Throttle large,
     boolean headersHaveRoots) {
   void register(RoutesConfig routes, String base) {

@@ -46,9 +46,9 @@ class CachingTest {
   }
 
   @Test
-  void decidedDataIsImmutable() throws Exception {
+  void decidedDataIsCachedForLessTimeThanARecoveryTakes() throws Exception {
     for (String path : List.of("leaf/1", "header/0/2", "block/1", "payload/1", "transaction/1/0")) {
-      requireCacheControl(ImmutableCaching.HEADER, "/v0/availability/" + path);
+      requireCacheControl("public, max-age=60", "/v0/availability/" + path);
     }
   }
 
@@ -88,7 +88,7 @@ class CachingTest {
           String head = proxy.send("Accept-Encoding: " + coding + "\r\n\r\n").head();
           byte[] body = proxy.restBytes();
           assertTrue(head.contains("Content-Length: " + body.length + "\n"), head);
-          assertTrue(head.contains(ImmutableCaching.HEADER), head);
+          assertTrue(head.contains(DecidedDataCaching.HEADER), head);
           assertEquals(coding.equals("gzip"), head.contains("Content-Encoding: gzip"), head);
           if (coding.equals("gzip")) {
             body = new GZIPInputStream(new ByteArrayInputStream(body)).readAllBytes();

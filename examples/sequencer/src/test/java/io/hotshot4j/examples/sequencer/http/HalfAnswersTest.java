@@ -61,7 +61,7 @@ class HalfAnswersTest {
 
   /** Sends the start of a cacheable body, waits for the test, and ends as the path says. */
   private void held(Context context) throws IOException, InterruptedException {
-    context.header("Cache-Control", ImmutableCaching.HEADER);
+    context.header("Cache-Control", DecidedDataCaching.HEADER);
     context.outputStream().write(new byte[40_000]);
     proceed.acquire();
     switch (context.pathParam("end")) {
