@@ -35,8 +35,15 @@ public interface Disk {
     return usableBytes() < 3 * reserveBytes();
   }
 
-  /** Returns the file system that holds a directory. */
+  /**
+   * Returns the file system that holds a directory. If that is a home whose {@code consensus}
+   * directory is on another one, it returns the figures of the one that is closer to its reserve.
+   */
   static Disk of(Path directory) {
+    return new HomeDisks(directory, Disk::fileSystem);
+  }
+
+  private static Disk fileSystem(Path directory) {
     return new Disk() {
       @Override
       public long usableBytes() throws IOException {

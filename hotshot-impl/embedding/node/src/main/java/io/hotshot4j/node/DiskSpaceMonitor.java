@@ -95,7 +95,7 @@ final class DiskSpaceMonitor implements Runnable, AutoCloseable {
       failedWithSpace = hasSpace;
       String why =
           "a write to %s failed because the disk is full; this node resumes when space is available"
-              .formatted(directory);
+              .formatted(measured());
       thread.execute(() -> leave(why));
       return true;
     } catch (IOException | RejectedExecutionException e) {
@@ -125,7 +125,7 @@ final class DiskSpaceMonitor implements Runnable, AutoCloseable {
     }
   }
 
-  private void observe(long usable, long reserve, Space unlessFull) {
+  private void observe(long usable, long reserve, Space unlessFull) throws IOException {
     Space before = space;
     space = usable < (before == Space.FULL ? resumeAt(reserve) : reserve) ? Space.FULL : unlessFull;
     if (space == before) {
@@ -135,13 +135,13 @@ final class DiskSpaceMonitor implements Runnable, AutoCloseable {
       leave(
           ("the disk of %s is full: %s free, %s reserved; this node resumes automatically when"
                   + " free space reaches %s")
-              .formatted(directory, size(usable), size(reserve), size(resumeAt(reserve))));
+              .formatted(measured(), size(usable), size(reserve), size(resumeAt(reserve))));
     } else if (space == Space.LOW) {
       LOG.get()
           .warn(
               "low disk space: {} has {} free, and this node leaves the network at {}; free up space,"
                   + " or retain fewer blocks ({})",
-              directory,
+              measured(),
               size(usable),
               size(reserve),
               SettingName.RETENTION);
@@ -150,6 +150,10 @@ final class DiskSpaceMonitor implements Runnable, AutoCloseable {
       LOG.get().info("the disk of {} has {} free: resuming", directory, size(usable));
       node.comeBack();
     }
+  }
+
+  private Path measured() throws IOException {
+    return disk instanceof HomeDisks both ? both.fullest() : directory;
   }
 
   private void leave(String why) {
