@@ -254,11 +254,16 @@ public final class NodeEventReporter {
 
   /**
    * Logs that this run is about to send its first vote, proposal or timeout. Keep the wording:
-   * operators search the logs for "in views above" to see whether a key has ever signed. The marker
-   * tells an appender with a queue to write this line before it returns.
+   * operators search the logs for "in views above" to see whether a key has ever signed. Unless
+   * the key has signed before, a marker tells an appender with a queue to write this line before it
+   * returns.
    */
-  public void firstSignature(View view) {
+  public void firstSignature(View view, boolean hasSignedBefore) {
     String what = "signs in view " + view + " and in views above it";
+    if (hasSignedBefore) {
+      info(what);
+      return;
+    }
     logOverdueNanos = nanoClock.getAsLong() + LOG_WAIT_NANOS;
     LOG.get().info(MarkerFactory.getDetachedMarker("FIRST_SIGNATURE"), "{}: {}", node, what);
     logOverdueNanos = Long.MAX_VALUE;

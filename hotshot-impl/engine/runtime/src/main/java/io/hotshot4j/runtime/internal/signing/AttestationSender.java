@@ -1,5 +1,7 @@
 package io.hotshot4j.runtime.internal.signing;
 
+import io.hotshot4j.core.safety.SafetyRecord;
+import java.util.Optional;
 import io.hotshot4j.api.StepListener.Step;
 import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.storage.ConsensusStorage;
@@ -40,7 +42,11 @@ public final class AttestationSender implements PersistThenSignQueue.Outcome {
   private final ReplicaLoop loop;
   private final SafetyGuard guard;
   private PersistThenSignQueue lane;
-  private boolean hasSigned;
+
+  /** Whether an earlier run has logged that this key signs, so that this one need not wait. */
+  private final boolean hasSignedBefore;
+
+  private boolean hasAnnounced;
 
   /**
    * The time since which statements have been waiting without any being signed. Empty if none
@@ -52,6 +58,7 @@ public final class AttestationSender implements PersistThenSignQueue.Outcome {
     this.node = node;
     this.loop = loop;
     this.guard = guard;
+    this.hasSignedBefore = lastChoice(guard.record()).isPresent();
     this.lane = newLane(node.epochs().current().membership());
   }
 
@@ -61,11 +68,30 @@ public final class AttestationSender implements PersistThenSignQueue.Outcome {
         new ForwardingStorage(own.storage()) {
           @Override
           public CompletionStage<Void> append(WriteBatch batch, Durability durability) {
+            if (!hasAnnounced && !hasSignedBefore) {
+              // A later run takes a choice in the record as proof that the line has been written.
+              lastChoice(guard.record()).ifPresent(AttestationSender.this::announce);
+            }
             return node.steps().beginDelay(Step.SYNC).until(super.append(batch, durability));
           }
         };
     return new PersistThenSignQueue(
         epoch, guard, storage, this::remaining, new ObservedSigner(), loop, this);
+  }
+
+  /**
+   * Returns the highest view of a record's votes and proposal. A timeout, or a vote that is not
+   * above the signing floor, does not count, because a start or a recovery may store one unsigned.
+   */
+  private static Optional<View> lastChoice(SafetyRecord record) {
+    View vote = View.max(record.lastVotedView(), record.lastDaVotedView());
+    return Optional.of(View.max(vote, record.lastProposedView()))
+        .filter(view -> view.isAfter(record.floor()));
+  }
+
+  private void announce(View view) {
+    hasAnnounced = true;
+    node.reporter().firstSignature(view, hasSignedBefore);
   }
 
   /** Returns an unfinished joint recovery, which must last through a restart. */
@@ -87,9 +113,8 @@ public final class AttestationSender implements PersistThenSignQueue.Outcome {
 
     @Override
     public CompletionStage<Signature> sign(Statement statement) {
-      if (!hasSigned && statement.view().isAfter(View.GENESIS)) {
-        hasSigned = true;
-        node.reporter().firstSignature(statement.view());
+      if (!hasAnnounced && statement.view().isAfter(View.GENESIS)) {
+        announce(statement.view());
       }
       return node.steps()
           .beginDelay(Step.SIGN)

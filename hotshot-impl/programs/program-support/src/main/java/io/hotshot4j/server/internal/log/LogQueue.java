@@ -25,7 +25,7 @@ import org.slf4j.Marker;
  * lines wait, the oldest are dropped. The log reports how many were dropped or failed once it works
  * again.
  *
- * <p>The exception is the line that a node logs before it sends its first vote, proposal or
+ * <p>The exception is the line that a node logs before its key signs its first vote, proposal or
  * timeout. That call returns only when the line is written, because operators conclude from its
  * absence that a key has never signed.
  */

@@ -1,5 +1,6 @@
 package io.hotshot4j.server.internal.log;
 
+import java.util.function.Supplier;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -63,7 +64,7 @@ class LogQueueTest {
 
   private final PrintStream before = System.err;
   private final CompletableFuture<Boolean> stalled = new CompletableFuture<>();
-  private final CompletableFuture<Boolean> thaw = new CompletableFuture<>();
+  private volatile CompletableFuture<Boolean> thaw = new CompletableFuture<>();
   private final List<String> lines = new CopyOnWriteArrayList<>();
   private final AtomicInteger signed = new AtomicInteger();
 
@@ -222,6 +223,35 @@ class LogQueueTest {
     } finally {
       thaw.complete(true);
       nodes.forEach(HotShotNode::close);
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void aMemberThatHasVotedBeforeSignsWhileItsLogIsStalled() {
+    KeyPair key = Ed25519.insecureKeyPair(0);
+    Genesis genesis = Genesis.of(Committee.ofEqualStake(List.of(key.publicKey())));
+    MemoryStorage storage = MemoryStorage.create();
+    Supplier<HotShotNode> start =
+        () ->
+            HotShot.node(genesis)
+                .crypto(counting(Ed25519.suite(key)))
+                .transport(MemoryNetwork.create().endpoint(key.publicKey().toPeerId()))
+                .storage(storage)
+                .application(new Accepting())
+                .start();
+    thaw.complete(true);
+    try (HotShotNode node = start.get()) {
+      node.requestBlock();
+      Eventually.until("it decides", () -> node.status().decidedHeight().value() > 0);
+    }
+    thaw = new CompletableFuture<>();
+    signed.set(0);
+    try (HotShotNode node = start.get()) {
+      node.requestBlock();
+      Eventually.until("it signs", () -> signed.get() > 0);
+    } finally {
+      thaw.complete(true);
     }
   }
 
