@@ -76,7 +76,13 @@ public interface NodeReadiness {
      * The member has lost its storage or continues from a peer's snapshot, and is retrieving the
      * blocks, payloads or shares that it must keep. It votes meanwhile.
      */
-    RETRIEVING
+    RETRIEVING,
+
+    /**
+     * The node's key has been removed from the committee, so it accepts no transactions. It is
+     * otherwise ready, and still follows the chain.
+     */
+    REMOVED
   }
 
   /** Returns why the node is or is not ready, in machine-readable form. */

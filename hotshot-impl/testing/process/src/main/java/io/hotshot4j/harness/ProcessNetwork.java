@@ -294,7 +294,7 @@ public final class ProcessNetwork implements AutoCloseable {
   /** Waits until a node is ready. A failure includes the node's reason and the end of its log. */
   public void awaitReady(int node) {
     try {
-      sequencer(node).await("node " + node + " is ready", api(node)::isReady);
+      sequencer(node).await("node " + node + " is ready", () -> api(node).isReady() || isRemoved(node));
     } catch (ScenarioException e) {
       throw new ScenarioException(e.getMessage() + "\n/readyz: " + api(node).get("/readyz"), e);
     }
@@ -373,5 +373,10 @@ public final class ProcessNetwork implements AutoCloseable {
       throw new IllegalArgumentException("node " + node + " does not exist");
     }
     return found;
+  }
+
+  /** Returns whether a node would be ready if its key had not been removed. */
+  private boolean isRemoved(int node) {
+    return api(node).get("/readyz").toString().contains("so it accepts no transactions");
   }
 }

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtimesim;
 
+import io.hotshot4j.runtimesim.node.Host;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -70,7 +71,7 @@ class BackupRecoveryTest {
     run.recover(plan, run.running().toArray());
     assertTrue(
         run.network.runUntil(
-            () -> run.running().allMatch(node -> run.network.node(node).readiness().isReady()),
+            () -> run.running().allMatch(node -> Host.isReadyOrRemoved(run.network.node(node).readiness())),
             Duration.ofSeconds(10)),
         run::toString);
     assertTrue(run.decides(0, 5), run::toString);

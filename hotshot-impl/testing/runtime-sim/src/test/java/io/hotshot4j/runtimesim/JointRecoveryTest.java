@@ -1,5 +1,6 @@
 package io.hotshot4j.runtimesim;
 
+import io.hotshot4j.runtimesim.node.Host;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -58,7 +59,7 @@ class JointRecoveryTest {
       run.recover(plan, run.all);
       run.network.run(Duration.ofSeconds(5));
       assertTrue(
-          run.running().allMatch(node -> run.network.node(node).readiness().isReady()),
+          run.running().allMatch(node -> Host.isReadyOrRemoved(run.network.node(node).readiness())),
           run::toString);
 
       run.restart(run.all);

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtimesim;
 
+import io.hotshot4j.runtimesim.node.Host;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -188,7 +189,7 @@ final class LongHistory implements AutoCloseable {
         () ->
             nodes.stream()
                 .map(index -> network.machine(index).node)
-                .allMatch(node -> node != null && node.readiness().isReady()));
+                .allMatch(node -> node != null && Host.isReadyOrRemoved(node.readiness())));
   }
 
   /** Checks a condition every 20 ms, and submits a transaction every 2 s. */

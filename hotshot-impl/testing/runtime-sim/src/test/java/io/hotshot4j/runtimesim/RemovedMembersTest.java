@@ -1,5 +1,6 @@
 package io.hotshot4j.runtimesim;
 
+import io.hotshot4j.api.NodeReadiness;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -101,6 +102,8 @@ class RemovedMembersTest {
     network.run(Duration.ofSeconds(1));
     assertTrue(backlog.stream().allMatch(this::isDecided));
     assertTrue(network.runUntil(() -> network.node(LEAVER).epochStatus().mayLeave(), SOON));
+    assertEquals(NodeReadiness.Reason.REMOVED, leaver.readiness().reason());
+    assertTrue(network.node(0).readiness().isReady());
     assertEquals(0, network.node(0).status().framesRejected());
   }
 

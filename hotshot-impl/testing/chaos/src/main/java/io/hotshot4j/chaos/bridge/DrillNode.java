@@ -1,5 +1,7 @@
 package io.hotshot4j.chaos.bridge;
 
+import io.hotshot4j.api.NodeReadiness;
+import java.util.EnumSet;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -101,7 +103,7 @@ record DrillNode(Path directory, Rollup<String> rollup) {
                   .indexOf(home(words[0]).publicKey())
                   .isPresent();
       case "stay" -> rollup.reasonToStay().orElse("");
-      case "ready" -> "" + rollup.state().readiness().isReady();
+      case "ready" -> "" + EnumSet.of(NodeReadiness.Reason.READY, NodeReadiness.Reason.REMOVED).contains(rollup.state().readiness().reason());
       case "problem" -> rollup.state().readiness().detail() + "; " + rollup.problem();
       default -> throw new IllegalArgumentException("unknown command " + command[0]);
     };

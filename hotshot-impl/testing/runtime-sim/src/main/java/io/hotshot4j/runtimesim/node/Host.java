@@ -168,7 +168,12 @@ public final class Host {
     }
     NodeReadiness readiness = node.node().readiness();
     universe.log(() -> index + " reports " + readiness);
-    return readiness.isReady();
+    return isReadyOrRemoved(readiness);
+  }
+
+  /** Returns whether a node is ready, apart from a removal of its key. */
+  public static boolean isReadyOrRemoved(NodeReadiness readiness) {
+    return readiness.isReady() || readiness.reason() == NodeReadiness.Reason.REMOVED;
   }
 
   /** Requires that its payloads and shares between two heights would survive a loss of power. */

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtimesim.disks;
 
+import io.hotshot4j.runtimesim.node.Host;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.storage.ConsensusStorage;
@@ -49,7 +50,7 @@ final class Machine implements NodeExtension {
   }
 
   boolean isReady() {
-    return engine().filter(it -> it.readiness().isReady()).isPresent();
+    return engine().filter(it -> Host.isReadyOrRemoved(it.readiness())).isPresent();
   }
 
   String detail() {

@@ -70,15 +70,21 @@ public final class RemovedMemberPoolDrainer {
   }
 
   /**
-   * If this node is not connected and has been removed from the committee, adds that fact to the
-   * readiness detail. Any thread.
+   * Returns the readiness with this node's removal from the committee, if it has been removed and
+   * is either ready or not connected. Any thread.
    */
   public NodeReadiness explain(NodeReadiness readiness) {
-    return describeRemoval()
-        .filter(any -> readiness.reason() == NodeReadiness.Reason.NOT_CONNECTED)
-        .map(what -> what + ", so the members may no longer admit it; " + readiness.detail())
-        .map(detail -> NodeReadiness.of(readiness.reason(), detail))
-        .orElse(readiness);
+    String removal = describeRemoval().orElse(null);
+    if (removal != null && readiness.isReady()) {
+      return NodeReadiness.of(
+          NodeReadiness.Reason.REMOVED,
+          removal + ", so it accepts no transactions; send its clients to a member");
+    }
+    return removal != null && readiness.reason() == NodeReadiness.Reason.NOT_CONNECTED
+        ? NodeReadiness.of(
+            readiness.reason(),
+            removal + ", so the members may no longer admit it; " + readiness.detail())
+        : readiness;
   }
 
   private Optional<String> describeRemoval() {

@@ -108,7 +108,7 @@ final class Operator {
     if (node.state().ended().toCompletableFuture().isDone()) {
       world.universe.found("failed node", site + " has stopped: " + readiness.detail(), null);
     }
-    if (site.isForced && readiness.isReady()) {
+    if (site.isForced && site.isReady()) {
       return Optional.of(() -> {
         site.isForced = false;
 

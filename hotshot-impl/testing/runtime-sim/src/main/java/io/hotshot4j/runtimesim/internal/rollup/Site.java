@@ -1,5 +1,6 @@
 package io.hotshot4j.runtimesim.internal.rollup;
 
+import io.hotshot4j.runtimesim.node.Host;
 import io.hotshot4j.api.EpochStatus;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.crypto.CryptoSuite;
@@ -99,8 +100,9 @@ final class Site {
     return node().filter(condition).isPresent();
   }
 
+  /** Returns whether its node is ready, or would be if its key had not been removed. */
   boolean isReady() {
-    return shows(it -> it.state().readiness().isReady());
+    return shows(it -> Host.isReadyOrRemoved(it.state().readiness()));
   }
 
   /** A new observer is ready a few blocks behind, and so perhaps without any. */
