@@ -56,6 +56,8 @@ public final class LocalCluster<R> implements AutoCloseable {
 
   private static final long WAIT_SECONDS = 30;
 
+  private static final Duration MAX_ADVANCE = Duration.ofDays(36_525);
+
   private static final long POLL_MILLIS = 20;
 
   /** The parts of a member that survive its restart. */
@@ -67,6 +69,7 @@ public final class LocalCluster<R> implements AutoCloseable {
   private final List<Stored> stored;
   private final MemoryNetwork network = MemoryNetwork.create();
   private final List<ReplicatedState<R>> nodes = new CopyOnWriteArrayList<>();
+  private final MovableClock clock = new MovableClock();
   private final AtomicLong sequence = new AtomicLong();
 
   private LocalCluster(List<KeyPair> keys, StateMachine<R> machine, boolean hasMembers) {
@@ -121,6 +124,7 @@ public final class LocalCluster<R> implements AutoCloseable {
   private ReplicatedState<R> open(Stored member, StateMachine<R> machine) {
     StateBuilder<R> builder = ReplicatedState.builder(machine, member.backend());
     return (hasMembers ? builder.with(Members.create()) : builder)
+        .with(clock)
         .genesis(genesis)
         .l1Source(inbox)
         .crypto(Ed25519.suite(member.key()))
@@ -188,6 +192,34 @@ public final class LocalCluster<R> implements AutoCloseable {
     return running();
   }
 
+  /** Returns the members' time, which is the system's plus all calls of {@link #advanceTime}. */
+  public Instant now() {
+    return clock.instant();
+  }
+
+  /**
+   * Moves the members' clocks forward, and waits until all running members have applied a block
+   * with the new time, whose hooks have therefore run. Requests expire as if that time had passed.
+   *
+   * @throws IllegalArgumentException if the time is negative or above 100 years
+   * @throws HotShotException if no such block is decided within 30 s
+   */
+  public void advanceTime(Duration time) {
+    if (time.isNegative() || time.compareTo(MAX_ADVANCE) > 0) {
+      throw new IllegalArgumentException("time can advance by 0 to 100 years, not by " + time);
+    }
+    List<ReplicatedState<R>> running = running();
+    Instant target = clock.advance(time);
+    await(
+        "Block time has not reached " + target,
+        running,
+        node ->
+            node.engine()
+                .decided(node.summary().height())
+                .filter(it -> it.block().header().timestampMillis() >= target.toEpochMilli())
+                .isPresent());
+  }
+
   /** Returns the key of a wallet, which depends only on its name. Anyone can compute it. */
   public static Signer wallet(String name) {
     return Ed25519.signer(
@@ -197,7 +229,7 @@ public final class LocalCluster<R> implements AutoCloseable {
 
   /** Returns a new request of the {@link #wallet} with this name, which is valid for 10 minutes. */
   public Request sign(String wallet, Transaction transaction) {
-    Instant expiry = Instant.now().plus(Duration.ofMinutes(10));
+    Instant expiry = now().plus(Duration.ofMinutes(10));
     return Request.sign(genesis, wallet(wallet), sequence.incrementAndGet(), expiry, transaction);
   }
 

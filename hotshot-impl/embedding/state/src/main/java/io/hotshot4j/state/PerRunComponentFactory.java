@@ -51,13 +51,13 @@ import io.hotshot4j.state.typed.Table;
 import io.hotshot4j.state.typed.TypedMachine;
 import io.hotshot4j.storage.MemoryStorage;
 import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
+import io.hotshot4j.support.internal.time.Scheduler;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -201,11 +201,10 @@ final class PerRunComponentFactory<R> implements NodeExtension {
     follower().ifPresent(any -> L1EntrySelector.requireCapacity(run.genesis()));
     Waiter waiter = run.own(new Waiter(settings.lifetime(), subscriptions));
     RetryingBackend retrying = retrying(run, backend, waiter);
-    var time = run.find(io.hotshot4j.support.internal.time.Scheduler.class);
-    LongSupplier clock = time.isPresent() ? time.get()::nanoTime : System::nanoTime;
+    Scheduler time = run.find(Scheduler.class).orElse(Scheduler.SYSTEM);
     StateApplication<R> application =
         new StateApplication<>(
-            machine, retrying, run.genesis(), run.crypto(), settings.cacheBytes(), clock);
+            machine, retrying, run.genesis(), run.crypto(), settings.cacheBytes(), time::nanoTime);
     run.own(application::close);
     divergence = Optional.of(new DivergenceReportWriter(run, application.reporter()));
     if (!run.hasRun() && application.decided().height().equals(BlockHeight.GENESIS)) {
@@ -236,7 +235,7 @@ final class PerRunComponentFactory<R> implements NodeExtension {
             backend instanceof JdbcBackend
                 ? BackendBatchSettings.DATABASE
                 : BackendBatchSettings.SMALL,
-            time.orElse(io.hotshot4j.support.internal.time.Scheduler.SYSTEM),
+            time,
             failure -> {
               if (!waiter.isOver()) {
                 run.fail(
@@ -253,7 +252,7 @@ final class PerRunComponentFactory<R> implements NodeExtension {
     FrontendEnvironment scheduler =
         run.find(FrontendEnvironment.Source.class)
             .map(it -> it.open(run))
-            .orElseGet(() -> threads(run, waiter));
+            .orElseGet(() -> threads(run, waiter, time));
     opened = new Opened<>(machine, application, scheduler, settings.lifetime(), waiter);
     // Register the waiter again, so that it closes before the scheduler. That aborts the queries
     // that wait for the backend, which would otherwise block the scheduler's close.
@@ -263,9 +262,9 @@ final class PerRunComponentFactory<R> implements NodeExtension {
     run.own(() -> Optional.ofNullable(started).ifPresent(it -> it.frontend().stop()));
   }
 
-  private static FrontendEnvironment threads(NodeRun run, Waiter waiter) {
+  private static FrontendEnvironment threads(NodeRun run, Waiter waiter, Scheduler time) {
     SystemFrontendEnvironment scheduler =
-        run.own(new SystemFrontendEnvironment(run.id().toString()));
+        run.own(new SystemFrontendEnvironment(run.id().toString(), time::currentTimeMillis));
     waiter.scheduler = Optional.of(scheduler);
     return scheduler;
   }
@@ -310,7 +309,10 @@ final class PerRunComponentFactory<R> implements NodeExtension {
   @Override
   public void prepare(Node.Builder node) {
     follower().map(NodeExtension::following).ifPresent(node::with);
-    node.engine(engine -> engine.discountInChanges(this::outdatedIn));
+    node.engine(engine ->
+        engine
+            .discountInChanges(this::outdatedIn)
+            .databaseHeight(Objects.requireNonNull(opened).application().decided().height()));
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.hotshot4j.state;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -19,11 +20,14 @@ import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.Store;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LocalClusterTest {
   static final StateMachine<Long> COUNTER = (state, tx, block) -> Outcome.done(state.add("n", 1));
@@ -150,6 +154,38 @@ class LocalClusterTest {
       String failure =
           assertThrows(CompletionException.class, cluster.node(0).execute(TICK)::join).toString();
       assertTrue(failure.contains("Members"), failure);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 4})
+  @Tag("slow")
+  void blockTimeMovesForHooksCallsAndWallets(int size) {
+    class Dated implements StateMachine<Instant> {
+      @Override
+      public void beginBlock(Store state, BlockInfo block) {
+        state.putLong("time", block.time().toEpochMilli());
+      }
+
+      @Override
+      public Outcome<Instant> execute(Store state, Transaction call, BlockInfo block) {
+        return Outcome.done(block.time());
+      }
+    }
+    Transaction call = Transaction.ofUtf8("when");
+    try (var cluster = LocalCluster.start(size, new Dated())) {
+      Instant due = cluster.node(0).execute(call).join().result().plus(Duration.ofDays(30));
+      // snippet:time
+      cluster.advanceTime(Duration.ofDays(30));
+      // end:time
+      for (var node : cluster.nodes()) {
+        assertTrue(
+            node.read(Consistency.LOCAL, it -> it.getLong("time")).join() >= due.toEpochMilli());
+        assertFalse(node.execute(call).join().result().isBefore(due));
+      }
+      assertFalse(
+          cluster.node(0).execute(cluster.sign("alice", call)).join().result().isBefore(due));
+      assertThrows(IllegalArgumentException.class, () -> cluster.advanceTime(Duration.ofDays(-1)));
     }
   }
 }

@@ -26,6 +26,7 @@ import io.hotshot4j.support.internal.time.BlockSpacingCodec;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Transport;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -83,6 +84,8 @@ public final class NodeBuilder {
   private Optional<SigningHold> hold = Optional.empty();
   private Consumer<String> onStartStep = step -> {};
   private Optional<BlockRetentionPolicy> history = Optional.empty();
+  private BlockHeight databaseHeight = BlockHeight.GENESIS;
+  private InstantSource clock = InstantSource.system();
   private boolean started;
 
   NodeBuilder(Genesis genesis) {
@@ -214,6 +217,23 @@ public final class NodeBuilder {
    */
   public NodeBuilder commitVotes(boolean enabled) {
     commitVotes = enabled;
+    return this;
+  }
+
+  /**
+   * States the height of the application's database, for an application that keeps a database which
+   * is ahead of the log, and skips the blocks up to it. Such a log may have been rolled back, so
+   * the node then signs nothing until it has rejoined. A {@link
+   * io.hotshot4j.api.app.DurableApplication} needs no such call.
+   */
+  public NodeBuilder databaseHeight(BlockHeight height) {
+    databaseHeight = Objects.requireNonNull(height, "height");
+    return this;
+  }
+
+  /** Sets the clock for the times of blocks, in tests. Timeouts do not use it. */
+  public NodeBuilder clock(InstantSource source) {
+    clock = Objects.requireNonNull(source, "source");
     return this;
   }
 
@@ -431,10 +451,11 @@ public final class NodeBuilder {
                     discounted),
                 history,
                 bootstrapObjection)
+            .withDatabaseHeight(databaseHeight)
             .withPacing(blockSpacing, trailingBlock),
         frames instanceof Scheduling.Source simulated
             ? simulated.scheduling()
-            : new SystemScheduling(name, spinWait, workerThreads),
+            : new SystemScheduling(name, spinWait, workerThreads, clock),
         hold,
         onStartStep);
   }

@@ -290,7 +290,9 @@ public final class StakedMembers implements NodeExtension {
    * payloads is no obstacle: such a node votes, and may be needed to replace a dead member.
    */
   static Optional<String> obstacleIn(NodeReadiness readiness) {
-    return readiness.isReady() || readiness.reason() == NodeReadiness.Reason.RETRIEVING || readiness.reason() == NodeReadiness.Reason.REMOVED
+    return readiness.isReady()
+            || readiness.reason() == NodeReadiness.Reason.RETRIEVING
+            || readiness.reason() == NodeReadiness.Reason.REMOVED
         ? Optional.empty()
         : Optional.of(readiness.detail());
   }

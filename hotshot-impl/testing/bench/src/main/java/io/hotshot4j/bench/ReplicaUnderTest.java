@@ -5,6 +5,7 @@ import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
@@ -25,6 +26,7 @@ import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.storage.MemoryStorage;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -74,8 +76,10 @@ final class ReplicaUnderTest implements LocalCluster.Replica {
                     EpochSettings.defaults(),
                     BlockPacing.NONE,
                     /* history= */ Optional.empty(),
-                    /* bootstrapObjection= */ Optional::empty),
-                new SystemScheduling(key.toPeerId().toString(), settings.spinWait(), 0))
+                    /* bootstrapObjection= */ Optional::empty,
+                    /* databaseHeight= */ BlockHeight.GENESIS),
+                new SystemScheduling(
+                    key.toPeerId().toString(), settings.spinWait(), 0, InstantSource.system()))
             : HotShot.node(genesis)
                 .crypto(parts.crypto())
                 .transport(transport)

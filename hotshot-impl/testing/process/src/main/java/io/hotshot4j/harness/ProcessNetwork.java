@@ -294,7 +294,8 @@ public final class ProcessNetwork implements AutoCloseable {
   /** Waits until a node is ready. A failure includes the node's reason and the end of its log. */
   public void awaitReady(int node) {
     try {
-      sequencer(node).await("node " + node + " is ready", () -> api(node).isReady() || isRemoved(node));
+      sequencer(node)
+          .await("node " + node + " is ready", () -> api(node).isReady() || isRemoved(node));
     } catch (ScenarioException e) {
       throw new ScenarioException(e.getMessage() + "\n/readyz: " + api(node).get("/readyz"), e);
     }

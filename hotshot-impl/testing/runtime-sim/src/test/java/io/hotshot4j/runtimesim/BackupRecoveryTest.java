@@ -1,6 +1,5 @@
 package io.hotshot4j.runtimesim;
 
-import io.hotshot4j.runtimesim.node.Host;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +11,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.runtimesim.disk.Platter;
 import io.hotshot4j.runtimesim.kit.Fault;
+import io.hotshot4j.runtimesim.node.Host;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.FreshSeeds;
 import java.time.Duration;
@@ -71,7 +71,9 @@ class BackupRecoveryTest {
     run.recover(plan, run.running().toArray());
     assertTrue(
         run.network.runUntil(
-            () -> run.running().allMatch(node -> Host.isReadyOrRemoved(run.network.node(node).readiness())),
+            () ->
+                run.running()
+                    .allMatch(node -> Host.isReadyOrRemoved(run.network.node(node).readiness())),
             Duration.ofSeconds(10)),
         run::toString);
     assertTrue(run.decides(0, 5), run::toString);

@@ -1,6 +1,5 @@
 package io.hotshot4j.runtimesim;
 
-import io.hotshot4j.runtimesim.node.Host;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,6 +13,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.runtimesim.disk.Platter;
 import io.hotshot4j.runtimesim.kit.Fault;
+import io.hotshot4j.runtimesim.node.Host;
 import io.hotshot4j.runtimesim.node.Preparation;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.FreshSeeds;

@@ -1,6 +1,5 @@
 package io.hotshot4j.runtimesim;
 
-import io.hotshot4j.runtimesim.node.Host;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,6 +15,7 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
+import io.hotshot4j.runtimesim.node.Host;
 import io.hotshot4j.runtimesim.node.Preparation;
 import io.hotshot4j.sim.kit.Dice;
 import java.nio.ByteBuffer;

@@ -4,7 +4,10 @@ import io.javalin.http.Handler;
 
 /** Marks responses about decided blocks as cacheable. */
 record DecidedDataCaching(NodeGateway node) {
-  /** The {@code Cache-Control} value. The lifetime is short, because a recovery from backups may decide other blocks at the same heights. */
+  /**
+   * The {@code Cache-Control} value. The lifetime is short, because a recovery from backups may
+   * decide other blocks at the same heights.
+   */
   static final String HEADER = "public, max-age=60";
 
   /**

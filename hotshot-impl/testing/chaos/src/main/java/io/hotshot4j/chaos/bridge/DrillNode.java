@@ -1,11 +1,10 @@
 package io.hotshot4j.chaos.bridge;
 
-import io.hotshot4j.api.NodeReadiness;
-import java.util.EnumSet;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.l1.L1Position;
@@ -25,6 +24,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
@@ -103,7 +103,10 @@ record DrillNode(Path directory, Rollup<String> rollup) {
                   .indexOf(home(words[0]).publicKey())
                   .isPresent();
       case "stay" -> rollup.reasonToStay().orElse("");
-      case "ready" -> "" + EnumSet.of(NodeReadiness.Reason.READY, NodeReadiness.Reason.REMOVED).contains(rollup.state().readiness().reason());
+      case "ready" ->
+          ""
+              + EnumSet.of(NodeReadiness.Reason.READY, NodeReadiness.Reason.REMOVED)
+                  .contains(rollup.state().readiness().reason());
       case "problem" -> rollup.state().readiness().detail() + "; " + rollup.problem();
       default -> throw new IllegalArgumentException("unknown command " + command[0]);
     };

@@ -1,6 +1,5 @@
 package io.hotshot4j.runtimesim.disks;
 
-import io.hotshot4j.runtimesim.node.Host;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.storage.ConsensusStorage;
@@ -12,6 +11,7 @@ import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.runtime.NextStart;
 import io.hotshot4j.runtimesim.internal.host.SimHost;
+import io.hotshot4j.runtimesim.node.Host;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -11,6 +11,7 @@ import java.util.concurrent.RejectedExecutionHandler;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The {@code FrontendEnvironment} that uses real threads and the system's clocks. */
@@ -31,6 +32,7 @@ public final class SystemFrontendEnvironment implements FrontendEnvironment, Aut
       Math.max(2, Math.min(8, Runtime.getRuntime().availableProcessors()));
   private static final long CLOSE_SECONDS = 5;
 
+  private final LongSupplier wallMillis;
   private final SecureRandom random = new SecureRandom();
   private final DaemonThreads threads = new DaemonThreads();
   private final ScheduledThreadPoolExecutor main;
@@ -41,7 +43,8 @@ public final class SystemFrontendEnvironment implements FrontendEnvironment, Aut
   private final ThreadPoolExecutor checker;
 
   /** Creates daemon threads on demand, whose names end with that of the node. */
-  public SystemFrontendEnvironment(String node) {
+  public SystemFrontendEnvironment(String node, LongSupplier wallMillis) {
+    this.wallMillis = wallMillis;
     main =
         new ScheduledThreadPoolExecutor(
             1,
@@ -145,7 +148,7 @@ public final class SystemFrontendEnvironment implements FrontendEnvironment, Aut
 
   @Override
   public long wallMillis() {
-    return System.currentTimeMillis();
+    return wallMillis.getAsLong();
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.hotshot4j.api.app.StreamingSnapshotApplication;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Member;
@@ -43,6 +44,7 @@ import java.util.function.Supplier;
  * @param pacing how it paces the blocks that it proposes
  * @param history the blocks that the application keeps
  * @param bootstrapObjection why no network may be bootstrapped on this genesis, if so
+ * @param databaseHeight the height of a database that only this node writes, or 0
  */
 public record NodeComponents(
     Genesis genesis,
@@ -56,7 +58,8 @@ public record NodeComponents(
     EpochSettings epochSettings,
     BlockPacing pacing,
     Optional<BlockRetentionPolicy> history,
-    Supplier<Optional<String>> bootstrapObjection) {
+    Supplier<Optional<String>> bootstrapObjection,
+    BlockHeight databaseHeight) {
   /**
    * Creates components that store payloads or shares as the genesis specifies, with no limit on the
    * rate of proposed blocks.
@@ -84,7 +87,8 @@ public record NodeComponents(
         epochSettings,
         BlockPacing.NONE,
         history,
-        bootstrapObjection);
+        bootstrapObjection,
+        BlockHeight.GENESIS);
   }
 
   /** Uses the default settings for votes and epochs, and none of the optional ones. */
@@ -110,12 +114,12 @@ public record NodeComponents(
 
   /** Returns a copy with this application. */
   public NodeComponents withApplication(Application other) {
-    return copy(transport, other, options, pacing);
+    return copy(transport, other, options, pacing, databaseHeight);
   }
 
   /** Returns a copy with this transport. */
   public NodeComponents withTransport(Transport other) {
-    return copy(other, application, options, pacing);
+    return copy(other, application, options, pacing, databaseHeight);
   }
 
   /**
@@ -125,11 +129,20 @@ public record NodeComponents(
   public NodeComponents withPacing(Duration spacing, boolean trailingBlock) {
     Duration chosen = spacing.isZero() ? BlockSpacingCodec.spacing(options.timing()) : spacing;
     NodeOptions plain = options.withTiming(BlockSpacingCodec.withoutSpacing(options.timing()));
-    return copy(transport, application, plain, new BlockPacing(chosen, trailingBlock));
+    return copy(
+        transport, application, plain, new BlockPacing(chosen, trailingBlock), databaseHeight);
+  }
+
+  public NodeComponents withDatabaseHeight(BlockHeight height) {
+    return copy(transport, application, options, pacing, height);
   }
 
   private NodeComponents copy(
-      Transport frames, Application other, NodeOptions settings, BlockPacing pace) {
+      Transport frames,
+      Application other,
+      NodeOptions settings,
+      BlockPacing pace,
+      BlockHeight database) {
     return new NodeComponents(
         genesis,
         crypto,
@@ -142,7 +155,8 @@ public record NodeComponents(
         epochSettings,
         pace,
         history,
-        bootstrapObjection);
+        bootstrapObjection,
+        database);
   }
 
   public PublicKey self() {

@@ -254,8 +254,8 @@ public final class NodeEventReporter {
 
   /**
    * Logs that this run is about to send its first vote, proposal or timeout. Keep the wording:
-   * operators search the logs for "in views above" to see whether a key has ever signed. Unless
-   * the key has signed before, a marker tells an appender with a queue to write this line before it
+   * operators search the logs for "in views above" to see whether a key has ever signed. Unless the
+   * key has signed before, a marker tells an appender with a queue to write this line before it
    * returns.
    */
   public void firstSignature(View view, boolean hasSignedBefore) {

@@ -3,6 +3,7 @@ package io.hotshot4j.runtime.internal.lane;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,6 +31,7 @@ public final class SystemScheduling implements Scheduling {
   private final String node;
   private final int workerThreads;
   private final long spinNanos;
+  private final InstantSource clock;
 
   /**
    * The zero point of {@code nanoTime()}. The JVM's clock may start at any value, and overflow
@@ -43,18 +45,19 @@ public final class SystemScheduling implements Scheduling {
 
   /** Creates the scheduling for a node whose threads are named {@code hotshot-<lane>-<node>}. */
   public SystemScheduling(String node) {
-    this(node, Duration.ZERO, 0);
+    this(node, Duration.ZERO, 0, InstantSource.system());
   }
 
   /**
    * Creates the scheduling for a node whose latency-critical message loop may spin for up to {@code
    * spinWait} before it parks. With 0 {@link #workerThreads}, they follow the processors.
    */
-  public SystemScheduling(String node, Duration spinWait, int workerThreads) {
+  public SystemScheduling(String node, Duration spinWait, int workerThreads, InstantSource clock) {
     int processors = Runtime.getRuntime().availableProcessors();
     this.workerThreads =
         workerThreads > 0 ? workerThreads : Math.min(processors, MAX_DEFAULT_WORKERS);
     this.node = node;
+    this.clock = clock;
     this.spinNanos = spinWait.toNanos();
   }
 
@@ -65,7 +68,7 @@ public final class SystemScheduling implements Scheduling {
 
   @Override
   public long wallMillis() {
-    return System.currentTimeMillis();
+    return clock.millis();
   }
 
   @Override

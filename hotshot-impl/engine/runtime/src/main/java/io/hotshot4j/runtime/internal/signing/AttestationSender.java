@@ -1,7 +1,5 @@
 package io.hotshot4j.runtime.internal.signing;
 
-import io.hotshot4j.core.safety.SafetyRecord;
-import java.util.Optional;
 import io.hotshot4j.api.StepListener.Step;
 import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.storage.ConsensusStorage;
@@ -19,6 +17,7 @@ import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.safety.SafetyGuard;
+import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.core.safety.Unsigned;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
@@ -26,6 +25,7 @@ import io.hotshot4j.runtime.internal.lane.CompletionStages;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.record.StartInstructions;
 import io.hotshot4j.support.internal.text.FailureText;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 

@@ -18,6 +18,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
+import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Recovered;
 import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.core.safety.SafetyRecord;
@@ -103,6 +104,9 @@ public final class StartupRecovery {
           return resumeAtDatabase(state, last, database.get(), marked);
         }
       }
+      if (isBehindOwnDatabase(last)) {
+        mark(state, new DurableState(components.databaseHeight(), genesis.hash()));
+      }
       requireBootstrapAllowed(state);
       Optional<ForcedRejoin> forced =
           node.start().forcesRejoin()
@@ -145,6 +149,26 @@ public final class StartupRecovery {
     // only sign of a rollback after the statement.
     StartInstructions given = found.instructions();
     return store(marked, given.withIntactStorage(given.intactStorage().filter(database::equals)));
+  }
+
+  /**
+   * Returns whether a database that the application keeps shows that the safety record may have
+   * been rolled back. It shows nothing while the log is below the signing floor, because the member
+   * has then rejoined with that database and is still catching up.
+   */
+  private boolean isBehindOwnDatabase(BlockHeight last) {
+    Optional<SafetyRecord> record = current.flatMap(StoredSafety::record);
+    if (record.isEmpty() || !components.databaseHeight().isAfter(last)) {
+      return false;
+    }
+    View reached =
+        last.equals(BlockHeight.GENESIS)
+            ? View.GENESIS
+            : new BlockLogReader(storage, genesis.block())
+                .readable(last)
+                .map(stored -> stored.record().block().view())
+                .orElse(record.get().floor());
+    return !record.get().floor().isAfter(reached) && !startup.wasSwitchingToSnapshot(last);
   }
 
   /** Returns whether the key can have signed nothing that is lost. */

@@ -1,6 +1,7 @@
 package io.hotshot4j.support.internal.time;
 
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -14,7 +15,12 @@ import java.util.random.RandomGenerator;
  */
 public interface Scheduler {
   /** Real time, with a thread for each task. */
-  Scheduler SYSTEM = new SystemScheduler(false);
+  Scheduler SYSTEM = of(InstantSource.system());
+
+  /** Returns real threads and timeouts, with this source for {@link #currentTimeMillis}. */
+  static Scheduler of(InstantSource clock) {
+    return new SystemScheduler(false, clock);
+  }
 
   /** A task that has been started. */
   interface Task {

@@ -1,6 +1,7 @@
 package io.hotshot4j.support.internal.time;
 
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
@@ -11,14 +12,16 @@ import java.util.random.RandomGenerator;
 /** Implements {@link Scheduler#SYSTEM}. */
 final class SystemScheduler implements Scheduler {
   private final boolean isDaemon;
+  private final InstantSource clock;
 
-  SystemScheduler(boolean isDaemon) {
+  SystemScheduler(boolean isDaemon, InstantSource clock) {
+    this.clock = clock;
     this.isDaemon = isDaemon;
   }
 
   @Override
   public Scheduler daemons() {
-    return new SystemScheduler(true);
+    return new SystemScheduler(true, clock);
   }
 
   @Override
@@ -28,7 +31,7 @@ final class SystemScheduler implements Scheduler {
 
   @Override
   public long currentTimeMillis() {
-    return System.currentTimeMillis();
+    return clock.millis();
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.hotshot4j.runtimesim.internal.rollup;
 
-import io.hotshot4j.runtimesim.node.Host;
 import io.hotshot4j.api.EpochStatus;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.crypto.CryptoSuite;
@@ -16,6 +15,7 @@ import io.hotshot4j.rollup.Rollup;
 import io.hotshot4j.runtime.NextStart;
 import io.hotshot4j.runtimesim.internal.host.SimHost;
 import io.hotshot4j.runtimesim.internal.l1.ModelProvider;
+import io.hotshot4j.runtimesim.node.Host;
 import io.hotshot4j.settlement.EthereumStatus.Cause;
 import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.state.ReplicatedState;
