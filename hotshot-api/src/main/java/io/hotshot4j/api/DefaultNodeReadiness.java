@@ -8,11 +8,6 @@ import java.util.Objects;
  * its status.
  */
 record DefaultNodeReadiness(Reason reason, String detail) implements NodeReadiness {
-  /**
-   * The number of certified blocks by which the application may trail while the node still counts
-   * as ready.
-   */
-  private static final long CLOSE_BLOCKS = 8;
 
   DefaultNodeReadiness {
     Objects.requireNonNull(reason, "reason");
@@ -50,19 +45,6 @@ record DefaultNodeReadiness(Reason reason, String detail) implements NodeReadine
         + status
             .connectionProblem()
             .orElse("start the other members, or check the network between them");
-  }
-
-  /**
-   * Estimates readiness, including the application's lag, for a node that offers only its status.
-   */
-  static NodeReadiness estimated(NodeStatus status) {
-    NodeReadiness answer = ignoringLag(status);
-    long applied = status.appliedHeight().value();
-    long certified = status.certifiedHeight().value();
-    return answer.isReady() && certified - applied > CLOSE_BLOCKS
-        ? new DefaultNodeReadiness(
-            Reason.CATCHING_UP, "catching up: at height " + applied + " of " + certified)
-        : answer;
   }
 
   @Override

@@ -35,17 +35,13 @@ public interface EpochStatus {
   boolean mayLeave();
 
   /** Returns why {@link #mayLeave} is false, as a clause for operators, or empty if it is true. */
-  default Optional<String> neededFor() {
-    return mayLeave() ? Optional.empty() : Optional.of("the network still needs it");
-  }
+  Optional<String> neededFor();
 
   /**
    * Returns the other members, of the current committee or of the next one that the application has
    * named, that this node's transport does not reach.
    */
-  default List<PublicKey> unreachable() {
-    return List.of();
-  }
+  List<PublicKey> unreachable();
 
   /**
    * Returns whether this release implements the epoch's protocol version. If not, the node only
@@ -57,9 +53,7 @@ public interface EpochStatus {
    * Returns how many of the blocks that this node has decided since it started, in any epoch, have
    * a commit certificate in their proof. This includes blocks fetched from peers.
    */
-  default long decidedByCommitVotes() {
-    return 0;
-  }
+  long decidedByCommitVotes();
 
   /** A change of members or protocol version that waits for the members to be ready. */
   interface Change {
@@ -88,9 +82,7 @@ public interface EpochStatus {
      * after a restart. The time may have passed. The result is empty if all members of the next
      * committee are ready, or if the change is pending only on other members.
      */
-    default Optional<Instant> patienceEnds() {
-      return Optional.empty();
-    }
+    Optional<Instant> patienceEnds();
 
     /**
      * Returns why this node neither proposes nor votes for the epoch change, and what to do; empty
@@ -98,9 +90,7 @@ public interface EpochStatus {
      * current or the next committee from the count, such as those that cannot sign for L1, and that
      * committee's other ready members are not a quorum.
      */
-    default Optional<String> heldBack() {
-      return Optional.empty();
-    }
+    Optional<String> heldBack();
 
     /**
      * Returns the members of the current and next committees that have announced that they are

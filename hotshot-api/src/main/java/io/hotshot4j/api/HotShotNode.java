@@ -14,7 +14,6 @@ import io.hotshot4j.api.types.Transaction;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.function.BiConsumer;
@@ -54,9 +53,7 @@ public interface HotShotNode extends AutoCloseable {
    * and that no node has had yet. A node that has been removed from the committee still accepts it
    * for 10 minutes after its last epoch has ended.
    */
-  default CompletionStage<SubmitResult> resubmit(Transaction transaction) {
-    return submit(transaction);
-  }
+  CompletionStage<SubmitResult> resubmit(Transaction transaction);
 
   /**
    * Like {@link #resubmit(Transaction)}, for a transaction that was submitted before, and must not
@@ -66,17 +63,13 @@ public interface HotShotNode extends AutoCloseable {
    * @param checked a height up to which no block contains the transaction, such as a {@link
    *     #checkedHeight} after which it was still {@linkplain #isPending pending}
    */
-  default CompletionStage<SubmitResult> resubmit(Transaction transaction, BlockHeight checked) {
-    return resubmit(transaction);
-  }
+  CompletionStage<SubmitResult> resubmit(Transaction transaction, BlockHeight checked);
 
   /**
    * Returns a height up to which no block contains a transaction that was submitted to this node
    * and is still pending. A host that stores pending transactions stores this height with them.
    */
-  default BlockHeight checkedHeight() {
-    return BlockHeight.GENESIS;
-  }
+  BlockHeight checkedHeight();
 
   /**
    * Submits a transaction without blocking and tracks it. The stage completes once the block that
@@ -96,22 +89,17 @@ public interface HotShotNode extends AutoCloseable {
    * SubmitResult#POOL_FULL}. Cancelling a stage frees its slot and leaves the transaction in the
    * pool. Dependent actions may run on the application thread and must not block.
    */
-  default CompletionStage<Receipt> submitForReceipt(Transaction transaction) {
-    return CompletableFuture.failedStage(
-        new UnsupportedOperationException(getClass().getName() + " does not support receipts"));
-  }
+  CompletionStage<Receipt> submitForReceipt(Transaction transaction);
 
   /**
    * Removes a submitted transaction from this node's pool, and fails its receipts with a {@link
    * TransactionRefusedException}. It may still be decided, because other nodes can have copies.
    * Does nothing if it is not pending.
    */
-  default void withdraw(Transaction transaction) {}
+  void withdraw(Transaction transaction);
 
   /** Returns whether a transaction is in this node's pool, which it leaves when it is decided. */
-  default boolean isPending(Hash transaction) {
-    return false;
-  }
+  boolean isPending(Hash transaction);
 
   /**
    * Returns whether this node has dropped a submitted transaction because it cannot tell whether it
@@ -119,9 +107,7 @@ public interface HotShotNode extends AutoCloseable {
    * with a snapshot or gives up a dispersed payload. The node logs the hash, and remembers at least
    * a full pool of such transactions until it stops.
    */
-  default boolean isInDoubt(Hash transaction) {
-    return false;
-  }
+  boolean isInDoubt(Hash transaction);
 
   /**
    * Returns the node's event stream, which is numbered and lossy (see {@link NodeEvent}). Each of
@@ -144,11 +130,9 @@ public interface HotShotNode extends AutoCloseable {
    * has taken longer than half of the view timeout, or 10 s if that is more, and while a block has
    * been due for somewhat longer than that. An idle network is ready while it decides its idle
    * blocks. The application can {@linkplain io.hotshot4j.api.app.Application#unreadyReason add a
-   * reason}. The default implementation estimates the answer from {@link #status}.
+   * reason}.
    */
-  default NodeReadiness readiness() {
-    return DefaultNodeReadiness.estimated(status());
-  }
+  NodeReadiness readiness();
 
   /**
    * Returns whether this member is fetching older blocks that it must retain but skipped by
@@ -157,19 +141,13 @@ public interface HotShotNode extends AutoCloseable {
    * member has been disconnected for more than five seconds. Missing blocks may still arrive after
    * it has become false, even those that the member has given up on. Does not block.
    */
-  default boolean isFetchingHistory() {
-    return false;
-  }
+  boolean isFetchingHistory();
 
   /** Returns the unfinished joint recovery in which this node takes part, if any. */
-  default Optional<RecoveryPlan> recovery() {
-    return Optional.empty();
-  }
+  Optional<RecoveryPlan> recovery();
 
   /** Returns the other members of the current epoch that the transport reports as absent. */
-  default Set<PublicKey> unreachableMembers() {
-    return Set.of();
-  }
+  Set<PublicKey> unreachableMembers();
 
   /**
    * Returns the decided block at a height, or empty if it is undecided or pruned. If payloads are
@@ -188,9 +166,7 @@ public interface HotShotNode extends AutoCloseable {
    * @throws IllegalArgumentException for the genesis block, which has no proposer, or for a block
    *     of an epoch that this node has not reached
    */
-  default Proposer proposer(Block block) {
-    throw new UnsupportedOperationException(getClass().getName() + " does not know proposers");
-  }
+  Proposer proposer(Block block);
 
   /**
    * Returns this member's erasure-coded share of a decided block's dispersed payload. A member that
@@ -198,14 +174,10 @@ public interface HotShotNode extends AutoCloseable {
    *
    * @throws java.io.UncheckedIOException if the storage cannot read the block
    */
-  default Optional<PayloadShare> share(BlockHeight height) {
-    return Optional.empty();
-  }
+  Optional<PayloadShare> share(BlockHeight height);
 
   /** Returns the node's current epoch, and the change of members or version that is due, if any. */
-  default EpochStatus epochStatus() {
-    throw new UnsupportedOperationException(getClass().getName() + " does not know epochs");
-  }
+  EpochStatus epochStatus();
 
   /**
    * Returns why this node's epoch and applied state may be older than the network's, as a clause
@@ -217,28 +189,13 @@ public interface HotShotNode extends AutoCloseable {
    * <p>Does not block. The node may have to ask the members first, so call it again for their
    * answers.
    */
-  default Optional<String> staleReason() {
-    return Optional.of(readiness()).filter(now -> !now.isReady()).map(NodeReadiness::detail);
-  }
+  Optional<String> staleReason();
 
   /**
    * Returns the committees and last blocks of all epochs that this node knows. The result stays
    * current.
    */
-  default EpochHistory epochs() {
-    throw new UnsupportedOperationException(getClass().getName() + " does not know epochs");
-  }
-
-  /**
-   * Returns the current members, including this node, that are known to run a release of this
-   * library that supports epoch changes, and asks the others. Does not block; call it again for
-   * their answers. Use it before an application produces blocks that older releases would reject.
-   * Answers are not signed, so never rely on them for safety. Members on an older release log the
-   * question as a rejected frame.
-   */
-  default Set<PublicKey> pollEpochSupport() {
-    return Set.of();
-  }
+  EpochHistory epochs();
 
   /**
    * Makes an idle network decide another block soon, as a pending transaction would. Use it if the
@@ -247,7 +204,7 @@ public interface HotShotNode extends AutoCloseable {
    * it after each decided block, but only while the next block could take something. Otherwise the
    * network decides empty blocks at full speed.
    */
-  default void requestBlock() {}
+  void requestBlock();
 
   /**
    * Takes a snapshot now, whatever the {@linkplain NodeOptions#snapshotEvery interval}, and even if
@@ -256,18 +213,14 @@ public interface HotShotNode extends AutoCloseable {
    * snapshot does, if the node stops, and if the node lacks support for snapshots or has a DA
    * committee.
    */
-  default CompletionStage<BlockHeight> takeSnapshot() {
-    return CompletableFuture.failedStage(new UnsupportedOperationException("takeSnapshot"));
-  }
+  CompletionStage<BlockHeight> takeSnapshot();
 
   /**
    * Returns the first equivocation proof that this node has found for each member and epoch since
    * its start, oldest first. A {@link NodeEvent.Equivocation} event follows each proof. Unlike that
    * event, a proof is never dropped.
    */
-  default List<EquivocationProof> equivocations() {
-    return List.of();
-  }
+  List<EquivocationProof> equivocations();
 
   /**
    * Opens a channel for the application's own messages, until the node stops. Earlier messages are
@@ -284,10 +237,7 @@ public interface HotShotNode extends AutoCloseable {
    *     #sign sign} what must be authentic. It has its own thread, and exceptions are reported
    * @throws IllegalStateException if the channel is open already
    */
-  default MessageChannel openChannel(
-      int number, int bytesPerSecond, BiConsumer<PublicKey, Bytes> receiver) {
-    throw new UnsupportedOperationException(getClass().getName() + " does not have channels");
-  }
+  MessageChannel openChannel(int number, int bytesPerSecond, BiConsumer<PublicKey, Bytes> receiver);
 
   /**
    * Signs {@link io.hotshot4j.api.types.Statement#application data of the application} with this
@@ -295,17 +245,14 @@ public interface HotShotNode extends AutoCloseable {
    * and only while no consensus statement is waiting. The stage fails if the signer does, if 1,024
    * requests are waiting, or if the node stops.
    */
-  default CompletionStage<Signature> sign(String purpose, Bytes data) {
-    return CompletableFuture.failedStage(
-        new UnsupportedOperationException(getClass().getName() + " does not sign data"));
-  }
+  CompletionStage<Signature> sign(String purpose, Bytes data);
 
   /**
    * Reports the durations of this node's steps, such as building and validating, and the members'
    * votes to a listener until the node stops. Without a listener or a JFR recording, nothing is
    * timed.
    */
-  default void addStepListener(StepListener listener) {}
+  void addStepListener(StepListener listener);
 
   /** Returns a stage that completes normally when the node has stopped, even after a failure. */
   CompletionStage<Termination> termination();

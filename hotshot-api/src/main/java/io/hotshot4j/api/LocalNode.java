@@ -36,29 +36,23 @@ public interface LocalNode {
    * Returns the timing that was last {@linkplain #suggestTiming suggested} to this node, as stored
    * in its data directory.
    */
-  default Optional<Timing> storedTiming() {
-    return Optional.empty();
-  }
+  Optional<Timing> storedTiming();
 
   /**
    * Reports that another process has this node's key. The node closes its engine and transport, and
    * creates a new transport. Does not block, and may be called at any time from any thread.
    */
-  default void displace(String reason) {}
+  void displace(String reason);
 
   /**
    * Returns whether the previous transport was closed because it {@linkplain #displace reported}
    * that another process has this node's key.
    */
-  default boolean wasDisplaced() {
-    return false;
-  }
+  boolean wasDisplaced();
 
   /** Returns whether the engine has completed its start with this transport. Thread-safe. */
-  default boolean isRunning() {
-    return false;
-  }
+  boolean isRunning();
 
   /** Stops the node for good. Does not block, and may be called at any time from any thread. */
-  default void fail(Throwable cause) {}
+  void fail(Throwable cause);
 }

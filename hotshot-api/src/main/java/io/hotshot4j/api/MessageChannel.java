@@ -33,7 +33,5 @@ public interface MessageChannel {
    *     throws, the message is released
    * @throws IllegalArgumentException if it is longer than {@link #MAX_MESSAGE_BYTES}
    */
-  default void broadcastWhile(Bytes message, BooleanSupplier condition) {
-    throw new UnsupportedOperationException(getClass().getName() + " does not repeat messages");
-  }
+  void broadcastWhile(Bytes message, BooleanSupplier condition);
 }

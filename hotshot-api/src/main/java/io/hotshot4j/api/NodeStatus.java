@@ -7,8 +7,7 @@ import io.hotshot4j.api.types.View;
 import java.util.Optional;
 
 /**
- * The status of a node at one point in time. This record will not gain further components; new
- * reports are added as interfaces.
+ * The status of a node at one point in time.
  *
  * @param state the lifecycle state
  * @param role the current role
@@ -60,49 +59,4 @@ public record NodeStatus(
     Optional<String> connectionProblem,
     BlockHeight certifiedHeight,
     int waitingTransactions,
-    boolean gaveUp) {
-
-  /** Creates a status without connection details; the node is reported as connected. */
-  public NodeStatus(
-      NodeState state,
-      Role role,
-      View view,
-      PublicKey leader,
-      View highQcView,
-      View decidedView,
-      BlockHeight decidedHeight,
-      Hash decidedLeaf,
-      BlockHeight appliedHeight,
-      int peersPresent,
-      int poolTransactions,
-      long poolBytes,
-      int consecutiveTimeouts,
-      long viewsTimedOut,
-      long framesRejected,
-      Optional<String> lastRejection,
-      Optional<Rejoining> rejoining) {
-    this(
-        state,
-        role,
-        view,
-        leader,
-        highQcView,
-        decidedView,
-        decidedHeight,
-        decidedLeaf,
-        appliedHeight,
-        peersPresent,
-        poolTransactions,
-        poolBytes,
-        consecutiveTimeouts,
-        viewsTimedOut,
-        framesRejected,
-        lastRejection,
-        rejoining,
-        true,
-        Optional.empty(),
-        decidedHeight,
-        poolTransactions,
-        false);
-  }
-}
+    boolean gaveUp) {}

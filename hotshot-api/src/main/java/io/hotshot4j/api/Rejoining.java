@@ -30,14 +30,6 @@ public record Rejoining(
     withoutRecord = List.copyOf(withoutRecord);
   }
 
-  /**
-   * Creates a report in which no other member is known to lack its record of what it has signed.
-   */
-  public Rejoining(
-      List<PublicKey> reported, long reportedStake, long quorumStake, Optional<View> floor) {
-    this(reported, reportedStake, quorumStake, floor, List.of());
-  }
-
   @Override
   public String toString() {
     if (floor.isPresent() && reportedStake < quorumStake) {

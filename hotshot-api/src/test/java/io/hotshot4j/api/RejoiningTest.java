@@ -13,14 +13,17 @@ class RejoiningTest {
 
   @Test
   void itCountsReportsAndNamesTheFloor() {
-    assertEquals("0 of 3 reports", new Rejoining(List.of(), 0, 3, Optional.empty()).toString());
     assertEquals(
-        "3 of 3 reports, signs in views above 4", new Rejoining(List.of(), 3, 3, FLOOR).toString());
+        "0 of 3 reports", new Rejoining(List.of(), 0, 3, Optional.empty(), List.of()).toString());
+    assertEquals(
+        "3 of 3 reports, signs in views above 4",
+        new Rejoining(List.of(), 3, 3, FLOOR, List.of()).toString());
   }
 
   /** A restart keeps the floor and not the reports, and none is awaited any more. */
   @Test
   void withAFloorNoReportIsMissing() {
-    assertEquals("signs in views above 4", new Rejoining(List.of(), 0, 3, FLOOR).toString());
+    assertEquals(
+        "signs in views above 4", new Rejoining(List.of(), 0, 3, FLOOR, List.of()).toString());
   }
 }

@@ -184,16 +184,6 @@ public interface Application {
    * submitting thread; exceptions propagate to the submitter.
    */
   default long quotaKey(Transaction transaction) {
-    return sharer(transaction);
-  }
-
-  /**
-   * The former name of {@link #quotaKey}, whose default implementation calls this method.
-   *
-   * @deprecated override {@link #quotaKey} instead
-   */
-  @Deprecated
-  default long sharer(Transaction transaction) {
     return 0;
   }
 

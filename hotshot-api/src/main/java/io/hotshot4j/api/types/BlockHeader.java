@@ -1,12 +1,9 @@
 package io.hotshot4j.api.types;
 
-import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Describes the content of a block and, in an epoch's last block, the next epoch's committee and
- * protocol version, which are not a record component. Read them with {@link #end}. The constructor
- * drops them, so copy a header with {@link #withStateCommitment} or {@link #ending}.
+ * Describes the content of a block and, in an epoch's last block, the next epoch.
  *
  * @param payloadCommitment the application's commitment to the payload
  * @param payloadLength the size of the encoded payload in bytes; 0 for the empty payload
@@ -16,6 +13,7 @@ import java.util.Optional;
  *     the Unix epoch
  * @param stateCommitment the application's commitment to the state after this block
  * @param application application-defined data, at most {@link #MAX_APPLICATION_BYTES} bytes
+ * @param end the next epoch's committee and protocol version, if this block ends its epoch
  */
 public record BlockHeader(
     Hash payloadCommitment,
@@ -24,7 +22,8 @@ public record BlockHeader(
     Hash vidCommitment,
     long timestampMillis,
     Hash stateCommitment,
-    Bytes application) {
+    Bytes application,
+    Optional<NextEpoch> end) {
   /** The maximum size of the application-defined data. */
   public static final int MAX_APPLICATION_BYTES = 16 * 1024;
 
@@ -60,6 +59,26 @@ public record BlockHeader(
     }
   }
 
+  /** Creates the header of a block that does not end its epoch. */
+  public BlockHeader(
+      Hash payloadCommitment,
+      int payloadLength,
+      int transactionCount,
+      Hash vidCommitment,
+      long timestampMillis,
+      Hash stateCommitment,
+      Bytes application) {
+    this(
+        payloadCommitment,
+        payloadLength,
+        transactionCount,
+        vidCommitment,
+        timestampMillis,
+        stateCommitment,
+        application,
+        Optional.empty());
+  }
+
   /**
    * Returns the header of a closing block, in which every field is zero. Closing blocks make the
    * last block of an epoch final. They are never decided themselves, and no application sees them.
@@ -76,34 +95,17 @@ public record BlockHeader(
     return timestampMillis == 0 && equals(ZEROS);
   }
 
-  /** Returns the application-defined data. */
-  @Override
-  public Bytes application() {
-    return application instanceof EpochEndHeaderData ending ? ending.application : application;
-  }
-
-  /** Returns the next epoch's committee and protocol version, if this block ends its epoch. */
-  public Optional<NextEpoch> end() {
-    return application instanceof EpochEndHeaderData ending
-        ? Optional.of(ending.next)
-        : Optional.empty();
-  }
-
-  /**
-   * Returns a copy that marks its block as the last of its epoch, and declares the next epoch. A
-   * header made with the constructor never has that mark, even if its components come from one that
-   * has.
-   */
+  /** Returns a copy that marks its block as the last of its epoch, and declares the next epoch. */
   public BlockHeader ending(NextEpoch next) {
-    return with(stateCommitment, new EpochEndHeaderData(application(), next));
+    return with(stateCommitment, Optional.of(next));
   }
 
   /** Returns a copy with this state commitment. */
   public BlockHeader withStateCommitment(Hash commitment) {
-    return with(commitment, application);
+    return with(commitment, end);
   }
 
-  private BlockHeader with(Hash state, Bytes part) {
+  private BlockHeader with(Hash state, Optional<NextEpoch> next) {
     return new BlockHeader(
         payloadCommitment,
         payloadLength,
@@ -111,7 +113,8 @@ public record BlockHeader(
         vidCommitment,
         timestampMillis,
         state,
-        part);
+        application,
+        next);
   }
 
   /** Returns the SHA-256 hash of the tagged encoding. */
@@ -128,49 +131,27 @@ public record BlockHeader(
         .hash(vidCommitment)
         .i64(timestampMillis)
         .hash(stateCommitment);
-    return application instanceof EpochEndHeaderData ending
-        ? ending.next.write(writer.i32(ending.length() | ENDS_EPOCH).raw(ending.application))
+    return end.isPresent()
+        ? end.get().write(writer.i32(application.length() | ENDS_EPOCH).raw(application))
         : writer.bytes(application);
   }
 
   /** Reads a header written by {@link #write}. */
   public static BlockHeader read(CanonicalReader reader) throws DecodeException {
-    return new BlockHeader(
-        reader.hash(),
-        reader.count(Integer.MAX_VALUE, "payload length"),
-        reader.count(Integer.MAX_VALUE, "transaction count"),
-        reader.hash(),
-        reader.counter("timestamp"),
-        reader.hash(),
-        readApplication(reader));
-  }
-
-  private static Bytes readApplication(CanonicalReader reader) throws DecodeException {
+    Hash payload = reader.hash();
+    int payloadLength = reader.count(Integer.MAX_VALUE, "payload length");
+    int transactions = reader.count(Integer.MAX_VALUE, "transaction count");
+    Hash vid = reader.hash();
+    long timestamp = reader.counter("timestamp");
+    Hash state = reader.hash();
     int length = reader.i32();
     Bytes application =
         reader.raw(
             CanonicalReader.within(
                 length & ~ENDS_EPOCH, MAX_APPLICATION_BYTES, "length of the application header"));
-    return (length & ENDS_EPOCH) == 0
-        ? application
-        : new EpochEndHeaderData(application, NextEpoch.read(reader));
-  }
-
-  @Override
-  public boolean equals(Object other) {
-    return other instanceof BlockHeader that
-        && timestampMillis == that.timestampMillis
-        && payloadLength == that.payloadLength
-        && transactionCount == that.transactionCount
-        && payloadCommitment.equals(that.payloadCommitment)
-        && vidCommitment.equals(that.vidCommitment)
-        && stateCommitment.equals(that.stateCommitment)
-        && application.equals(that.application)
-        && end().equals(that.end());
-  }
-
-  @Override
-  public int hashCode() {
-    return Objects.hash(payloadCommitment, timestampMillis, stateCommitment, application);
+    Optional<NextEpoch> end =
+        (length & ENDS_EPOCH) == 0 ? Optional.empty() : Optional.of(NextEpoch.read(reader));
+    return new BlockHeader(
+        payload, payloadLength, transactions, vid, timestamp, state, application, end);
   }
 }

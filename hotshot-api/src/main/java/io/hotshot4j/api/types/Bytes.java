@@ -11,7 +11,7 @@ import java.util.zip.Checksum;
  * An immutable byte sequence, backed by an array that is never modified. Slices share the array, so
  * a transaction can refer to the frame that it arrived in without copying.
  */
-public sealed class Bytes implements Comparable<Bytes> permits EpochEndHeaderData {
+public final class Bytes implements Comparable<Bytes> {
   /** The empty sequence. */
   public static final Bytes EMPTY = new Bytes(new byte[0], 0, 0);
 
@@ -23,10 +23,6 @@ public sealed class Bytes implements Comparable<Bytes> permits EpochEndHeaderDat
     this.array = array;
     this.offset = offset;
     this.length = length;
-  }
-
-  Bytes(Bytes same) {
-    this(same.array, same.offset, same.length);
   }
 
   /** Returns a copy of the array. */

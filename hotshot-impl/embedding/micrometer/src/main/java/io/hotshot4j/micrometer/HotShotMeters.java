@@ -122,7 +122,7 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
         new HotShotMeters(
             () -> Optional.of(engine.get().status()),
             () -> engine.get().readiness().isReady(),
-            () -> epochOf(engine.get())));
+            () -> Optional.of(engine.get().epochStatus())));
     Objects.requireNonNull(meters.get()).engine = Optional.of(engine);
     engine.get();
     return Objects.requireNonNull(meters.get());
@@ -177,14 +177,6 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
             steps.values().forEach(each -> each.onStoodBack(cause));
           }
         });
-  }
-
-  private static Optional<EpochStatus> epochOf(HotShotNode node) {
-    try {
-      return Optional.of(node.epochStatus());
-    } catch (UnsupportedOperationException e) {
-      return Optional.empty(); // This HotShotNode implementation does not support epochs.
-    }
   }
 
   /** Registers the metrics. They may be bound to several registries, and update all of them. */

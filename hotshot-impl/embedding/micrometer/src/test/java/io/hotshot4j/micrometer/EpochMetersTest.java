@@ -33,16 +33,27 @@ import org.junit.jupiter.api.Test;
 /** The metrics follow a change of members, and keep nothing of those who have left. */
 class EpochMetersTest {
   private static final Membership FIRST = Membership.of(Genesis.of(committee(0, 4)));
+  static final EpochStatus WITHOUT_CHANGE = new Status(FIRST, Optional.empty(), false, true);
 
   private final MockClock clock = new MockClock();
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry(SimpleConfig.DEFAULT, clock);
-  private EpochStatus status = new Status(FIRST, Optional.empty(), false, true);
+  private EpochStatus status = WITHOUT_CHANGE;
   private final HotShotMeters meters =
       new HotShotMeters(Optional::empty, () -> true, () -> Optional.of(status));
 
   private record Status(
       Membership membership, Optional<Change> change, boolean mayLeave, boolean isSupported)
       implements EpochStatus {
+    @Override
+    public Optional<String> neededFor() {
+      return mayLeave ? Optional.empty() : Optional.of("the network still needs it");
+    }
+
+    @Override
+    public List<PublicKey> unreachable() {
+      return List.of();
+    }
+
     @Override
     public long decidedByCommitVotes() {
       return 7;
@@ -55,7 +66,17 @@ class EpochMetersTest {
       Instant dueSince,
       List<PublicKey> ready,
       List<PublicKey> missing)
-      implements EpochStatus.Change {}
+      implements EpochStatus.Change {
+    @Override
+    public Optional<Instant> patienceEnds() {
+      return Optional.empty();
+    }
+
+    @Override
+    public Optional<String> heldBack() {
+      return Optional.empty();
+    }
+  }
 
   @BeforeEach
   void bind() {

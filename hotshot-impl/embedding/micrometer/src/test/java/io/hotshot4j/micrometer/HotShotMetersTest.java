@@ -63,7 +63,12 @@ class HotShotMetersTest {
         5,
         9,
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        true,
+        Optional.empty(),
+        new BlockHeight(height),
+        7,
+        false);
   }
 
   @Test
@@ -120,6 +125,7 @@ class HotShotMetersTest {
                 switch (method.getName()) {
                   case "status" -> at(height);
                   case "events" -> events;
+                  case "epochStatus" -> EpochMetersTest.WITHOUT_CHANGE;
                   case "readiness" -> NodeReadiness.of(reason, "");
                   case "addStepListener" -> listeners.add((StepListener) arguments[0]);
                   default -> throw new UnsupportedOperationException();

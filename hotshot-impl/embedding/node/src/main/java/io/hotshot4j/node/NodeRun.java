@@ -31,9 +31,7 @@ public interface NodeRun extends LocalNode {
    * Returns the first of the node's extensions, or of the components that they share, that has the
    * given type; see {@link NodeExtension#find}.
    */
-  default <T> Optional<T> find(Class<T> type) {
-    return Optional.empty();
-  }
+  <T> Optional<T> find(Class<T> type);
 
   /**
    * Returns the application's source of quorum-signed batches of L1 messages to put into blocks, or
@@ -77,9 +75,7 @@ public interface NodeRun extends LocalNode {
    *
    * @param reason for the log, and for the node's readiness until the next engine runs
    */
-  default void restart(String reason) {
-    fail(new NodeException(reason));
-  }
+  void restart(String reason);
 
   /**
    * Sets the genesis, for a transport factory that learns it from the network.

@@ -30,7 +30,6 @@ import io.hotshot4j.state.request.Request;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.state.typed.Query;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -114,9 +113,7 @@ public interface ReplicatedState<R> extends AutoCloseable {
    * of a call, and fails with {@link RequestException.Reason#THREW} if it exceeds that or throws.
    * Such queries, simulations and searches share a few threads, so that they delay only each other.
    */
-  default <A> CompletableFuture<QueryResult<A>> query(Consistency consistency, Query<A> query) {
-    throw new UnsupportedOperationException("query");
-  }
+  <A> CompletableFuture<QueryResult<A>> query(Consistency consistency, Query<A> query);
 
   /**
    * Returns the outcome that a call would have as the first call of the next block, and changes
@@ -124,10 +121,8 @@ public interface ReplicatedState<R> extends AutoCloseable {
    * and {@code execute}, on a different thread from the one that executes blocks. The result's
    * height is that of the state which was read. A call that would be postponed is refused.
    */
-  default CompletableFuture<Applied<R>> simulate(
-      Consistency consistency, PublicKey client, Transaction transaction) {
-    throw new UnsupportedOperationException("simulate");
-  }
+  CompletableFuture<Applied<R>> simulate(
+      Consistency consistency, PublicKey client, Transaction transaction);
 
   /**
    * Searches the {@linkplain StateBuilder#retainedReceiptBytes retained receipts} for calls.
@@ -136,10 +131,8 @@ public interface ReplicatedState<R> extends AutoCloseable {
    * @param cursor that of the previous page, or empty to begin with the newest call
    * @param limit the most calls in the page, from 1 to 1,000
    */
-  default CompletableFuture<QueryResult<CallPage>> findCalls(
-      Consistency consistency, Bytes subject, Optional<String> cursor, int limit) {
-    throw new UnsupportedOperationException("findCalls");
-  }
+  CompletableFuture<QueryResult<CallPage>> findCalls(
+      Consistency consistency, Bytes subject, Optional<String> cursor, int limit);
 
   /**
    * Consents, for this member, to the next version of the machine, without waiting for all members.
@@ -152,9 +145,7 @@ public interface ReplicatedState<R> extends AutoCloseable {
    * @throws IllegalStateException if this node is not a member or lacks that version, or if an
    *     earlier switch or migration must come first
    */
-  default void approveUpgrade(int machineVersion) {
-    throw new UnsupportedOperationException("approveUpgrade");
-  }
+  void approveUpgrade(int machineVersion);
 
   /**
    * Consents, for this member, to a version of the {@linkplain StateRules state rules}. The network
@@ -169,9 +160,7 @@ public interface ReplicatedState<R> extends AutoCloseable {
    * @throws IllegalArgumentException if this release lacks those rules
    * @throws IllegalStateException if this node is not a member
    */
-  default void approveRules(int rules) {
-    throw new UnsupportedOperationException("approveRules");
-  }
+  void approveRules(int rules);
 
   /**
    * Consents, for this member, to failing a message from L1 that holds back the others. Once
@@ -184,9 +173,7 @@ public interface ReplicatedState<R> extends AutoCloseable {
    *     version 3, or the message is not in the next batch that this node has. After a start, that
    *     batch takes a few polls of L1 to arrive
    */
-  default void failL1Message(long index) {
-    throw new UnsupportedOperationException("failL1Message");
-  }
+  void failL1Message(long index);
 
   /**
    * Passes the receipt of each decided block to a handler, from a height on, in order and without
@@ -208,9 +195,7 @@ public interface ReplicatedState<R> extends AutoCloseable {
    * @throws RequestException if the node has stopped
    * @throws IllegalStateException if the node is configured to keep no receipts
    */
-  default Subscription subscribe(BlockHeight from, ReceiptHandler handler) {
-    throw new UnsupportedOperationException(getClass().getName() + " has no receipts");
-  }
+  Subscription subscribe(BlockHeight from, ReceiptHandler handler);
 
   /**
    * Proves the value of a key, or that it is absent, to a wallet that has only the genesis and
@@ -220,10 +205,7 @@ public interface ReplicatedState<R> extends AutoCloseable {
    * restored from a snapshot may lack its commit proof. {@link Consistency#at} then fails with
    * {@link RequestException.Reason#NOT_RETAINED}; any other consistency waits for a later block.
    */
-  default CompletableFuture<CertifiedStateProof> prove(Consistency consistency, Bytes key) {
-    return CompletableFuture.failedFuture(
-        new UnsupportedOperationException(getClass().getName() + " does not support proofs"));
-  }
+  CompletableFuture<CertifiedStateProof> prove(Consistency consistency, Bytes key);
 
   /** Like {@link #prove(Consistency, Bytes)}, for the UTF-8 encoding of a key. */
   default CompletableFuture<CertifiedStateProof> prove(Consistency consistency, String key) {
@@ -236,10 +218,7 @@ public interface ReplicatedState<R> extends AutoCloseable {
    *
    * @param known the wallet's {@code verifier.epochs().latest().epoch()}
    */
-  default CompletableFuture<CertifiedStateProof> prove(
-      Consistency consistency, Bytes key, Epoch known) {
-    return prove(consistency, key);
-  }
+  CompletableFuture<CertifiedStateProof> prove(Consistency consistency, Bytes key, Epoch known);
 
   /** Like {@link #prove(Consistency, Bytes, Epoch)}, for the UTF-8 encoding of a key. */
   default CompletableFuture<CertifiedStateProof> prove(
@@ -255,14 +234,7 @@ public interface ReplicatedState<R> extends AutoCloseable {
    * as after a divergence or damage to its state. An outage of the backend and a full disk do
    * neither, because the node resumes by itself. A failed node must still be closed.
    */
-  default CompletionStage<@Nullable Void> ended() {
-    return engine()
-        .termination()
-        .thenCompose(end ->
-            end.cause()
-                .map(CompletableFuture::<Void>failedStage)
-                .orElseGet(() -> CompletableFuture.allOf()));
-  }
+  CompletionStage<@Nullable Void> ended();
 
   /** Returns a summary of the applied state. */
   StateSummary summary();
@@ -272,18 +244,14 @@ public interface ReplicatedState<R> extends AutoCloseable {
    * version of the state rules and, since the engine last started, the numbers of failed hooks and
    * of applied operations that later rules would refuse.
    */
-  default Map<String, Double> metrics() {
-    return Map.of();
-  }
+  Map<String, Double> metrics();
 
   /**
    * Returns the L1 position after the applied block, and the status of this node's {@linkplain
    * StateBuilder#followL1 follower}, if it has one. If this node leaves messages out of its blocks,
    * the status's {@code problem} gives the reason. Does not block.
    */
-  default L1Status l1Status() {
-    return new L1Status(Optional.empty(), 0, List.of(), 0, Optional.empty());
-  }
+  L1Status l1Status();
 
   /**
    * Returns the consensus node, for its status, events, epochs and metrics. It is replaced after

@@ -15,20 +15,14 @@ public interface StateSummary {
   long bytes();
 
   /** Returns the {@linkplain StateRules rules} of the next block: 1 to 3. */
-  default int rules() {
-    return 1;
-  }
+  int rules();
 
   /** Returns the version of the state machine that executes the next block. */
-  default int machineVersion() {
-    return 1;
-  }
+  int machineVersion();
 
   /**
    * Returns whether the state is still being migrated to the state machine version that {@code
    * machineVersion()} returns.
    */
-  default boolean isMigrating() {
-    return false;
-  }
+  boolean isMigrating();
 }

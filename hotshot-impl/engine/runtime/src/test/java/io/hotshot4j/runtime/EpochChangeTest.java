@@ -17,7 +17,6 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings.Checkpoint;
@@ -308,16 +307,6 @@ class EpochChangeTest {
       network.start(3);
       Await.until(
           () -> "it rejoins" + network, () -> network.node(3).status().role() == Role.MEMBER);
-    }
-  }
-
-  @Test
-  void membersAnswerWhetherTheySupportEpochs() {
-    try (var network = new ChangingNetwork(Availability.ALL)) {
-
-      network.start(0, 1, 2);
-      Set<PublicKey> running = Set.of(network.key(0), network.key(1), network.key(2));
-      network.await("three answers", node -> node.pollEpochSupport().equals(running));
     }
   }
 

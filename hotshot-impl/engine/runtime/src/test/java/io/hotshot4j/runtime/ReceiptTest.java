@@ -171,19 +171,6 @@ class ReceiptTest {
   }
 
   @Test
-  void theFormerNameOfTheQuotaKeyStillCounts() {
-    Ledger old =
-        new Ledger() {
-          @Override
-          @Deprecated
-          public long sharer(Transaction transaction) {
-            return 7;
-          }
-        };
-    assertEquals(7, old.quotaKey(TRANSFER));
-  }
-
-  @Test
   void waitersAreBoundedAndACancelledOneMakesRoom() {
     try (TestNetwork network = TestNetwork.of(2)) {
       HotShotNode node = network.start(0);

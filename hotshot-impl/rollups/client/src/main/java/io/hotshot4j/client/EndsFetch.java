@@ -92,9 +92,7 @@ final class EndsFetch {
         connections.send(
             NodeConnection.request(uri, "node/epoch-ends/" + from), PAGE_BYTES, responseTime);
     timeLeft = timeLeft.minusNanos(nanos.getAsLong() - askedAt);
-    // Releases without epochs lack the route.
-    return answer.status() != 404
-        && NodeConnection.decode(NodeConnection.successful(answer), page -> take(from, page));
+    return NodeConnection.decode(NodeConnection.successful(answer), page -> take(from, page));
   }
 
   /**

@@ -31,7 +31,7 @@ record SubmitRoutes(Post post) {
     return (long) Integer.BYTES + transaction.bytes().length();
   }
 
-  /** Submits one transaction through the route that every release has. */
+  /** Submits one transaction, without a batch. */
   CompletableFuture<List<Optional<NodeFault>>> single(Transaction transaction) {
     return post.send(SINGLE, transaction.bytes().toByteArray())
         .thenApply(answer -> {
@@ -50,8 +50,8 @@ record SubmitRoutes(Post post) {
   }
 
   /**
-   * Submits a batch. It counts as undelivered if it is rejected as a whole: an earlier release
-   * lacks the route, and a proxy may block it or have a lower size limit.
+   * Submits a batch. It counts as undelivered if it is rejected as a whole, because a proxy may
+   * block the route or have a lower size limit.
    */
   CompletableFuture<List<Optional<NodeFault>>> batch(List<Transaction> transactions) {
     long length = transactions.stream().mapToLong(SubmitRoutes::framedLength).sum();

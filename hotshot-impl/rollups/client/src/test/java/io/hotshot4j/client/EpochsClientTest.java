@@ -117,18 +117,6 @@ class EpochsClientTest {
   }
 
   @Test
-  void needsNoEndsFromRelease2() throws Exception {
-    TestChain unchanged = new TestChain().grow(2, MINE);
-    ScriptedNode old = node(unchanged);
-    old.ends = null;
-    try (HotShotClient client = client(old)) {
-      requireTruth(client, unchanged, 0);
-      assertEquals(Epoch.FIRST, client.epochs().latest().epoch());
-    }
-    assertEquals(List.of(), told);
-  }
-
-  @Test
   void leavesANodeThatWithholdsRepeatsOrForgesEnds() throws Exception {
     EpochEnd first = chain.epochs().end(Epoch.FIRST).orElseThrow();
     EpochEnd weak =

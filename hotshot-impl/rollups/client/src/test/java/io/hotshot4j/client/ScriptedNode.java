@@ -30,7 +30,6 @@ import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** A node on loopback that answers as a test says, and honestly unless told otherwise. */
 final class ScriptedNode implements AutoCloseable {
@@ -73,8 +72,8 @@ final class ScriptedNode implements AutoCloseable {
   /** Whether it refuses everything. */
   volatile boolean fails;
 
-  /** What it makes of a true page of ends; null if it lacks the route, as release 2 does. */
-  volatile @Nullable UnaryOperator<List<EpochEnd>> ends = UnaryOperator.identity();
+  /** What it makes of a true page of ends. */
+  volatile UnaryOperator<List<EpochEnd>> ends = UnaryOperator.identity();
 
   final AtomicInteger askedForEnds = new AtomicInteger();
 
@@ -135,7 +134,7 @@ final class ScriptedNode implements AutoCloseable {
       hasSeenToken |= exchange.getRequestHeaders().containsKey("Authorization");
       Matcher range = RANGE.matcher(path);
       String[] parts = path.split("/", -1);
-      UnaryOperator<List<EpochEnd>> page = ends;
+
       if (fails) {
         answer(exchange, 503, "{\"status\":503,\"code\":\"busy\",\"message\":\"as told\"}");
       } else if (path.equals("/v0/config/genesis")) {
@@ -150,8 +149,8 @@ final class ScriptedNode implements AutoCloseable {
         answer(exchange, 200, "\"" + single.hash() + "\"");
       } else if (range.matches()) {
         range(exchange, range);
-      } else if (path.startsWith("/v0/node/epoch-ends/") && page != null) {
-        answer(exchange, 200, ends(new Epoch(Long.parseLong(parts[4])), page).toByteArray());
+      } else if (path.startsWith("/v0/node/epoch-ends/")) {
+        answer(exchange, 200, ends(new Epoch(Long.parseLong(parts[4])), ends).toByteArray());
       } else if (path.startsWith("/v0/block-state/")) {
         Bytes proof = chain.ancestry(Integer.parseInt(parts[4]), Integer.parseInt(parts[3]));
         answer(exchange, 200, proof.toByteArray());

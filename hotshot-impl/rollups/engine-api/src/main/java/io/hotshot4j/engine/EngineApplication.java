@@ -247,8 +247,7 @@ public abstract sealed class EngineApplication implements ManagedApplication
     /**
      * Sets whether this member approves switching a running network to {@linkplain #feeAddress fee
      * addresses} that each leader chooses. The switch is permanent, and takes place once all
-     * members approve. Non-voting nodes that run release 3 stop at the block that switches, so
-     * upgrade them first.
+     * members approve.
      */
     public Builder approveFeeAddresses(boolean approves) {
       approvesFeeAddresses = approves;

@@ -14,9 +14,7 @@ public interface EngineStatus {
    * Returns the number of the execution block on which the network built its first block, or 0
    * until that is known.
    */
-  default long anchorNumber() {
-    return 0;
-  }
+  long anchorNumber();
 
   /** Returns the number of the block that the client has confirmed as {@code safe}. */
   long safeNumber();
@@ -37,23 +35,17 @@ public interface EngineStatus {
   boolean diverged();
 
   /** Returns why the chain stands still, if an execution block is overdue by 30 s or 3 periods. */
-  default Optional<String> stall() {
-    return Optional.empty();
-  }
+  Optional<String> stall();
 
   /**
    * Returns how the node's fork schedule differs from its client's, or from that of members with at
    * least a third of the stake, if it is known to.
    */
-  default Optional<String> forkMismatch() {
-    return Optional.empty();
-  }
+  Optional<String> forkMismatch();
 
   /**
    * Returns whether the decided chain lets each leader choose the address that receives the fees of
    * its blocks.
    */
-  default boolean allowsFeeAddresses() {
-    return false;
-  }
+  boolean allowsFeeAddresses();
 }

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 /**
  * The settings that each member of a committee currently announces.
  *
- * @param notices one for each member; empty if that member is unreachable or runs release 3
+ * @param notices one for each member; empty if that member is unreachable
  */
 record Survey(Committee committee, List<Optional<Notice>> notices) {
   private static final int MAX_NAMED = 5;

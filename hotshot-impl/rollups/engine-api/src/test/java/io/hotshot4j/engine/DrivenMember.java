@@ -180,7 +180,12 @@ final class DrivenMember implements AutoCloseable {
         0,
         0,
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        true,
+        Optional.empty(),
+        BlockHeight.GENESIS,
+        0,
+        false);
   }
 
   /** Replaces the application by one whose node has decided these blocks. */

@@ -7,7 +7,6 @@ import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.light.BlockTree;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.NullUnmarked;
 
@@ -59,10 +58,7 @@ public interface BlockArchive {
    * @param below the tree over the blocks below {@code at}
    */
   @NullUnmarked
-  default CompletionStage<Void> begin(Block at, BlockTree below) {
-    return CompletableFuture.failedStage(
-        new UnsupportedOperationException("this archive cannot start from a snapshot"));
-  }
+  CompletionStage<Void> begin(Block at, BlockTree below);
 
   /** Returns the lowest heights whose payload is missing, ascending, and at most {@code limit}. */
   List<Long> missingPayloads(int limit);

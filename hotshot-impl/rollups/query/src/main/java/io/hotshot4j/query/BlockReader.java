@@ -31,7 +31,5 @@ public interface BlockReader {
    * starting with epoch {@code from}. They name the committees that certified the stored blocks,
    * and are never pruned.
    */
-  default List<EpochEnd> ends(Epoch from, int limit) {
-    return List.of();
-  }
+  List<EpochEnd> ends(Epoch from, int limit);
 }

@@ -101,9 +101,7 @@ public interface ChainReader extends BlockReader {
    * Returns the root of the {@link BlockTree} over the blocks below {@code height}, if the block at
    * that height is the last of an epoch and this database has pruned it.
    */
-  default Optional<Hash> rootBelowPrunedEnd(long height) {
-    return Optional.empty();
-  }
+  Optional<Hash> rootBelowPrunedEnd(long height);
 
   /**
    * Returns the Merkle proof that the stored block at {@code height} is an ancestor of the stored

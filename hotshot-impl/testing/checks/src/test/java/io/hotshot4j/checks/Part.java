@@ -1,7 +1,6 @@
 package io.hotshot4j.checks;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -273,8 +272,7 @@ enum Part {
   /** Its classes. Those that operators name in logback.xml have kept their released packages. */
   DescribedPredicate<JavaClass> classes(String root) {
     DescribedPredicate<JavaClass> own = resideInAPackage(packages(root));
-    DescribedPredicate<JavaClass> logging =
-        resideInAnyPackage(root + ".server.internal.log", root + ".examples..log");
+    DescribedPredicate<JavaClass> logging = resideInAPackage(root + ".server.internal.log");
     return this == PROGRAM_SUPPORT
         ? own.or(logging)
         : own.and(logging.negate()).as(own.getDescription());

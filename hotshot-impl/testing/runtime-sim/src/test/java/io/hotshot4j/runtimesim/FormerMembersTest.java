@@ -482,59 +482,13 @@ class FormerMembersTest {
     assertEquals(2, namingNode7(troubles), troubles::toString);
   }
 
-  @Test
-  @Tag("slow")
-  void aSuccessorThatReportedPrunedBlocksIsAwaitedAfterItsUpgrade() {
-    withSnapshots(Availability.ALL, 10, 10, 10, 1_000);
-    withholdHistoryFrom(7);
-    var upgraded = network.net.tap;
-    network.net.tap =
-        (from, to, frame) ->
-            upgraded
-                .pass(from, to, frame)
-                .map(it -> from == 7 ? assertDoesNotThrow(() -> asPrunedByNode7(it)) : it);
-    changeTo(SUCCESSORS);
-    assertTrue(network.runUntil(() -> mayLeave(0), SOON));
-    network.run(SOON);
-    network.net.tap = upgraded;
-    restart(network.options, 7);
-    network.run(Duration.ofSeconds(10));
-    assertMustStay(network.key(7) + " is fetching");
-  }
-
-  /** Turns a receipt into that of an earlier release which has pruned all blocks in question. */
-  private ByteBuffer asPrunedByNode7(ByteBuffer frame) throws DecodeException {
-    if (!(EpochChangeMessageCodec.holdsOne(Bytes.wrap(frame))
-        && EpochChangeMessageCodec.decode(Bytes.wrap(frame)) instanceof Ready ready
-        && PayloadStorageReceipt.isIn(ready))) {
-      return frame;
-    }
-    PayloadStorageReceipt real = PayloadStorageReceipt.of(ready).orElseThrow();
-    var pruned =
-        new PayloadStorageReceipt(
-            real.signer(),
-            PayloadStorageReceipt.Kind.STORED,
-            real.ended(),
-            real.from(),
-            1_000,
-            1_000,
-            real.signature());
-    Signature signature =
-        new FakeSigner(network.crypto, real.signer())
-            .sign(pruned.statement(Membership.of(network.genesis).domain()))
-            .toCompletableFuture()
-            .join();
-    return EpochChangeMessageCodec.encode(pruned.signed(signature).message()).toFrame();
-  }
-
   private long namingNode7(List<String> troubles) {
     return troubles.stream().filter(it -> it.contains(network.key(7) + " is fetching")).count();
   }
 
-  /** Without a DA committee, release 6 ignores requests for receipts. */
   @Test
   @Tag("slow")
-  void successorsThatNeedAnUpgradeAreNamed() {
+  void successorsThatDoNotAnswerAreNamed() {
     withSnapshots(Availability.ALL, 1_000, 1_000, 1_000, 1_000);
     network.net.tap =
         (from, to, frame) ->
@@ -547,7 +501,7 @@ class FormerMembersTest {
                                 instanceof Ready ready
                             && PayloadStorageReceipt.isIn(ready)));
     changeTo(SUCCESSORS);
-    assertMustStay(network.key(5) + " has not answered, so it is down or needs an upgrade");
+    assertMustStay(network.key(5) + " has not answered, so it may be down");
     stopWithholding();
     dismiss(FOUNDERS);
   }

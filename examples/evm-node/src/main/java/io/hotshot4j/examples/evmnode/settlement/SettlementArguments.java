@@ -52,7 +52,7 @@ public final class SettlementArguments {
       converter = Converters.Http.class,
       description =
           "Comma-separated API URLs of members, which are asked for the signatures that do not "
-              + "arrive from peers. Earlier releases sign only there. [default: none]")
+              + "arrive from peers.  [default: none]")
   List<URI> members = new ArrayList<>();
 
   @Option(

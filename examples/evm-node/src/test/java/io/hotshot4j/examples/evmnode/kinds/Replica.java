@@ -20,7 +20,6 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
@@ -62,7 +61,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A node's application inside {@link Members}, with the test in the place of the engine. */
@@ -167,10 +165,6 @@ final class Replica implements AutoCloseable {
               case "decided" -> block(((BlockHeight) arguments[0]).value());
               case "status" -> idle(chain.genesis().committee().member(0).key());
               case "epochs" -> chain.epochs();
-              case "pollEpochSupport" ->
-                  chain.genesis().committee().members().stream()
-                      .map(Member::key)
-                      .collect(Collectors.toSet());
               case "termination", "requestBlock", "submitForReceipt" -> new CompletableFuture<>();
               default -> throw new UnsupportedOperationException(name);
             });
@@ -194,7 +188,12 @@ final class Replica implements AutoCloseable {
         0,
         0,
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        true,
+        Optional.empty(),
+        BlockHeight.GENESIS,
+        0,
+        false);
   }
 
   private static BlockArchive archive() {

@@ -101,21 +101,6 @@ public final class Feed implements Progress, AutoCloseable {
     follower.start();
   }
 
-  /**
-   * Starts a feed for a rollup that begins at height 1 and has no contract.
-   *
-   * @deprecated such a feed cannot verify an upgrade; use the constructor with a {@link RollupId}
-   */
-  @Deprecated
-  public static Feed start(
-      HotShotClient hotshot, long namespace, Rules rules, RollupNode node, FeedListener listener) {
-    RollupId id =
-        new RollupId(hotshot.genesis().hash(), namespace, rules.chainId(), 1, Optional.empty());
-    Feed feed = new Feed(hotshot, id, rules, node, Optional.empty());
-    feed.start(listener);
-    return feed;
-  }
-
   @Override
   public String problem() {
     return follower.problem(stage.isPresent());

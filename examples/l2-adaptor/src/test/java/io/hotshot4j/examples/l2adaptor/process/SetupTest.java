@@ -27,6 +27,7 @@ import io.hotshot4j.examples.l2adaptor.Envelope;
 import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.examples.l2adaptor.chain.Message;
+import io.hotshot4j.examples.l2adaptor.chain.RollupId;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
 import io.hotshot4j.examples.l2adaptor.cli.L2AdaptorProgram;
 import io.hotshot4j.examples.l2adaptor.feed.Feed;
@@ -176,8 +177,7 @@ class SetupTest {
   }
 
   @Test
-  @SuppressWarnings("deprecation")
-  void aNodeWrittenForRelease2IsFedUnderEitherRules() throws Exception {
+  void aNodeWithOnlyTheRequiredMethodsIsFedUnderEitherRules() throws Exception {
     for (long chain : new long[] {971, 972}) {
       List<SignedTransaction> sent = List.of(transfer(chain, 0, 0), transfer(chain, 1, 0));
       Message bundle = new Message.Bundle(0, List.of(sent.get(1).encoded()));
@@ -190,7 +190,8 @@ class SetupTest {
       SignedTransaction last = transfer(chain, 2, 0);
       order(chain, last);
       ListNode node = new ListNode();
-      closing(own, Feed.start(client, chain, new Rules(chain), node, node));
+      RollupId id = new RollupId(client.genesis().hash(), chain, chain, 1, Optional.empty());
+      closing(own, new Feed(client, id, new Rules(chain), node, Optional.empty())).start(node);
       Eventually.retryUntil("the node is fed", () -> node.executed.contains(last));
       assertEquals(
           chain == 972 ? List.of(sent.get(0), sent.get(1), last) : List.of(sent.get(0), last),

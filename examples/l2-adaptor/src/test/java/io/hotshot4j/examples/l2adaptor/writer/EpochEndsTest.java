@@ -29,6 +29,7 @@ import io.hotshot4j.ethereum.internal.http.JsonRpc;
 import io.hotshot4j.ethereum.internal.l1.Batches;
 import io.hotshot4j.ethereum.internal.l1.Contract;
 import io.hotshot4j.ethereum.internal.l1.L1AdviceNames;
+import io.hotshot4j.ethereum.internal.l1.L1Client;
 import io.hotshot4j.ethereum.internal.types.AbiWriter;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.ethereum.internal.types.EthereumCommittee;
@@ -82,6 +83,7 @@ class EpochEndsTest {
 
   private final List<Membership> epochs = new ArrayList<>();
   private ScriptedL1 l1;
+  private L1Client connection;
   private HttpServer nodes;
   private Genesis genesis;
   private volatile int signersOfEnds = 3;
@@ -138,6 +140,7 @@ class EpochEndsTest {
       epochs.add(last.next(block));
     }
     l1 = new ScriptedL1();
+    connection = L1Client.open(List.of(l1.url()));
     l1.view("latest", "lightClient()", new AbiWriter(), new AbiWriter().address(LIGHT_CLIENT));
     l1.view("latest", "sequencedUntil()", 1);
     nodes = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -147,6 +150,7 @@ class EpochEndsTest {
 
   @AfterEach
   void end() {
+    connection.close();
     l1.close();
     nodes.stop(0);
   }
@@ -255,7 +259,7 @@ class EpochEndsTest {
                 this::block,
                 (older, newer) -> List.of(),
                 () -> urls(names),
-                List.of(l1.url()))
+                connection)
             ::update,
         Duration.ZERO);
   }

@@ -42,10 +42,7 @@ record Started(String name, long pid, long startMillis, int port, long startTick
     return name + " " + pid + " " + startMillis + " " + port + " " + startTicks;
   }
 
-  /**
-   * Parses a line in the format of {@link #toLine}. Older versions did not write {@code
-   * startTicks}.
-   */
+  /** Parses a line in the format of {@link #toLine}. */
   static Started parse(String line) {
     String[] words = line.trim().split(" ");
     try {
@@ -54,7 +51,7 @@ record Started(String name, long pid, long startMillis, int port, long startTick
           Long.parseLong(words[1]),
           Long.parseLong(words[2]),
           Integer.parseInt(words[3]),
-          words.length > 4 ? Long.parseLong(words[4]) : 0);
+          Long.parseLong(words[4]));
     } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
       throw new DemoException("'" + line + "' is not a valid line of the demo's process list", e);
     }

@@ -41,7 +41,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.IntSupplier;
 
 /** Gives the HTTP API access to the node, by delegating to its components. Thread-safe. */
@@ -196,24 +195,12 @@ public final class SequencerGateway implements NodeGateway {
 
   @Override
   public Optional<EpochHistory> epochs() {
-    return ask(HotShotNode::epochs);
+    return state.running().map(HotShotNode::epochs);
   }
 
   @Override
   public Optional<EpochStatus> epochStatus() {
-    return ask(HotShotNode::epochStatus);
-  }
-
-  /**
-   * Queries the running consensus engine. Returns empty if none runs, or if it does not implement
-   * this optional part of its interface.
-   */
-  private <T> Optional<T> ask(Function<HotShotNode, T> question) {
-    try {
-      return state.running().map(question);
-    } catch (UnsupportedOperationException e) {
-      return Optional.empty();
-    }
+    return state.running().map(HotShotNode::epochStatus);
   }
 
   @Override

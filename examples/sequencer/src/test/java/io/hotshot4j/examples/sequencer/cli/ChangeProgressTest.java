@@ -2,7 +2,6 @@ package io.hotshot4j.examples.sequencer.cli;
 
 import static io.hotshot4j.examples.sequencer.members.SampleMembers.genesis;
 import static io.hotshot4j.examples.sequencer.members.SampleMembers.roster;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -36,9 +35,6 @@ class ChangeProgressTest {
   private final AtomicInteger submissions = new AtomicInteger();
   private volatile Optional<MembersStatus> status = Optional.empty();
 
-  /** Whether the node is one of release 3 that is not ready, and says that it may leave. */
-  private volatile boolean isRelease3;
-
   @Test
   void aLostChangeIsSubmittedAgain() throws IOException {
     HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
@@ -55,19 +51,9 @@ class ChangeProgressTest {
       assertFalse(progress.next().isDone());
       assertEquals(1, submissions.get());
 
-      status =
-          status(1, new MembersStatus.Held(1, change.hash().toString(), false, List.of("abc")));
-      assertTrue(
-          progress
-              .next()
-              .text()
-              .endsWith("no answer yet from abc. If this lasts, upgrade or start them"));
+      status = status(1, new MembersStatus.Held(1, change.hash().toString(), true, List.of()));
+      assertTrue(progress.next().text().endsWith("to put the change into a block"));
       assertEquals(1, submissions.get());
-
-      isRelease3 = true;
-      assertTrue(progress.next().text().contains("may be out of date, because its /readyz"));
-      assertFalse(new MembersNode(url, ProgramNames.SEQUENCER).status().node().mayLeave());
-      isRelease3 = false;
 
       status = status(2, null);
       String message =
@@ -101,10 +87,7 @@ class ChangeProgressTest {
     try (exchange) {
       submissions.addAndGet(exchange.getRequestMethod().equals("POST") ? 1 : 0);
       exchange.sendResponseHeaders(status.isPresent() ? 200 : 503, 0);
-      String body = new String(status.map(Json::bytes).orElse(new byte[0]), UTF_8);
-      String old =
-          body.replace("up_to_date", "unknown").replace("may_leave\":false", "may_leave\":true");
-      exchange.getResponseBody().write((isRelease3 ? old : body).getBytes(UTF_8));
+      exchange.getResponseBody().write(status.map(Json::bytes).orElse(new byte[0]));
     }
   }
 }

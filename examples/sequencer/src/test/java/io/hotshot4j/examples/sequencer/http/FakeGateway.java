@@ -203,7 +203,22 @@ final class FakeGateway implements NodeGateway {
 
   private record Status(
       Membership membership, Optional<Change> change, boolean mayLeave, boolean isSupported)
-      implements EpochStatus {}
+      implements EpochStatus {
+    @Override
+    public Optional<String> neededFor() {
+      return mayLeave ? Optional.empty() : Optional.of("the network still needs it");
+    }
+
+    @Override
+    public List<PublicKey> unreachable() {
+      return List.of();
+    }
+
+    @Override
+    public long decidedByCommitVotes() {
+      return 0;
+    }
+  }
 
   @Override
   public Optional<EpochStatus> epochStatus() {
@@ -216,7 +231,17 @@ final class FakeGateway implements NodeGateway {
       Instant dueSince,
       List<PublicKey> ready,
       List<PublicKey> missing)
-      implements EpochStatus.Change {}
+      implements EpochStatus.Change {
+    @Override
+    public Optional<Instant> patienceEnds() {
+      return Optional.empty();
+    }
+
+    @Override
+    public Optional<String> heldBack() {
+      return Optional.empty();
+    }
+  }
 
   /** A change to these members that has been due since the second 1,700,000,000. */
   static Optional<EpochStatus.Change> change(List<KeyPair> named, List<KeyPair> missing) {
@@ -338,6 +363,11 @@ final class FakeGateway implements NodeGateway {
         2,
         0,
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        true,
+        Optional.empty(),
+        new BlockHeight(decided),
+        0,
+        false);
   }
 }

@@ -4,28 +4,42 @@ import static io.hotshot4j.query.SampleChain.GENESIS;
 
 import io.hotshot4j.api.EpochStatus;
 import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.MessageChannel;
 import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.NodeRemovedException;
 import io.hotshot4j.api.NodeState;
 import io.hotshot4j.api.NodeStatus;
+import io.hotshot4j.api.PayloadShare;
+import io.hotshot4j.api.Receipt;
+import io.hotshot4j.api.RecoveryPlan;
 import io.hotshot4j.api.Rejoining;
 import io.hotshot4j.api.Role;
+import io.hotshot4j.api.StepListener;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.Termination;
 import io.hotshot4j.api.TransactionInDoubtException;
 import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.crypto.EquivocationProof;
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.Proposer;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
+import java.util.function.BiConsumer;
 
 /** An engine that is as a test says. */
 final class FakeNode implements HotShotNode {
@@ -65,7 +79,22 @@ final class FakeNode implements HotShotNode {
   public EpochStatus epochStatus() {
     record Status(
         Membership membership, Optional<Change> change, boolean mayLeave, boolean isSupported)
-        implements EpochStatus {}
+        implements EpochStatus {
+      @Override
+      public Optional<String> neededFor() {
+        return mayLeave ? Optional.empty() : Optional.of("the network still needs it");
+      }
+
+      @Override
+      public List<PublicKey> unreachable() {
+        return List.of();
+      }
+
+      @Override
+      public long decidedByCommitVotes() {
+        return 0;
+      }
+    }
     return new Status(Membership.of(GENESIS), Optional.empty(), mayLeave, true);
   }
 
@@ -149,7 +178,14 @@ final class FakeNode implements HotShotNode {
 
   @Override
   public NodeReadiness readiness() {
-    return readiness.orElseGet(HotShotNode.super::readiness);
+    return readiness.orElseGet(() -> {
+      NodeReadiness answer = NodeReadiness.ignoringLag(status());
+      return answer.isReady() && certified - applied > 8
+          ? NodeReadiness.of(
+              NodeReadiness.Reason.CATCHING_UP,
+              "catching up: at height " + applied + " of " + certified)
+          : answer;
+    });
   }
 
   @Override
@@ -172,4 +208,84 @@ final class FakeNode implements HotShotNode {
     state = NodeState.STOPPED;
     termination.complete(new Termination(state, Optional.empty()));
   }
+
+  @Override
+  public CompletionStage<SubmitResult> resubmit(Transaction transaction) {
+    return submit(transaction);
+  }
+
+  @Override
+  public CompletionStage<Receipt> submitForReceipt(Transaction transaction) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public void withdraw(Transaction transaction) {}
+
+  @Override
+  public boolean isInDoubt(Hash transaction) {
+    return false;
+  }
+
+  @Override
+  public boolean isFetchingHistory() {
+    return false;
+  }
+
+  @Override
+  public Optional<RecoveryPlan> recovery() {
+    return Optional.empty();
+  }
+
+  @Override
+  public Set<PublicKey> unreachableMembers() {
+    return Set.of();
+  }
+
+  @Override
+  public Proposer proposer(Block block) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Optional<PayloadShare> share(BlockHeight height) {
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<String> staleReason() {
+    return Optional.of(readiness()).filter(now -> !now.isReady()).map(NodeReadiness::detail);
+  }
+
+  @Override
+  public EpochHistory epochs() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public void requestBlock() {}
+
+  @Override
+  public CompletionStage<BlockHeight> takeSnapshot() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public List<EquivocationProof> equivocations() {
+    return List.of();
+  }
+
+  @Override
+  public MessageChannel openChannel(
+      int number, int bytesPerSecond, BiConsumer<PublicKey, Bytes> receiver) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public CompletionStage<Signature> sign(String purpose, Bytes data) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public void addStepListener(StepListener listener) {}
 }

@@ -231,7 +231,7 @@ class HealthTest {
 
   @Test
   void aMemberOnItsWayBackSaysSo() {
-    node.rejoining = Optional.of(new Rejoining(List.of(), 2, 3, Optional.empty()));
+    node.rejoining = Optional.of(new Rejoining(List.of(), 2, 3, Optional.empty(), List.of()));
     waitsFor("joining: 2 of 3 reports");
   }
 

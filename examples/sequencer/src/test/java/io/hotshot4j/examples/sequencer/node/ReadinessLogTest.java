@@ -118,7 +118,7 @@ class ReadinessLogTest {
 
   @Test
   void aJoiningMemberGetsAdviceOnlyAfterAMinute() {
-    node.rejoining = Optional.of(new Rejoining(List.of(), 0, 3, Optional.empty()));
+    node.rejoining = Optional.of(new Rejoining(List.of(), 0, 3, Optional.empty(), List.of()));
     start();
     pass(59);
     assertLines("[INFO] not ready: joining");

@@ -38,7 +38,7 @@ class TransportProblemsTest {
 
   private void start() {
     node.connected = false;
-    node.rejoining = Optional.of(new Rejoining(List.of(), 0, 3, Optional.empty()));
+    node.rejoining = Optional.of(new Rejoining(List.of(), 0, 3, Optional.empty(), List.of()));
     state.start(node, new Health(Timing.defaults(), () -> 4));
   }
 

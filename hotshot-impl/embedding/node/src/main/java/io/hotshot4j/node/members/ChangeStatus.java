@@ -2,9 +2,7 @@ package io.hotshot4j.node.members;
 
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
-import io.hotshot4j.api.types.PublicKey;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -43,15 +41,6 @@ public interface ChangeStatus {
    */
   Optional<Change> held();
 
-  /** Returns the members that may run a release that rejects headers with a change. */
-  List<PublicKey> notUpgraded();
-
-  /**
-   * Returns whether a quorum of members is known to run a release that accepts headers with a
-   * change.
-   */
-  boolean isUnderstood();
-
   /**
    * Returns the next members if a change is due: approved and completely on chain, but not yet in
    * effect. They take over once they are ready.
@@ -68,7 +57,5 @@ public interface ChangeStatus {
    * Returns the expiry of the change that is due: approved and completely on chain, but not yet in
    * effect. Such a change can still take effect after its expiry.
    */
-  default Optional<Instant> dueExpiry() {
-    return Optional.empty();
-  }
+  Optional<Instant> dueExpiry();
 }

@@ -2,9 +2,7 @@ package io.hotshot4j.node.members;
 
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
-import io.hotshot4j.api.types.PublicKey;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /** The status that {@link Members} returns. */
@@ -16,8 +14,6 @@ record DefaultChangeStatus(
     long lastNumber,
     Optional<Hash> lastChange,
     Optional<Change> held,
-    List<PublicKey> notUpgraded,
-    boolean isUnderstood,
     Optional<Roster> due,
     Optional<Long> dueNumber,
     Optional<Instant> dueExpiry)

@@ -16,7 +16,6 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.Ed25519;
@@ -37,9 +36,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -78,12 +75,10 @@ public final class Members implements NodeExtension {
   private final Object verifying = new Object();
 
   private final AtomicReference<@Nullable Change> held = new AtomicReference<>();
-  private final AtomicLong polledAt = new AtomicLong();
   private final IgnoredCommitteeWarning ignored = new IgnoredCommitteeWarning();
   private volatile InstantSource clock;
   private volatile Verifier verifier = Ed25519.verifier();
   private volatile Scheduler scheduler = Scheduler.SYSTEM;
-  private volatile Set<PublicKey> upgraded = Set.of();
   private volatile Optional<L1Source> l1 = Optional.empty();
   private volatile BooleanSupplier keepsAddresses = () -> false;
   private volatile @Nullable Applied applied;
@@ -444,8 +439,7 @@ public final class Members implements NodeExtension {
   }
 
   /**
-   * Requests a block for the membership change that was submitted to this node, once a quorum is
-   * known to support changes; until then, polls the members for their support. Drops the change if
+   * Requests a block for the membership change that was submitted to this node. Drops the change if
    * it can no longer be put into a block. Does not block.
    */
   void advance() {
@@ -458,33 +452,7 @@ public final class Members implements NodeExtension {
       held.compareAndSet(change, null);
       return;
     }
-    Optional<HotShotNode> running = Optional.ofNullable(engine);
-    long time = clock.millis();
-    long last = polledAt.get();
-    if (running.isPresent()
-        && !isUnderstood(now.state())
-        && Math.abs(time - last) >= POLL_MILLIS
-        && polledAt.compareAndSet(last, time)) {
-      upgraded = Set.copyOf(running.get().pollEpochSupport());
-    }
-    if (isUnderstood(now.state())) {
-      running.ifPresent(HotShotNode::requestBlock);
-    }
-  }
-
-  /**
-   * Returns whether a quorum of members is known to run a release that accepts headers with a
-   * change.
-   */
-  private boolean isUnderstood(MembersState state) {
-    Committee committee = state.membership().committee();
-    Set<PublicKey> known = upgraded;
-    return !state.isAsReleased()
-        || committee.members().stream()
-                .filter(member -> known.contains(member.key()))
-                .mapToLong(Member::stake)
-                .sum()
-            >= committee.quorum();
+    Optional.ofNullable(engine).ifPresent(HotShotNode::requestBlock);
   }
 
   /**
@@ -493,9 +461,7 @@ public final class Members implements NodeExtension {
    */
   private Bytes partAfter(MembersState parent, BlockStamp stamp) {
     Change change = held.get();
-    if (change != null
-        && change.epoch().equals(parent.membership().epoch())
-        && isUnderstood(parent)) {
+    if (change != null && change.epoch().equals(parent.membership().epoch())) {
       try {
         requireAddresses(parent.roster(), change.next());
         return parent.carrying(change, stamp.proposer().index(), stamp.timestampMillis());
@@ -517,7 +483,7 @@ public final class Members implements NodeExtension {
 
   private ChangeStatus statusOf(Applied now, Optional<String> stale) {
     MembersState state = now.state();
-    Set<PublicKey> known = upgraded;
+
     return new DefaultChangeStatus(
         stale,
         state.membership(),
@@ -526,11 +492,6 @@ public final class Members implements NodeExtension {
         state.number(),
         state.latest().map(change -> change.descriptor().hash(state.membership())),
         Optional.ofNullable(held.get()),
-        state.membership().committee().members().stream()
-            .map(Member::key)
-            .filter(key -> state.isAsReleased() && !known.contains(key))
-            .toList(),
-        isUnderstood(state),
         state.due().map(MembersState.Complete::roster),
         state.due().map(change -> change.descriptor().number()),
         state.due().map(change -> Instant.ofEpochMilli(change.descriptor().expiresMillis())));

@@ -165,11 +165,6 @@ final class MembersState {
     return link == membership().root().height().value();
   }
 
-  /** Returns whether every header so far is also valid for releases that do not support epochs. */
-  boolean isAsReleased() {
-    return link == 0 && base.format() != ChainFormat.GENERAL;
-  }
-
   // ---------------------------------------------------------------- building
 
   /**

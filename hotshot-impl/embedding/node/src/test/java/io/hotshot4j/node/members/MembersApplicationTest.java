@@ -3,7 +3,6 @@ package io.hotshot4j.node.members;
 import static io.hotshot4j.node.members.SampleMembers.NOW;
 import static io.hotshot4j.node.members.SampleMembers.approved;
 import static io.hotshot4j.node.members.SampleMembers.genesis;
-import static io.hotshot4j.node.members.SampleMembers.key;
 import static io.hotshot4j.node.members.SampleMembers.proposed;
 import static io.hotshot4j.node.members.SampleMembers.roster;
 import static io.hotshot4j.node.members.SampleMembers.seat;
@@ -33,7 +32,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -212,15 +210,8 @@ class MembersApplicationTest {
   }
 
   @Test
-  void aChangeWaitsUntilAQuorumUnderstandsIt() {
-    node.upgraded = Set.of(key(0).publicKey(), key(1).publicKey(), key(9).publicKey());
+  void aChangeRequestsBlocksUntilOneHasIt() {
     node.members.submit(change);
-    assertEquals(Bytes.EMPTY, node.next().header().application());
-    assertEquals(0, node.requestedBlocks);
-
-    node.upgraded = Set.of(key(0).publicKey(), key(1).publicKey(), key(2).publicKey());
-    node.time += 300;
-    node.members.advance();
     assertEquals(1, node.requestedBlocks);
     node.next();
     assertTrue(node.due().isPresent());

@@ -28,7 +28,6 @@ import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
-import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.Payload;
@@ -49,13 +48,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A node's application, driven as the engine would drive it, on a chain that a test makes. */
@@ -81,7 +78,6 @@ final class SampleNode {
   Payload payload = Payload.EMPTY;
 
   long time = NOW;
-  Set<PublicKey> upgraded;
   Supplier<Optional<String>> staleReason = Optional::empty;
   Supplier<Optional<Committee>> named = Optional::empty;
   int requestedBlocks;
@@ -98,7 +94,6 @@ final class SampleNode {
     this.genesis = genesis;
     this.format = format;
     epochs = new Epochs(genesis, Ed25519.quorumScheme());
-    upgraded = genesis.committee().members().stream().map(Member::key).collect(Collectors.toSet());
     chain.add(genesis.block());
     try {
       storage.recover();
@@ -115,7 +110,6 @@ final class SampleNode {
             HotShotNode.class,
             (name, arguments) ->
                 switch (name) {
-                  case "pollEpochSupport" -> upgraded;
                   case "staleReason" -> staleReason.get();
                   case "requestBlock" -> requestedBlocks++;
                   default -> throw new AssertionError(name);

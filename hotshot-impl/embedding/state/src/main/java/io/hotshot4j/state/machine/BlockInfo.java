@@ -25,9 +25,7 @@ public interface BlockInfo {
    * Returns the {@linkplain io.hotshot4j.api.types.Membership#missedLeaders leaders that missed
    * their views} since the previous block.
    */
-  default List<Proposer> missedLeaders() {
-    return List.of();
-  }
+  List<Proposer> missedLeaders();
 
   /** Returns the members of the block's epoch. */
   Committee committee();

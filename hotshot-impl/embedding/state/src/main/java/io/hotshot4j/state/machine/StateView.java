@@ -54,14 +54,10 @@ public interface StateView {
    * Returns the entries whose keys start with a prefix and are less than {@code before}, in
    * descending order. Otherwise like {@link #scan(Bytes, Bytes)}.
    */
-  default Stream<Map.Entry<Bytes, Bytes>> scanBackward(Bytes prefix, Bytes before) {
-    return scanBackward(prefix).dropWhile(entry -> entry.getKey().compareTo(before) >= 0);
-  }
+  Stream<Map.Entry<Bytes, Bytes>> scanBackward(Bytes prefix, Bytes before);
 
   /** Returns the entries whose keys start with a prefix, in descending order. */
-  default Stream<Map.Entry<Bytes, Bytes>> scanBackward(Bytes prefix) {
-    return scan(prefix).sorted(Map.Entry.<Bytes, Bytes>comparingByKey().reversed());
-  }
+  Stream<Map.Entry<Bytes, Bytes>> scanBackward(Bytes prefix);
 
   /** Returns the entries whose keys start with a prefix, in descending order. */
   default Stream<Map.Entry<Bytes, Bytes>> scanBackward(String prefix) {
@@ -71,33 +67,25 @@ public interface StateView {
   /**
    * Returns the {@linkplain StateMachine#machineVersion version of the machine} that is in force.
    */
-  default int machineVersion() {
-    return 1;
-  }
+  int machineVersion();
 
   /**
    * Returns how far the chain has followed L1, or empty before the first batch of L1 messages.
    * While a message is executed, this is the position after its batch.
    */
-  default Optional<L1Position> l1Position() {
-    return Optional.empty();
-  }
+  Optional<L1Position> l1Position();
 
   /**
    * Returns the height at which a message from L1 has failed, if it has. Any other message below
    * the {@linkplain #l1Position position} takes effect.
    */
-  default Optional<BlockHeight> l1Failure(long index) {
-    return Optional.empty();
-  }
+  Optional<BlockHeight> l1Failure(long index);
 
   /**
    * Returns the ether, in gwei, that the machine holds and may {@linkplain Store#withdraw
    * withdraw}. While a deposit is executed, this includes its amount.
    */
-  default long bridgedGwei() {
-    return 0;
-  }
+  long bridgedGwei();
 
   /**
    * Returns the withdrawals and refunds to an address on L1 from an index on, in order, whether or
@@ -106,9 +94,7 @@ public interface StateView {
    * @throws IllegalArgumentException if the address does not have 20 bytes, or the index is
    *     negative
    */
-  default Stream<Withdrawal> withdrawals(Bytes to, long fromIndex) {
-    return Stream.empty();
-  }
+  Stream<Withdrawal> withdrawals(Bytes to, long fromIndex);
 
   /**
    * Returns why a {@linkplain Store#withdraw withdrawal} to an address would be lost, for {@link
@@ -117,15 +103,11 @@ public interface StateView {
    * Nodes can differ in the answer, so during execution, on a {@link Store}, the result is always
    * empty.
    */
-  default Optional<String> objectionToRecipient(Bytes to) {
-    return Optional.empty();
-  }
+  Optional<String> objectionToRecipient(Bytes to);
 
   /**
    * Like {@link #objectionToRecipient}, for an account in the state that a call would credit. It
    * also objects to an address that is padded to 32 bytes, and to an invalid Ed25519 key.
    */
-  default Optional<String> objectionToAccount(Bytes account) {
-    return Optional.empty();
-  }
+  Optional<String> objectionToAccount(Bytes account);
 }

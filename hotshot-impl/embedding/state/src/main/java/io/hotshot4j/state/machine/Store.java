@@ -65,9 +65,7 @@ public interface Store extends StateView {
    * @throws IllegalArgumentException if the address or the amount is not allowed. Nothing is
    *     written then
    */
-  default long withdraw(Bytes to, long gwei) {
-    throw new UnsupportedOperationException("this store has no bridge");
-  }
+  long withdraw(Bytes to, long gwei);
 
   /**
    * Names the members that should run the network. They take over once they are ready. Naming the
@@ -105,18 +103,16 @@ public interface Store extends StateView {
    *
    * @throws IllegalArgumentException if the amount is negative
    */
-  default void charge(long units) {}
+  void charge(long units);
 
   /** Returns the units of metered work (similar to gas) that this call has used so far. */
-  default long workUsed() {
-    return 0;
-  }
+  long workUsed();
 
   /**
    * Keeps the writes and events so far, such as a fee, even if the call is then refused, throws or
    * runs out of work. {@link Outcome#later} still discards them, because the call runs again.
    */
-  default void keep() {}
+  void keep();
 
   /**
    * Emits an event for subscribers, which is discarded together with the writes. From state rules
@@ -127,5 +123,5 @@ public interface Store extends StateView {
    * @throws IllegalStateException if the call's events exceed 1 MiB, each counting 64 bytes more
    *     than its data
    */
-  default void emit(String type, Bytes data) {}
+  void emit(String type, Bytes data);
 }

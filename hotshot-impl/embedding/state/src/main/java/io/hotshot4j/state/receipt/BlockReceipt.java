@@ -24,9 +24,7 @@ public interface BlockReceipt {
   List<Event> beginEvents();
 
   /** Returns the block's messages from L1, which are executed in this order before its calls. */
-  default List<MessageReceipt> l1Messages() {
-    return List.of();
-  }
+  List<MessageReceipt> l1Messages();
 
   /** Returns the block's calls in the order of their execution. There may be none. */
   List<CallReceipt> calls();

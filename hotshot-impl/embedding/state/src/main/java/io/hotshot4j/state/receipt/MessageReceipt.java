@@ -18,9 +18,7 @@ public interface MessageReceipt {
   Optional<String> failure();
 
   /** Returns the withdrawal that gives a failed deposit back to its sender. */
-  default Optional<Withdrawal> refund() {
-    return Optional.empty();
-  }
+  Optional<Withdrawal> refund();
 
   /** Returns the message's events. One that has failed has none. */
   List<Event> events();

@@ -33,7 +33,5 @@ public interface Applied<R> {
    * @throws java.util.NoSuchElementException unless {@link #hasResult}. The block's receipt may
    *     still have them
    */
-  default List<Event> events() {
-    return List.of();
-  }
+  List<Event> events();
 }

@@ -338,7 +338,7 @@ final class CompositionRoot {
               loop,
               base.guard,
               applying.change,
-              new DataHandoverAckCollector(node, loop, base.log, mode.scanner(), retainedFrom),
+              new DataHandoverAckCollector(node, loop, base.log, mode.scanner()),
               new PastPayloadTakeover(
                   node, loop, base.log, applying.history, mode.scanner(), base.attestations));
       logWriter =

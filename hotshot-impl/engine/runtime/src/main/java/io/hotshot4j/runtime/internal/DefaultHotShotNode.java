@@ -110,8 +110,7 @@ public final class DefaultHotShotNode implements HotShotNode {
     // The pool calls the application through the wrapper that detects hanging callbacks only if one
     // of these methods is overridden: it calls them for every transaction, and their defaults
     // cannot block.
-    boolean filters =
-        WatchedApplication.overrides(given.application(), "quotaKey", "sharer", "objectionTo");
+    boolean filters = WatchedApplication.overrides(given.application(), "quotaKey", "objectionTo");
     base = new CompositionRoot.Base(node, filters ? watched : given, receipts);
     dataSigner = new ApplicationDataSigner(node, base.attestations::whenIdle);
     node.onClose(dataSigner::close);
@@ -411,11 +410,6 @@ public final class DefaultHotShotNode implements HotShotNode {
   @Override
   public EpochHistory epochs() {
     return base.history;
-  }
-
-  @Override
-  public Set<PublicKey> pollEpochSupport() {
-    return consensus.epochSwitch.pollSupport();
   }
 
   @Override

@@ -75,6 +75,16 @@ class CdnStartupGateTest {
     public void suggestTiming(Timing timing) {}
 
     @Override
+    public Optional<Timing> storedTiming() {
+      return Optional.empty();
+    }
+
+    @Override
+    public boolean isRunning() {
+      return false;
+    }
+
+    @Override
     public boolean wasDisplaced() {
       return wasDisplaced;
     }

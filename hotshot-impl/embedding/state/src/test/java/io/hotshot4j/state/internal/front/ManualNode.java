@@ -1,16 +1,28 @@
 package io.hotshot4j.state.internal.front;
 
+import io.hotshot4j.api.EpochStatus;
 import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.MessageChannel;
 import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.NodeStatus;
+import io.hotshot4j.api.PayloadShare;
+import io.hotshot4j.api.Receipt;
+import io.hotshot4j.api.RecoveryPlan;
+import io.hotshot4j.api.StepListener;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.Termination;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.crypto.Epochs;
+import io.hotshot4j.api.crypto.EquivocationProof;
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Proposer;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.state.internal.app.Driver;
@@ -19,10 +31,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -182,4 +196,83 @@ final class ManualNode implements HotShotNode, FrontendEnvironment {
 
   @Override
   public void close() {}
+
+  @Override
+  public CompletionStage<SubmitResult> resubmit(Transaction transaction) {
+    return submit(transaction);
+  }
+
+  @Override
+  public BlockHeight checkedHeight() {
+    return BlockHeight.GENESIS;
+  }
+
+  @Override
+  public CompletionStage<Receipt> submitForReceipt(Transaction transaction) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public boolean isPending(Hash transaction) {
+    return false;
+  }
+
+  @Override
+  public boolean isFetchingHistory() {
+    return false;
+  }
+
+  @Override
+  public Optional<RecoveryPlan> recovery() {
+    return Optional.empty();
+  }
+
+  @Override
+  public Set<PublicKey> unreachableMembers() {
+    return Set.of();
+  }
+
+  @Override
+  public Proposer proposer(Block block) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Optional<PayloadShare> share(BlockHeight height) {
+    return Optional.empty();
+  }
+
+  @Override
+  public EpochStatus epochStatus() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Optional<String> staleReason() {
+    return Optional.of(readiness()).filter(now -> !now.isReady()).map(NodeReadiness::detail);
+  }
+
+  @Override
+  public CompletionStage<BlockHeight> takeSnapshot() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public List<EquivocationProof> equivocations() {
+    return List.of();
+  }
+
+  @Override
+  public MessageChannel openChannel(
+      int number, int bytesPerSecond, BiConsumer<PublicKey, Bytes> receiver) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public CompletionStage<Signature> sign(String purpose, Bytes data) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public void addStepListener(StepListener listener) {}
 }

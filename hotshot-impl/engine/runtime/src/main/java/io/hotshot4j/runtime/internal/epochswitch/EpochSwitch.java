@@ -36,14 +36,9 @@ import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
 import io.hotshot4j.runtime.internal.wire.PayloadStorageReceipt;
 import io.hotshot4j.support.internal.time.Backoff;
 import io.hotshot4j.transport.PeerId;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -66,14 +61,6 @@ public final class EpochSwitch implements EpochChangeMessageSink {
   private final NonMemberFreshnessCheck freshness;
   private final DataHandoverAckCollector handover;
   private final PastPayloadTakeover takeover;
-
-  /**
-   * The members that have sent a message about epochs, which shows that their software supports
-   * epoch changes. Any thread.
-   */
-  private final Set<PeerId> supporters = ConcurrentHashMap.newKeySet();
-
-  private final AtomicBoolean polling = new AtomicBoolean();
 
   /**
    * The height of a snapshot from a later epoch that the chain is about to restart at. Empty once
@@ -290,9 +277,6 @@ public final class EpochSwitch implements EpochChangeMessageSink {
 
   @Override
   public void onEpochMessage(PeerId from, EpochChangeMessage message) {
-    if (epochs.latest().equals(Epoch.FIRST) && epochs.current().peers().contains(from)) {
-      supporters.add(from);
-    }
     if (message instanceof EpochChangeMessage.Ends ends) {
       bootstrapDetector.compareFirstEnds(from, ends);
       freshness.onEnds(from, ends);
@@ -354,31 +338,6 @@ public final class EpochSwitch implements EpochChangeMessageSink {
     if (present && !hasCertified()) {
       node.probe(peer); // In the other case, the replica has sent the peer a certificate.
     }
-  }
-
-  /**
-   * Returns the members that are known to support epoch changes, and asks the others. Any thread.
-   */
-  public Set<PublicKey> pollSupport() {
-    Membership latest = epochs.history().latest();
-    Set<PublicKey> known = new LinkedHashSet<>();
-    List<PeerId> unknown = new ArrayList<>();
-    for (Member member : latest.committee().members()) {
-      if (!latest.epoch().equals(Epoch.FIRST)
-          || member.key().equals(node.components().self())
-          || supporters.contains(member.key().toPeerId())) {
-        known.add(member.key());
-      } else {
-        unknown.add(member.key().toPeerId());
-      }
-    }
-    if (!unknown.isEmpty() && polling.compareAndSet(false, true)) {
-      loop.execute(() -> {
-        polling.set(false);
-        unknown.forEach(node.net().ends()::ask);
-      });
-    }
-    return Collections.unmodifiableSet(known);
   }
 
   /**

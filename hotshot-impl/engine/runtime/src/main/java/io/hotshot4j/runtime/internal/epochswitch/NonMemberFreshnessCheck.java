@@ -32,7 +32,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class NonMemberFreshnessCheck {
   static final String UNCONFIRMED =
       "it is waiting for a quorum of the members to confirm that it is up to date (members that are"
-          + " rejoining, or whose release lacks epochs, cannot do so)";
+          + " rejoining cannot do so)";
 
   private static final long TICK_NANOS = 100_000_000L;
   private static final long FIRST_PAUSE_NANOS = 600_000_000L;
@@ -73,8 +73,8 @@ final class NonMemberFreshnessCheck {
 
   /**
    * Returns the epoch in which a quorum has confirmed that this node is up to date, if any. In the
-   * first epoch the members are not asked until this is called, because they may run a release
-   * without epochs. Thread-safe.
+   * first epoch the members are not asked until this is called, so that a network that never
+   * changes sends no such frames. Thread-safe.
    */
   Optional<Epoch> confirmedEpoch() {
     if (!isWanted) {

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -63,9 +62,6 @@ public final class DataHandoverAckCollector {
   private final BlockLogReader log;
   private final Optional<StoredPayloadScanner> scanner;
 
-  /** The lowest height that the retention and the application require. */
-  private final LongSupplier retainedFrom;
-
   /** The epochs up to this one have been searched for this node's key. */
   private long searched;
 
@@ -89,11 +85,8 @@ public final class DataHandoverAckCollector {
     /** The member needs nothing from this node below this height. */
     long next = 1;
 
-    /**
-     * The member has pruned the blocks below this height, which this node offers. 0 if it has
-     * pruned none of them.
-     */
-    long prunedBelow;
+    /** Whether the member has pruned some of the blocks that this node offers. */
+    boolean hasPruned;
 
     /** The start of its log that the member has last reported while fetching, or 0. */
     long fetchedFrom;
@@ -123,14 +116,9 @@ public final class DataHandoverAckCollector {
       this.graceNanos = now + FIRST_GRACE_NANOS;
     }
 
-    /** Returns whether the member may fetch, after an upgrade, what it has reported as pruned. */
-    boolean mayFetchLater() {
-      return kind == Kind.STORED && prunedBelow > 0;
-    }
-
     String describe() {
       if (kind == null) {
-        return key + " has not answered, so it is down or needs an upgrade";
+        return key + " has not answered, so it may be down";
       }
       return kind == Kind.FETCHING
           ? key
@@ -146,10 +134,9 @@ public final class DataHandoverAckCollector {
       NodeContext node,
       ReplicaLoop loop,
       BlockLogReader log,
-      Optional<StoredPayloadScanner> scanner,
-      LongSupplier retainedFrom) {
+      Optional<StoredPayloadScanner> scanner) {
     this.log = log;
-    this.retainedFrom = retainedFrom;
+
     this.node = node;
     this.loop = loop;
     this.scanner = scanner;
@@ -213,8 +200,7 @@ public final class DataHandoverAckCollector {
       if (before != null && before.obstacle().isPresent()) {
         node.reporter().info("the current members no longer need the blocks on this node");
       }
-      if (successors.values().stream()
-          .allMatch(it -> it.next > lastHeight && !it.mayFetchLater())) {
+      if (successors.values().stream().allMatch(it -> it.next > lastHeight)) {
         return;
       }
       // Keep asking the others, because one of them may return and continue to fetch.
@@ -258,23 +244,11 @@ public final class DataHandoverAckCollector {
 
   private Optional<String> evaluate(Membership current, long lastHeight) {
     Committee committee = current.committee();
-    boolean mayUseSnapshots = current.hasSettlementTree();
-    long floor = mayUseSnapshots ? retainedFrom.getAsLong() : Long.MAX_VALUE;
     Predicate<Successor> isDone = each -> each.next > lastHeight;
-    // A member that answers STORED may lack blocks that should be retained: it also reports as
-    // pruned the blocks below the snapshot from which it started.
-    Predicate<Successor> mayLack = each -> each.kind == Kind.STORED && each.prunedBelow > floor;
-    long storing = stake(isDone.and(each -> each.prunedBelow == 0));
-    if (storing >= committee.oneHonest()
-        || stake(isDone.and(mayLack.negate())) >= committee.quorum()) {
+    long storing = stake(isDone.and(each -> !each.hasPruned));
+    if (storing >= committee.oneHonest() || stake(isDone) >= committee.quorum()) {
       return names(isDone.negate().and(this::isAwaited), Successor::describe)
           .map(names -> "a member may need its blocks (" + names + ")");
-    }
-    if (stake(isDone) >= committee.quorum()) {
-      return names(mayLack, each -> each.key + " lacks those below height " + each.prunedBelow)
-          .map(names ->
-              "members that need an upgrade may lack retained blocks (%s), so it serves them until they are outside its retention, which now starts at height %d"
-                  .formatted(names, floor));
     }
     return Optional.of(
         "members with a stake of %d have taken over its blocks up to height %d, but %d is needed (%s)%s"
@@ -318,11 +292,6 @@ public final class DataHandoverAckCollector {
   public void onPresent(PeerId peer) {
     Successor successor = successors.get(peer);
     if (successor != null) {
-      if (successor.mayFetchLater()) {
-        // Ask again from the first kept block, because the member may have been upgraded.
-        successor.next = firstKept;
-        successor.prunedBelow = 0;
-      }
       if (successor.fetchedFrom > 0) {
         extendGrace(successor); // It could make no progress while it was disconnected.
       } else if (successor.kind == null && !successor.hasConnected) {
@@ -359,9 +328,7 @@ public final class DataHandoverAckCollector {
       onFetching(successor, receipt.keptFrom());
       return;
     }
-    if (receipt.keptFrom() > successor.next) {
-      successor.prunedBelow = Math.min(receipt.keptFrom(), lastHeight(ended) + 1);
-    }
+    successor.hasPruned |= receipt.keptFrom() > successor.next;
     if (successor.fetchedFrom > 0 && receipt.until() > successor.next) {
       extendGrace(successor); // The member has the headers and is now retrieving their payloads.
     }

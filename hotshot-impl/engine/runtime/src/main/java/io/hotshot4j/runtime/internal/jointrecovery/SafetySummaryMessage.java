@@ -20,8 +20,7 @@ import java.util.Optional;
 /**
  * A request for a member's signing state ({@code SafetyRecordSummary}) in a joint recovery (the
  * coordinated restart of a halted chain), or the answer. It is encoded as readiness announcements
- * for epoch 0, which nodes without support for recovery ignore, whereas they would log a new kind
- * of frame as invalid.
+ * for epoch 0, the only form that nodes of release 8 know.
  */
 record SafetySummaryMessage(Hash plan, Hash nonce, Optional<SafetyRecordSummary> summary) {
   static final Signature UNSIGNED = new Signature(Bytes.EMPTY);

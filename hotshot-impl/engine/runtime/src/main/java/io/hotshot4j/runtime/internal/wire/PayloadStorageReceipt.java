@@ -20,8 +20,7 @@ import java.util.stream.Stream;
  * or, without a signature, the request for one.
  *
  * <p>It travels as an announcement of readiness for epoch 0, which does not exist, with its four
- * numbers in place of the committee hash. Nodes without receipts ignore such a frame, whereas they
- * would count and log a new kind of frame as invalid.
+ * numbers in place of the committee hash. Nodes of release 8 know no other form.
  *
  * @param signer the sender
  * @param kind what the numbers mean; it travels as the protocol version
@@ -38,13 +37,8 @@ public record PayloadStorageReceipt(
     long keptFrom,
     long until,
     Signature signature) {
-  /**
-   * The kinds of receipts. A member answers with {@code RETAINED} or {@code FETCHING} only if the
-   * request has one of these two kinds.
-   */
+  /** The kinds of receipts. Code 0 is not reused. */
   public enum Kind {
-    /** The blocks below {@code keptFrom} are pruned, or the member has never had them. */
-    STORED(0),
     /** The blocks below {@code keptFrom} are outside the member's retention. */
     RETAINED(1),
     /** The member's log begins at {@code keptFrom}, and it still wants blocks below that. */
@@ -116,12 +110,9 @@ public record PayloadStorageReceipt(
 
   /**
    * Returns the unsigned answer of a member that is still fetching the blocks below {@code lowest}.
-   * A request of kind {@code STORED} gets a receipt for an empty range instead.
    */
   public PayloadStorageReceipt stillFetching(PublicKey member, long lowest) {
-    return kind == Kind.STORED
-        ? answer(member, from, from)
-        : new PayloadStorageReceipt(member, Kind.FETCHING, ended, from, lowest, lowest, UNSIGNED);
+    return new PayloadStorageReceipt(member, Kind.FETCHING, ended, from, lowest, lowest, UNSIGNED);
   }
 
   /** Returns a copy with a signature. */

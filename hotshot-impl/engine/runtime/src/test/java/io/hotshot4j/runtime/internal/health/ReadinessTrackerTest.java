@@ -107,7 +107,12 @@ class ReadinessTrackerTest {
             0,
             0,
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            true,
+            Optional.empty(),
+            decided.height(),
+            0,
+            false);
     assertEquals(reason, tracker.readiness(status).reason(), "at " + millis + " ms");
   }
 

@@ -83,12 +83,6 @@ public abstract class ForwardingApplication implements Application {
     return inner.quotaKey(transaction);
   }
 
-  @Deprecated
-  @Override
-  public long sharer(Transaction transaction) {
-    return inner.sharer(transaction);
-  }
-
   @Override
   public Optional<String> objectionTo(Transaction transaction) {
     return inner.objectionTo(transaction);

@@ -85,7 +85,9 @@ public final class ChangeProgress {
     }
     return Optional.ofNullable(status.held())
         .filter(held -> held.hash().equals(hash))
-        .map(held -> unlessStale(status, held(held)));
+        .map(held ->
+            unlessStale(
+                status, waiting("waiting for the node's turn to put the change into a block")));
   }
 
   /**
@@ -98,23 +100,6 @@ public final class ChangeProgress {
         : waiting(
             "the node has the change, but may be out of date, because %s. If this lasts, submit it to another member"
                 .formatted(status.node().staleReason()));
-  }
-
-  private static Step held(MembersStatus.Held held) {
-    List<String> notUpgraded = held.notUpgraded();
-    if (!held.understood()) {
-      return waiting(
-          "asking whether a quorum runs a release with epochs; no answer yet from "
-              + TextFileDecoder.some(notUpgraded)
-              + ". If this lasts, upgrade or start them");
-    }
-    return waiting(
-        "waiting for the node's turn to put the change into a block"
-            + (notUpgraded.isEmpty()
-                ? ""
-                : "; these members have not announced a release with epochs, and cannot follow without one: "
-                    + TextFileDecoder.some(notUpgraded)
-                    + ". A member that has just restarted may not have announced it yet"));
   }
 
   private String due(MembersStatus.@Nullable Due due) {

@@ -27,13 +27,11 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.PropertyNamingStrategies;
-import tools.jackson.databind.node.ObjectNode;
 
 /** An HTTP client for the node that a {@code members} command queries and submits changes to. */
 public final class MembersNode {
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(20);
   private static final Duration PAUSE = Duration.ofMillis(200);
-  private static final String NOT_READY = "its /readyz says that it is not ready";
   private static final int MAX_ANSWER = 8 << 20;
   private static final ObjectMapper JSON =
       JsonTrees.mapper()
@@ -65,15 +63,6 @@ public final class MembersNode {
     if (!Stream.of("genesis", "members", "node").allMatch(body::hasNonNull)) {
       throw wrongApi();
     }
-    if (body.get("node") instanceof ObjectNode self && !self.has("up_to_date")) {
-      // Release 3 does not report whether it is up to date, so use its readiness instead.
-      boolean isReady = isReady();
-      self.put("up_to_date", isReady);
-      if (!isReady) {
-        self.put("stale_reason", NOT_READY).put("may_leave", false);
-        self.withArray("needed_for").add(NOT_READY);
-      }
-    }
     return parse(() -> JSON.convertValue(body, MembersStatus.class));
   }
 
@@ -86,7 +75,7 @@ public final class MembersNode {
       long height = send(request("status/l1")).at("/settlement/finalized_height").asLong(0);
       return height > 0 ? OptionalLong.of(height) : OptionalLong.empty();
     } catch (ProgramException e) {
-      return OptionalLong.empty(); // An older release lacks the route.
+      return OptionalLong.empty(); // Only a node that reads L1 has this status.
     }
   }
 

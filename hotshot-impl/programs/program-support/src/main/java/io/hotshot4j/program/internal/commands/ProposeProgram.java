@@ -119,9 +119,7 @@ final class ProposeProgram extends StateProgram {
     } else {
       pending.ifPresent(number ->
           tell("warning: this replaces change " + number + ", which has not taken effect"));
-      tell(
-          "Before you submit it, start the nodes of new members, and upgrade the clients that verify"
-              + " proofs: releases without epochs cannot follow the chain beyond a change.");
+      tell("Before you submit it, start the nodes of new members.");
     }
     say(ChangeFile.format(change).stripTrailing());
   }

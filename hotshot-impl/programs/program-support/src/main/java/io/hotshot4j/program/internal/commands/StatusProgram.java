@@ -32,7 +32,6 @@ import picocli.CommandLine.Mixin;
       "  unreachable    Current and next members that this node cannot reach.",
       "  last number    The latest change in a block. Changes up to it are refused.",
       "  submitted      A change that only this node has.",
-      "  not upgraded   Members whose release cannot follow a change.",
       "  change due     The change that is in a block and has not taken effect.",
       "  held back      Too few of the ready members can sign for L1.",
       "  patience ends  When this node stops waiting for all next members; a restart",
@@ -77,15 +76,11 @@ final class StatusProgram extends StateProgram {
                 committee.quorum(),
                 roster.toleratedFaults()));
     roster.seats().forEach(seat -> say("  " + ChangeText.seat(seat)));
-    List<String> unreachable = self.unreachable();
-    if (unreachable != null) {
-      keys("unreachable", unreachable);
-    }
+    keys("unreachable", self.unreachable());
     line("last number", String.valueOf(status.lastNumber()));
     MembersStatus.Held held = status.held();
     if (held != null) {
       line("submitted", "change " + held.number() + ", not in a block yet");
-      keys("not upgraded", held.notUpgraded());
     }
     MembersStatus.Due due = status.due();
     if (due == null) {

@@ -59,16 +59,12 @@ public record MembersStatus(
    * A membership change that was submitted to this node, and that decided blocks have not yet
    * carried in full.
    *
-   * @param understood whether a quorum is known to run a release that accepts such changes
-   * @param notUpgraded the keys of the members that may run a release that rejects them
+   * @param understood always true; the commands of release 8 read it
+   * @param notUpgraded always empty; the commands of release 8 read it
    */
   public record Held(long number, String hash, boolean understood, List<String> notUpgraded) {
-    private static Held of(Change change, ChangeStatus state) {
-      return new Held(
-          change.number(),
-          change.hash().toString(),
-          state.isUnderstood(),
-          texts(state.notUpgraded()));
+    private static Held of(Change change) {
+      return new Held(change.number(), change.hash().toString(), true, List.of());
     }
   }
 
@@ -102,8 +98,7 @@ public record MembersStatus(
   /**
    * The status of the node that sent the response.
    *
-   * @param unreachable the keys of the current and next members that the node cannot reach; null if
-   *     it runs release 3, which does not report them
+   * @param unreachable the keys of the current and next members that the node cannot reach
    */
   public record Node(
       String key,
@@ -112,7 +107,7 @@ public record MembersStatus(
       List<String> neededFor,
       boolean upToDate,
       @Nullable String staleReason,
-      @Nullable List<String> unreachable,
+      List<String> unreachable,
       @Nullable String keyProblem) {}
 
   /**
@@ -139,7 +134,7 @@ public record MembersStatus(
         Entry.of(state.roster()),
         state.lastNumber(),
         state.lastChange().map(Hash::toString).orElse(null),
-        state.held().map(change -> Held.of(change, state)).orElse(null),
+        state.held().map(Held::of).orElse(null),
         due(state, engine).orElse(null),
         node(self, state, engine, keyProblem));
   }

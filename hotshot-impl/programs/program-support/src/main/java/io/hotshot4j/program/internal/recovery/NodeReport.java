@@ -22,9 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param members the members of the latest epoch that the node knows
  * @param checkpoint the last block of the epoch before that
  * @param decided the last decided block
- * @param highQcView the highest certified view, or that of a stopped node's last block; 0 from an
- *     earlier release
- * @param externalState null if the node is stopped, or runs an earlier release
+ * @param highQcView the highest certified view, or that of a stopped node's last block
+ * @param externalState null if the node is stopped
  * @param asked the block at the requested height, if the node has it
  * @param plan the recovery options with which the node was started, if any
  * @param detail the node's explanation of why it is ready or not

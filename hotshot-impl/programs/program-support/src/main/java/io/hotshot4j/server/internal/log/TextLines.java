@@ -6,9 +6,8 @@ import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
  * Encodes each event as exactly one line of text, even if it contains untrusted input. Operators'
  * {@code logback.xml} files name this class, so it must keep its name and package.
  */
-public class TextLines extends PatternLayoutEncoder {
+public final class TextLines extends PatternLayoutEncoder {
   /** Creates the encoder. {@code logback.xml} also uses this constructor. */
-  @SuppressWarnings("this-escape") // The subclasses only keep former names, and have no state.
   public TextLines() {
     setPattern(
         "%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z',UTC} %-5level %logger{0}"

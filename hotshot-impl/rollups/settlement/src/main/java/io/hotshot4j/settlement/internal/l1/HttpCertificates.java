@@ -107,7 +107,7 @@ public final class HttpCertificates implements Certificates, AutoCloseable {
 
   /**
    * Returns an epoch's committee from the cache, the genesis or a node. The first epoch's is never
-   * fetched: nodes of release 2 serve no committees, and know only the first.
+   * fetched.
    */
   private EthereumCommittee committee(Signers signers) throws IOException {
     if (known.filter(it -> it.hash().equals(signers.committee())).isEmpty()) {

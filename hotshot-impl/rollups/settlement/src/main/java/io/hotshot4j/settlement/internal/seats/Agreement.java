@@ -332,10 +332,7 @@ public final class Agreement {
       // A change that takes several blocks has its number before it is due.
       return chain
           .held()
-          .map(held ->
-              "change %d is approved, and waits for %s"
-                  .formatted(
-                      held.number(), chain.isUnderstood() ? "a block" : "members to be upgraded"));
+          .map(held -> "change %d is approved, and waits for a block".formatted(held.number()));
     }
 
     private void answer(PublicKey from, Frame.Offer offer) throws InterruptedException {

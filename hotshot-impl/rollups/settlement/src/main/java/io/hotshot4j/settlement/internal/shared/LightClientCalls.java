@@ -57,7 +57,7 @@ public final class LightClientCalls implements AutoCloseable {
    * @param blocks gives the decided block at a height
    * @param paths gives the audit path from a block to the root in a later one
    * @param sequencers gives API URLs, which must include a quorum of the current members
-   * @param providers JSON-RPC URLs of L1, at least one
+   * @param connection the connection to L1, which stays open
    */
   public LightClientCalls(
       Genesis genesis,
@@ -65,33 +65,12 @@ public final class LightClientCalls implements AutoCloseable {
       LongFunction<Block> blocks,
       BiFunction<Block, Block, List<Hash>> paths,
       Supplier<List<URI>> sequencers,
-      List<URI> providers) {
-    this(genesis, epochs, blocks, paths, sequencers, L1Client.open(providers));
-  }
-
-  /** Like the other constructor, over a shared connection to L1. */
-  public LightClientCalls(
-      Genesis genesis,
-      Supplier<EpochHistory> epochs,
-      LongFunction<Block> blocks,
-      BiFunction<Block, Block, List<Hash>> paths,
-      Supplier<List<URI>> sequencers,
-      L1Connection l1) {
-    this(genesis, epochs, blocks, paths, sequencers, L1Client.borrow(l1));
-  }
-
-  private LightClientCalls(
-      Genesis genesis,
-      Supplier<EpochHistory> epochs,
-      LongFunction<Block> blocks,
-      BiFunction<Block, Block, List<Hash>> paths,
-      Supplier<List<URI>> sequencers,
-      L1Client l1) {
+      L1Connection connection) {
     this.genesis = genesis.hash();
     this.epochs = epochs;
     signingTarget =
         Optional.of(new SigningTarget()).filter(any -> genesis.availability().isDispersed());
-    this.l1 = l1;
+    l1 = L1Client.borrow(connection);
     certificates = new HttpCertificates(genesis, sequencers);
     ends = new EpochEnds(epochs, certificates);
     chain =

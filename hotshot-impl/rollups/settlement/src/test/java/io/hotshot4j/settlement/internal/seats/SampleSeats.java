@@ -296,16 +296,6 @@ final class SampleSeats {
     }
 
     @Override
-    public List<PublicKey> notUpgraded() {
-      return List.of();
-    }
-
-    @Override
-    public boolean isUnderstood() {
-      return true;
-    }
-
-    @Override
     public Optional<Roster> due() {
       return due.map(Change::next);
     }

@@ -229,7 +229,12 @@ final class ScriptedNode implements NodeExtension, Rpc, AutoCloseable {
         0,
         0,
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        true,
+        Optional.empty(),
+        height,
+        0,
+        false);
   }
 
   private Optional<DecidedBlock> decided(long height, CommitProof proof) {
