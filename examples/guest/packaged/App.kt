@@ -11,6 +11,7 @@ import io.hotshot4j.state.typed.Codec
 import io.hotshot4j.state.typed.Positive
 import io.hotshot4j.state.typed.Since
 import io.hotshot4j.transport.tcp.MeshTransport
+import java.net.InetAddress
 import java.net.ServerSocket
 import java.nio.file.Path
 import java.util.concurrent.CompletableFuture
@@ -46,7 +47,7 @@ fun main(): Unit = runBlocking {
   check(runCatching { codec.decode(codec.encode(Pay(0))) }.isFailure)
 
   val homes = listOf("a", "b").map { NodeHome.of(Path.of(it)) }
-  val ports = homes.map { ServerSocket(0) }.map { socket -> socket.use { it.localPort } }
+  val ports = homes.map { ServerSocket(0, 1, InetAddress.getLoopbackAddress()) }.map { socket -> socket.use { it.localPort } }
   val genesis = Genesis.of(Committee.ofEqualStake(homes.map { it.publicKey() }))
   val nodes = listOf(NullableVoid(), PlainVoid()).mapIndexed { i, application ->
     Node.builder(homes[i]).genesis(genesis)

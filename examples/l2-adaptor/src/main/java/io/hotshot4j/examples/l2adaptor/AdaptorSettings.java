@@ -16,7 +16,7 @@ import java.util.Optional;
 /**
  * The configuration of an {@link Adaptor}.
  *
- * @param host the address to listen on; empty for all interfaces
+ * @param host the address to listen on
  * @param port the port to listen on; 0 for any free port
  * @param trustedProxies reverse proxies trusted to report the client's address
  * @param sequencers API URLs of HotShot nodes
@@ -35,7 +35,7 @@ import java.util.Optional;
  * @param table the stake table whose URLs are used after the {@code sequencers}
  */
 public record AdaptorSettings(
-    Optional<String> host,
+    String host,
     int port,
     TrustedProxies trustedProxies,
     List<URI> sequencers,

@@ -9,6 +9,7 @@ import io.hotshot4j.program.internal.cli.GasArguments;
 import io.hotshot4j.program.internal.cli.Passwords;
 import io.hotshot4j.program.internal.cli.ServiceArguments;
 import io.hotshot4j.program.internal.cli.Storage;
+import io.hotshot4j.program.internal.http.ApiSettings;
 import io.hotshot4j.program.internal.http.TrustedProxies;
 import io.hotshot4j.program.internal.options.NodeConverters;
 import io.hotshot4j.program.internal.seats.ReachArgument;
@@ -175,15 +176,15 @@ final class AdaptorArguments {
       names = "--host",
       paramLabel = "ADDRESS",
       description =
-          "Address to listen on: 127.0.0.1 for this machine only, 0.0.0.0 for all interfaces."
-              + " [default: all interfaces, with a warning]")
-  @Nullable String host;
+          "Address to listen on; 0.0.0.0 for all interfaces. [default: 127.0.0.1]")
+  String host = ApiSettings.LOOPBACK;
 
   @Option(
       names = "--trusted-proxies",
       paramLabel = "ADDRESSES",
       converter = Converters.Proxies.class,
-      description = "Reverse proxies trusted to report the client's address. [default: none]")
+      description = "Reverse proxies trusted to report the client's address. With one, an adaptor on loopback"
+ + " answers for any host name. [default: none]")
   TrustedProxies trustedProxies = TrustedProxies.NONE;
 
   @Option(

@@ -45,7 +45,6 @@ import picocli.CommandLine.Mixin;
       "  operator      Show or replace the operator of a phase 1 contract."
     })
 public final class L2AdaptorProgram extends Program {
-  private static final Logger LOG = LoggerFactory.getLogger(L2AdaptorProgram.class);
   private static final Map<String, Function<Map<String, String>, Subcommand>> SUBCOMMANDS =
       Map.of(
           "deploy",
@@ -98,12 +97,6 @@ public final class L2AdaptorProgram extends Program {
   public Integer call() throws InterruptedException {
     AdaptorSettings settings = settings();
     service.begin();
-    if (settings.host().isEmpty()) {
-      LOG.warn(
-          "listening on all interfaces: anyone who can reach port {} can use it; set --host "
-              + "127.0.0.1 for local access only, or --host 0.0.0.0 to silence this warning",
-          settings.port());
-    }
     Optional<Checkpoint> checkpoint = Optional.ofNullable(arguments.checkpoint);
     try (Adaptor adaptor =
         Programs.expecting(() -> Adaptor.startWhenReachable(settings, checkpoint))) {
@@ -115,7 +108,7 @@ public final class L2AdaptorProgram extends Program {
 
   AdaptorSettings settings() {
     return new AdaptorSettings(
-        Optional.ofNullable(arguments.host),
+        arguments.host,
         arguments.port,
         arguments.trustedProxies,
         arguments.sequencers,

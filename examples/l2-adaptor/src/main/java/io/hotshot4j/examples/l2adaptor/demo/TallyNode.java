@@ -11,6 +11,7 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Sha256;
 import io.hotshot4j.client.OrderedTransaction;
+import io.hotshot4j.program.internal.http.LoopbackHostCheck;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
@@ -104,7 +105,9 @@ final class TallyNode implements RollupNode {
   private void serve(HttpExchange exchange, Adaptor adaptor) throws IOException {
     try (exchange) {
       byte[] body = exchange.getRequestBody().readNBytes(MAX_BYTES + 1);
-      if (body.length > MAX_BYTES) {
+      if (!LoopbackHostCheck.namesLoopback(exchange.getRequestHeaders().getFirst("Host"))) {
+        reply(exchange, 403, "this node answers only for localhost and loopback addresses");
+      } else if (body.length > MAX_BYTES) {
         reply(exchange, 413, "a transaction may have at most " + MAX_BYTES + " bytes");
       } else if (exchange.getRequestMethod().equals("POST")) {
         reply(exchange, 200, adaptor.submit(Bytes.wrap(body)).toString());

@@ -34,11 +34,11 @@ public final class RpcServer implements AutoCloseable {
   /**
    * Starts the server.
    *
-   * @param host the address to listen on; empty for all interfaces
+   * @param host the address to listen on
    * @param port the port to listen on; 0 for any free port
    * @throws IllegalArgumentException if the port cannot be bound
    */
-  public RpcServer(Optional<String> host, int port, TrustedProxies proxies, Backend backend) {
+  public RpcServer(String host, int port, TrustedProxies proxies, Backend backend) {
     this.sync = new SyncState(backend.progress(), SyncState.GRACE);
     ReadingMethods reading =
         new ReadingMethods(
@@ -75,14 +75,14 @@ public final class RpcServer implements AutoCloseable {
 
   /** Creates a server with JSON-RPC over HTTP, {@code /healthz} and some further routes. */
   static Javalin create(
-      Optional<String> host,
+      String host,
       int port,
       TrustedProxies proxies,
       Requests.Handler methods,
       Consumer<JavalinConfig> further) {
     return Javalin.create(config -> {
       HttpBounds.configure(config, proxies, POSTS, List.of(Sockets.QUOTA));
-      host.ifPresent(name -> config.jetty.host = name);
+      config.jetty.host = host;
       config.jetty.port = port;
       // Pages may read what everybody may read, and send what somebody has signed.
       config.routes.before(c -> c.header("Access-Control-Allow-Origin", "*"));

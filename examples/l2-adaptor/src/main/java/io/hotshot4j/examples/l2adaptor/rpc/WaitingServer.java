@@ -15,7 +15,7 @@ public final class WaitingServer implements AutoCloseable {
    * @throws IllegalArgumentException if the port cannot be bound
    */
   public WaitingServer(
-      Optional<String> host, int port, TrustedProxies proxies, Supplier<String> reason) {
+      String host, int port, TrustedProxies proxies, Supplier<String> reason) {
     Requests.Handler refusal =
         (method, parameters) -> {
           throw new RpcError(RpcError.UNAVAILABLE, reason.get());

@@ -51,7 +51,7 @@ final class Adaptors {
       URI... providers) {
     EthereumAddress recipient = key.map(EthereumKey::address).orElse(EthereumAddress.ZERO);
     return new AdaptorSettings(
-        Optional.of("127.0.0.1"),
+        "127.0.0.1",
         0,
         TrustedProxies.NONE,
         sequencers,

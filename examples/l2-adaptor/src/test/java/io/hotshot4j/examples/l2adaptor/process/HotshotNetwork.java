@@ -130,7 +130,7 @@ final class HotshotNetwork implements AutoCloseable {
   private SequencerSettings settings(int index, Optional<Ethereum.Builder> follower) {
     return new SequencerSettings(
         OptionalLong.of(0),
-        Optional.of("127.0.0.1"),
+        "127.0.0.1",
         0,
         TrustedProxies.NONE,
         PageOrigins.OWN,

@@ -375,7 +375,7 @@ class SetupTest {
         own,
         new Adaptor(
             new AdaptorSettings(
-                Optional.of("127.0.0.1"),
+                "127.0.0.1",
                 0,
                 TrustedProxies.NONE,
                 hotshot.addresses(0),

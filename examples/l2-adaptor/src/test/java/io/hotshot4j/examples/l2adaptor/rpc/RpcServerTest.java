@@ -43,7 +43,7 @@ class RpcServerTest {
       Outbox.open(new SilentHotshot(), node, new FakeProgress(), Optional.empty());
   private final RpcServer server =
       new RpcServer(
-          Optional.of("127.0.0.1"),
+          "127.0.0.1",
           0,
           TrustedProxies.NONE,
           new Backend(

@@ -71,7 +71,7 @@ class ServerRoutesTest {
             new FinalityPoller(l1, Optional.empty(), (rpc, known, found) -> {});
         RpcServer server =
             new RpcServer(
-                Optional.of("127.0.0.1"),
+                "127.0.0.1",
                 0,
                 TrustedProxies.NONE,
                 new Backend(

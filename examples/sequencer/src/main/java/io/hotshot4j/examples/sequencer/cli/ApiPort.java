@@ -2,8 +2,10 @@ package io.hotshot4j.examples.sequencer.cli;
 
 import com.google.common.net.HostAndPort;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
+import io.hotshot4j.program.internal.http.ApiSettings;
 import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,9 +24,10 @@ final class ApiPort {
   private ApiPort() {}
 
   /** Returns the port of the previous run if it is known and free, and otherwise 0. */
-  static int previous(Path storage) {
-    try (var probe =
-        new ServerSocket(Integer.parseInt(Files.readString(storage.resolve(FILE)).strip()))) {
+  static int previous(Path storage, String host) {
+    try (var probe = new ServerSocket()) {
+      int port = Integer.parseInt(Files.readString(storage.resolve(FILE)).strip());
+      probe.bind(new InetSocketAddress(host, port));
       return probe.getLocalPort();
     } catch (IOException | IllegalArgumentException e) {
       return 0;
@@ -45,11 +48,8 @@ final class ApiPort {
 
   /** Returns the URL at which a client on this machine reaches the API. */
   static String url(SequencerSettings settings, int port) {
-    String host =
-        settings
-            .host()
-            .filter(it -> !List.of("0.0.0.0", "::", "[::]").contains(it))
-            .orElse("localhost");
+    boolean isLocal = List.of(ApiSettings.LOOPBACK, "0.0.0.0", "::", "[::]").contains(settings.host());
+    String host = isLocal ? "localhost" : settings.host();
     String scheme = settings.access().tls().isPresent() ? "https" : "http";
     return scheme + "://" + HostAndPort.fromParts(host, port);
   }

@@ -26,8 +26,6 @@ import picocli.CommandLine.ParameterException;
 
 /** The options and the life cycle of a program that runs a node. */
 public abstract class NodeProgram extends Program {
-  private static final Logger LOG = LoggerFactory.getLogger(SequencerProgram.class);
-
   @Mixin private SequencerArguments arguments = new SequencerArguments();
   @Mixin private ServiceArguments service = new ServiceArguments();
 
@@ -36,13 +34,6 @@ public abstract class NodeProgram extends Program {
     service.begin();
     if (settings.queryServer().isEmpty()) {
       SqliteLibrary.place(settings.storage());
-    }
-    if (settings.host().isEmpty()) {
-      LOG.warn(
-          "the HTTP API listens on all interfaces, so anyone who can reach {} can use it: set"
-              + " --host 127.0.0.1 for local access only, or --host 0.0.0.0 to suppress this"
-              + " warning",
-          settings.port() == 0 ? "its port" : "port " + settings.port());
     }
   }
 
@@ -54,7 +45,7 @@ public abstract class NodeProgram extends Program {
 
   /** Returns the settings that the options describe. */
   protected final SequencerSettings settings() {
-    ApiSettings api = arguments.api.at(Optional.ofNullable(arguments.host), arguments.port);
+    ApiSettings api = arguments.api.at(arguments.host, arguments.port);
     return new SequencerSettings(
         arguments.chainId == null ? OptionalLong.empty() : OptionalLong.of(arguments.chainId),
         api.host(),

@@ -3,6 +3,7 @@ package io.hotshot4j.examples.sequencer.cli;
 import io.hotshot4j.examples.sequencer.demo.NodeClient;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
@@ -72,7 +73,7 @@ public final class SampleProgram {
   }
 
   private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0)) {
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       return socket.getLocalPort();
     }
   }

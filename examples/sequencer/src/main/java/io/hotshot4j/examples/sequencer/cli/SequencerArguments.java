@@ -5,6 +5,7 @@ import io.hotshot4j.program.internal.cli.Converters;
 import io.hotshot4j.program.internal.cli.DefaultDirectories;
 import io.hotshot4j.program.internal.cli.ServiceArguments;
 import io.hotshot4j.program.internal.cli.Storage;
+import io.hotshot4j.program.internal.http.ApiSettings;
 import io.hotshot4j.program.internal.options.ApiArguments;
 import io.hotshot4j.program.internal.options.EpochArguments;
 import io.hotshot4j.program.internal.options.NodeConverters;
@@ -70,9 +71,8 @@ final class SequencerArguments {
       names = "--host",
       paramLabel = "ADDRESS",
       description =
-          "Address the HTTP API listens on: 127.0.0.1 for this machine only, 0.0.0.0 for all"
-              + " interfaces. [default: all interfaces, with a warning]")
-  @Nullable String host;
+          "Address that the HTTP API listens on; 0.0.0.0 for all interfaces. [default: 127.0.0.1]")
+  String host = ApiSettings.LOOPBACK;
 
   @Mixin ApiArguments api = new ApiArguments();
 

@@ -167,7 +167,7 @@ public final class SequencerProgram extends NodeProgram {
     return runUntilEnd(() -> {
       Sequencer node =
           Sequencer.start(
-              given.withPlace(storage.map(ApiPort::previous).orElse(0), storage),
+              given.withPlace(storage.map(it -> ApiPort.previous(it, given.host())).orElse(0), storage),
               Optional.empty(),
               warmsUp());
       storage.ifPresent(directory -> ApiPort.store(directory, node.port()));

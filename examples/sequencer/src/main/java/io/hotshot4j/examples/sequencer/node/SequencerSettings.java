@@ -17,7 +17,7 @@ import java.util.OptionalLong;
  * The settings of a sequencer.
  *
  * @param chainId the chain to join; empty for the genesis's chain, or 0 if no genesis is known
- * @param host the address of the HTTP API; empty for all interfaces
+ * @param host the address of the HTTP API
  * @param port the port of the HTTP API; 0 selects a free port
  * @param trustedProxies the reverse proxies that the HTTP API trusts
  * @param pageOrigins the origins whose web pages may read the HTTP API
@@ -38,7 +38,7 @@ import java.util.OptionalLong;
  */
 public record SequencerSettings(
     OptionalLong chainId,
-    Optional<String> host,
+    String host,
     int port,
     TrustedProxies trustedProxies,
     PageOrigins pageOrigins,

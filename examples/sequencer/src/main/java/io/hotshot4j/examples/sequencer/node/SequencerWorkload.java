@@ -68,7 +68,7 @@ record SequencerWorkload(SequencerSettings real) implements WarmUpWorkload, Node
     EpochOptions epochs = real.epochs();
     return new SequencerSettings(
         OptionalLong.empty(),
-        Optional.of(HOST),
+        HOST,
         0,
         TrustedProxies.NONE,
         PageOrigins.OWN,

@@ -17,19 +17,19 @@ class ApiPortTest {
 
   @Test
   void thePreviousPortIsUsedOnlyIfItIsFree() throws IOException {
-    assertEquals(0, ApiPort.previous(storage));
+    assertEquals(0, ApiPort.previous(storage, "127.0.0.1"));
     int port = ProcessNetwork.freePort();
     try (ServerSocket taken = new ServerSocket(port)) {
       ApiPort.store(storage, taken.getLocalPort());
-      assertEquals(0, ApiPort.previous(storage));
+      assertEquals(0, ApiPort.previous(storage, "127.0.0.1"));
     }
-    assertEquals(port, ApiPort.previous(storage));
+    assertEquals(port, ApiPort.previous(storage, "127.0.0.1"));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "x", "-1", "65536"})
   void aDamagedFileIsIgnored(String content) throws IOException {
     Files.writeString(storage.resolve(ApiPort.FILE), content);
-    assertEquals(0, ApiPort.previous(storage));
+    assertEquals(0, ApiPort.previous(storage, "127.0.0.1"));
   }
 }

@@ -40,7 +40,7 @@ class SequencerProgramTest {
     assertEquals(OptionalLong.empty(), settings.chainId());
     assertEquals(50_001, settings.port());
     assertEquals("tcp://localhost:1", settings.network().cdn().orElseThrow().toString());
-    assertEquals(Optional.empty(), settings.host());
+    assertEquals("127.0.0.1", settings.host());
     assertEquals(Optional.empty(), settings.key());
     assertEquals(Optional.empty(), settings.keyPassword());
     assertEquals(
@@ -313,7 +313,7 @@ class SequencerProgramTest {
   private static void check(SequencerSettings settings) {
     assertEquals(OptionalLong.of(7), settings.chainId());
     assertEquals(8, settings.port());
-    assertEquals(Optional.of("localhost"), settings.host());
+    assertEquals("localhost", settings.host());
     assertEquals("tcp://[::1]:9", settings.network().cdn().orElseThrow().toString());
     assertEquals(Optional.of(Path.of("k.pem")), settings.key());
     assertEquals("secret", new String(settings.keyPassword().orElseThrow()));

@@ -93,7 +93,7 @@ final class ApiFixture implements AutoCloseable {
   }
 
   private static ApiSettings settings(TrustedProxies proxies, PageOrigins pages, Access access) {
-    return new ApiSettings(Optional.of("127.0.0.1"), 0, proxies, pages, access, "test");
+    return new ApiSettings("127.0.0.1", 0, proxies, pages, access, "test");
   }
 
   /** Starts a server without restrictions on a free loopback port. */

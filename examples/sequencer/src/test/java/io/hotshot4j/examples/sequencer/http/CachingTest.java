@@ -84,7 +84,7 @@ class CachingTest {
       byte[] expected = api.send(api.request(path).header("Accept", type)).body();
       for (String coding : List.of("gzip", "gzip;q=0")) {
         try (RawClient proxy = new RawClient(api.port())) {
-          proxy.send("GET " + path + " HTTP/1.0\r\nAccept: " + type + "\r\n");
+          proxy.send("GET " + path + " HTTP/1.0\r\nHost: localhost\r\nAccept: " + type + "\r\n");
           String head = proxy.send("Accept-Encoding: " + coding + "\r\n\r\n").head();
           byte[] body = proxy.restBytes();
           assertTrue(head.contains("Content-Length: " + body.length + "\n"), head);

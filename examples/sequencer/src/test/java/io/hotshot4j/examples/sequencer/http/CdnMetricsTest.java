@@ -24,16 +24,16 @@ class CdnMetricsTest {
         CdnMeters meters = new CdnMeters(relay, new InetSocketAddress(local, 0));
         RawClient stalled = new RawClient(meters.port());
         RawClient scraper = new RawClient(meters.port())) {
-      assertEquals(200, stalled.send("GET /metrics HTTP/1.1\r\nHost: a\r\n\r\n").status());
+      assertEquals(200, stalled.send("GET /metrics HTTP/1.1\r\nHost: localhost\r\n\r\n").status());
       stalled.send("GET /metrics HTTP/1.1\r\n");
-      String response = scraper.send("GET /metrics HTTP/1.0\r\n\r\n").rest();
+      String response = scraper.send("GET /metrics HTTP/1.0\r\nHost: localhost\r\n\r\n").rest();
       assertTrue(response.contains("\nhotshot_cdn_members_expected 1.0\n"), response);
       assertTrue(response.contains("\nhotshot_cdn_epoch 0.0\n"), response);
       assertTrue(response.contains("Cache-Control: no-store"), response);
       String labels = "commit=\"%s\",version=\"%s\"".formatted(Version.commit(), Version.number());
       assertTrue(response.contains("\nhotshot_build_info{" + labels + "} 1"), response);
       try (RawClient operator = new RawClient(meters.port())) {
-        String answer = operator.send("GET /version HTTP/1.0\r\n\r\n").rest();
+        String answer = operator.send("GET /version HTTP/1.0\r\nHost: localhost\r\n\r\n").rest();
         assertTrue(answer.contains("\"version\":\"" + Version.current() + "\""), answer);
       }
       InetSocketAddress taken = new InetSocketAddress(local, meters.port());

@@ -22,7 +22,7 @@ class LimitsTest {
   private static final String ONE = "{\"namespace\":1,\"payload\":\"YQ==\"}";
   private static final String WAIT = post("/v0/submit/wait?timeout=300") + ONE;
   private static final String SUBMIT = post("/v0/submit/submit") + ONE;
-  private static final String READ = "GET /version HTTP/1.1\r\nHost: a\r\n\r\n";
+  private static final String READ = "GET /version HTTP/1.1\r\nHost: localhost\r\n\r\n";
 
   private final ApiFixture api = new ApiFixture();
   private final List<RawClient> clients = new ArrayList<>();
@@ -36,7 +36,7 @@ class LimitsTest {
   }
 
   private static String post(String route) {
-    return "POST %s HTTP/1.1\r\nHost: a\r\nContent-Length: %s\r\n\r\n"
+    return "POST %s HTTP/1.1\r\nHost: localhost\r\nContent-Length: %s\r\n\r\n"
         .formatted(route, ONE.length());
   }
 

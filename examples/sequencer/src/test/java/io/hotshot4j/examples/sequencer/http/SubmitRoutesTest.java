@@ -348,7 +348,7 @@ class SubmitRoutesTest {
   }
 
   private static String head(String route, int length, String more) {
-    return "POST %s HTTP/1.1\r\nHost: a\r\n%sContent-Length: %s\r\n\r\n"
+    return "POST %s HTTP/1.1\r\nHost: localhost\r\n%sContent-Length: %s\r\n\r\n"
         .formatted(route, more, length);
   }
 

@@ -169,7 +169,7 @@ class TlsTest {
   void plainHttpIsToldToUseTls() throws Exception {
     try (ApiFixture api = start();
         RawClient client = new RawClient(api.port())) {
-      client.send("GET /readyz HTTP/1.1\r\nHost: a\r\n\r\n");
+      client.send("GET /readyz HTTP/1.1\r\nHost: localhost\r\n\r\n");
       String answer = client.rest();
       assertTrue(answer.startsWith("HTTP/1.1 400 "), answer);
       assertTrue(answer.contains("use https://"), answer);
@@ -203,7 +203,7 @@ class TlsTest {
     socket.setSoTimeout(20_000);
     socket
         .getOutputStream()
-        .write("GET /healthz HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+        .write("GET /healthz HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
     InputStream in = socket.getInputStream();
     StringBuilder answer = new StringBuilder();
     while (answer.indexOf("alive\"}") < 0) {

@@ -67,7 +67,7 @@ public final class SampleSettings {
       boolean retrieval) {
     return new SequencerSettings(
         OptionalLong.of(chainId),
-        Optional.of("127.0.0.1"),
+        "127.0.0.1",
         0,
         TrustedProxies.NONE,
         PageOrigins.OWN,

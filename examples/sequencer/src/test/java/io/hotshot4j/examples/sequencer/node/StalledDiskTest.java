@@ -96,7 +96,7 @@ class StalledDiskTest {
     HttpClient client = HttpClient.newHttpClient();
     ApiSettings settings =
         new ApiSettings(
-            Optional.of("127.0.0.1"), 0, TrustedProxies.NONE, PageOrigins.OWN, Access.OPEN, "test");
+            "127.0.0.1", 0, TrustedProxies.NONE, PageOrigins.OWN, Access.OPEN, "test");
     try (QueryDatabase database = QueryDatabase.inMemory();
         ApiServer server =
             ApiServer.start(settings, database.reader(), gateway, Optional.empty())) {

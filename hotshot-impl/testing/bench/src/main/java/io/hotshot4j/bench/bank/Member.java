@@ -97,7 +97,7 @@ final class Member implements Loaded {
           RollupApi.of(node)
               .start(
                   new ApiSettings(
-                      Optional.of("127.0.0.1"),
+                      "127.0.0.1",
                       0,
                       TrustedProxies.NONE,
                       PageOrigins.OWN,

@@ -34,7 +34,7 @@ class RollupTargetTest implements Outcomes {
     Iterator<String> calls = List.of("no", "yes", "yes").iterator();
     var settings =
         new ApiSettings(
-            Optional.of("127.0.0.1"), 0, TrustedProxies.NONE, PageOrigins.OWN, Access.OPEN, "test");
+            "127.0.0.1", 0, TrustedProxies.NONE, PageOrigins.OWN, Access.OPEN, "test");
     try (var cluster =
             LocalCluster.<String>start(
                 1,

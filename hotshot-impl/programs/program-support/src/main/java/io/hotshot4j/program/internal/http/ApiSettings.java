@@ -1,11 +1,9 @@
 package io.hotshot4j.program.internal.http;
 
-import java.util.Optional;
-
 /**
  * The settings of a node's HTTP API.
  *
- * @param host the address to listen on; empty for all interfaces
+ * @param host the address to listen on
  * @param port the port to listen on; 0 for any free one
  * @param trustedProxies the proxies whose forwarding headers are trusted
  * @param pageOrigins the origins whose web pages may read the API
@@ -13,9 +11,12 @@ import java.util.Optional;
  * @param version the program's version
  */
 public record ApiSettings(
-    Optional<String> host,
+    String host,
     int port,
     TrustedProxies trustedProxies,
     PageOrigins pageOrigins,
     Access access,
-    String version) {}
+    String version) {
+  /** The address that every HTTP server listens on by default. */
+  public static final String LOOPBACK = "127.0.0.1";
+}

@@ -11,7 +11,7 @@ import org.eclipse.jetty.util.Callback;
 /**
  * Serves routes that never block, in front of the servlet layer. A small request is read on the
  * thread that selected its socket. Large ones, and all requests for other routes, go to the thread
- * pool. Only {@link RequestBounds} may be in front of it.
+ * pool. Only handlers that never block may be in front of it.
  */
 public final class DirectRoutes extends Handler.Wrapper {
   /**

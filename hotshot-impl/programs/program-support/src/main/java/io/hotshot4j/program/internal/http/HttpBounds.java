@@ -175,8 +175,8 @@ public final class HttpBounds {
   }
 
   /**
-   * Returns a listener that installs the limits on connections and requests when the server starts,
-   * because only then do all connectors and handlers exist.
+   * Returns a listener that installs the limits on connections and requests, and the check of host
+   * names, when the server starts. Only then do all connectors and handlers exist.
    */
   private static LifeCycle.Listener admit(
       Server jetty, TrustedProxies proxies, Quota posts, Quota connections) {
@@ -185,6 +185,9 @@ public final class HttpBounds {
       public void lifeCycleStarting(LifeCycle starting) {
         FileDescriptorBudget files = FileDescriptorBudget.ofProcess();
         ConnectionBounds bounds = new ConnectionBounds(within(files, connections), proxies);
+        if (proxies.ranges().isEmpty()) {
+          LoopbackHostCheck.install(jetty);
+        }
         jetty.insertHandler(new RequestBounds(posts, READS, bounds, proxies));
         for (Connector connector : jetty.getConnectors()) {
           ((AbstractConnector) connector).addBean(bounds);

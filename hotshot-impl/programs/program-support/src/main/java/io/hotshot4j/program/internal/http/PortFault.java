@@ -21,12 +21,10 @@ public final class PortFault {
 
   private PortFault() {}
 
-  /** Returns why one of {@code count} consecutive ports is not free, or empty if all are. */
+  /** Returns why one of {@code count} consecutive loopback ports is not free, if one is not. */
   public static Optional<String> inRange(int base, int count) {
     for (int port = base; port < base + count; port++) {
       try {
-        // On macOS, the wildcard address can be bound while the loopback address is in use.
-        new ServerSocket(port).close();
         new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
       } catch (IOException e) {
         return Optional.of(describe(port, e));

@@ -97,7 +97,7 @@ public final class TlsConnector implements AutoCloseable {
             server,
             new TlsOrRefusal(new SslConnectionFactory(tls, HttpVersion.HTTP_1_1.asString())),
             new HttpConnectionFactory(secure));
-    settings.host().ifPresent(connector::setHost);
+    connector.setHost(settings.host());
     connector.setPort(settings.port());
     return connector;
   }

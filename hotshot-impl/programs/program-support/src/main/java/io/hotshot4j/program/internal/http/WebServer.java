@@ -42,7 +42,7 @@ public final class WebServer implements AutoCloseable {
     Javalin server =
         Javalin.create(config -> {
           HttpBounds.configure(config, settings.trustedProxies(), HttpBounds.POSTS, lasting);
-          settings.host().ifPresent(name -> config.jetty.host = name);
+          config.jetty.host = settings.host();
           config.jetty.port = settings.port();
           guards
               .tls()
@@ -78,7 +78,7 @@ public final class WebServer implements AutoCloseable {
 
   /** Explains why the server cannot listen on its address. */
   private static String objection(ApiSettings settings, Throwable cause) {
-    String host = settings.host().orElse("0.0.0.0");
+    String host = settings.host();
     try {
       InetAddress address = InetAddress.getByName(host);
       if (!address.isAnyLocalAddress() && NetworkInterface.getByInetAddress(address) == null) {

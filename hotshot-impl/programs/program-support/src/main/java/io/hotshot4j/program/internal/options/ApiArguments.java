@@ -19,7 +19,8 @@ public final class ApiArguments {
       description =
           "Reverse proxies whose Forwarded and X-Forwarded-For headers are trusted, so that"
               + " per-client limits apply to the real clients: addresses and ranges such as"
-              + " 127.0.0.1,10.0.0.0/8. [default: none]")
+              + " 127.0.0.1,10.0.0.0/8. With one, an API on loopback answers for any host name."
+              + " [default: none]")
   private TrustedProxies trustedProxies = TrustedProxies.NONE;
 
   @Option(
@@ -35,7 +36,7 @@ public final class ApiArguments {
   @Mixin private AccessArguments access = new AccessArguments();
 
   /** Returns the settings of an HTTP API that uses these options and listens on a host and port. */
-  public ApiSettings at(Optional<String> host, int port) {
+  public ApiSettings at(String host, int port) {
     return new ApiSettings(
         host, port, trustedProxies, pageOrigins, access.get(), Version.current());
   }

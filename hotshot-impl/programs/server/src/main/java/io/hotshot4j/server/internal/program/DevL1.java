@@ -4,6 +4,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.ethereum.internal.types.Mnemonic;
 import io.hotshot4j.program.internal.ProgramException;
+import io.hotshot4j.program.internal.http.ApiSettings;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -26,7 +27,7 @@ record DevL1(Process process, URI url, Path log, boolean isKept) implements Auto
     ProcessBuilder anvil =
         new ProcessBuilder(
             program,
-            "--host=" + RollupNode.LOOPBACK,
+            "--host=" + ApiSettings.LOOPBACK,
             "--port=" + port,
             "--block-time=1",
             "--slots-in-an-epoch=1",
@@ -41,7 +42,7 @@ record DevL1(Process process, URI url, Path log, boolean isKept) implements Auto
     try {
       Process process = anvil.redirectErrorStream(true).redirectOutput(log.toFile()).start();
       return new DevL1(
-          process, URI.create("http://" + RollupNode.LOOPBACK + ":" + port), log, isKept);
+          process, URI.create("http://" + ApiSettings.LOOPBACK + ":" + port), log, isKept);
     } catch (IOException e) {
       throw new ProgramException(
           "cannot start "

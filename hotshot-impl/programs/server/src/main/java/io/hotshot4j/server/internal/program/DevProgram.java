@@ -11,6 +11,7 @@ import io.hotshot4j.program.internal.cli.LogLevel;
 import io.hotshot4j.program.internal.cli.Programs;
 import io.hotshot4j.program.internal.cli.Removed;
 import io.hotshot4j.program.internal.cli.Subcommand;
+import io.hotshot4j.program.internal.http.ApiSettings;
 import io.hotshot4j.program.internal.http.PortFault;
 import io.hotshot4j.program.internal.members.GenesisFile;
 import io.hotshot4j.rollup.L1Wallet;
@@ -261,7 +262,7 @@ final class DevProgram extends Subcommand {
           "--port=" + (port + n),
           "--page-origins=*",
           "--peer-port=" + (port + MEMBERS + n),
-          "--peers=" + RollupNode.LOOPBACK + ":" + (port + MEMBERS + 1));
+          "--peers=" + ApiSettings.LOOPBACK + ":" + (port + MEMBERS + 1));
       Rollup<?> member = parts.open(run.<RunProgram>getCommand()::start).rollup();
       members.add(member);
       ends.add(member.state().ended().toCompletableFuture());
@@ -281,7 +282,7 @@ final class DevProgram extends Subcommand {
   private void describe(DevL1 l1, Genesis genesis, String bridge, boolean isNew) {
     List<String> urls =
         IntStream.rangeClosed(1, MEMBERS)
-            .mapToObj(n -> "http://" + RollupNode.LOOPBACK + ":" + (port + n))
+            .mapToObj(n -> "http://" + ApiSettings.LOOPBACK + ":" + (port + n))
             .toList();
     say("L1       " + l1.url() + " (chain id 31337)");
     say("bridge   " + bridge);

@@ -54,7 +54,7 @@ record OperatorRoutes(Rollup<?> rollup, KeyPair key, String nonce) implements Me
   AutoCloseable serve(int port) {
     ApiSettings settings =
         new ApiSettings(
-            Optional.of(RollupNode.LOOPBACK),
+            ApiSettings.LOOPBACK,
             port,
             TrustedProxies.NONE,
             PageOrigins.OWN,
@@ -70,17 +70,7 @@ record OperatorRoutes(Rollup<?> rollup, KeyPair key, String nonce) implements Me
         });
   }
 
-  /** Refuses any {@code Host} but loopback, so that no web page gets here by DNS rebinding. */
-  private static void requireOwnHost(Context context) {
-    if (!String.valueOf(context.header("Host"))
-        .matches("(?i)(localhost|127(\\.\\d{1,3}){3}|\\[::1])(:\\d{1,5})?")) {
-      throw ApiError.of(
-          403, "foreign_host", "the operators' port answers only for localhost and 127.0.0.1");
-    }
-  }
-
   private void register(RoutesConfig routes) {
-    routes.before(OperatorRoutes::requireOwnHost);
     new MemberRoutes(this, new Throttle(2)).register(routes, BASE);
     routes.get(
         BASE + "/config/genesis",

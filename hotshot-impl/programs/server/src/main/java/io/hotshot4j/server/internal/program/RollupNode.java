@@ -44,7 +44,6 @@ import org.slf4j.LoggerFactory;
 
 /** A running node with its HTTP servers. */
 final class RollupNode implements AutoCloseable {
-  static final String LOOPBACK = "127.0.0.1";
   static final String DATABASE = "machine-state.db";
 
   private static final Logger LOG = LoggerFactory.getLogger(RollupNode.class);
@@ -60,7 +59,7 @@ final class RollupNode implements AutoCloseable {
 
   /** Starts the node, or closes what it has opened and throws. */
   RollupNode(Definition definition, RunArguments given, Program command, boolean warmsUp) {
-    ApiSettings api = given.api.at(Optional.of(given.host), given.port);
+    ApiSettings api = given.api.at(given.host, given.port);
     // Check files and ports now: the servers start last, when the member may already have signed.
     Guards.open(api.access()).close();
     List<Integer> ports =
@@ -71,7 +70,7 @@ final class RollupNode implements AutoCloseable {
       throw new ProgramException("--port, --operator-port and --peer-port need different ports");
     }
     requireFree(given.host, given.port, "--host and --port");
-    requireFree(LOOPBACK, given.operatorPort, "--operator-port");
+    requireFree(ApiSettings.LOOPBACK, given.operatorPort, "--operator-port");
     if (given.page != null && !Files.isDirectory(given.page)) {
       throw new ProgramException("--page: " + given.page + " is not a directory");
     }

@@ -41,7 +41,7 @@ final class RollupWorkload implements WarmUpWorkload, NodeExtension {
                   .start());
       var settings =
           new ApiSettings(
-              Optional.of(HOST),
+              HOST,
               0,
               TrustedProxies.NONE,
               PageOrigins.OWN,

@@ -5,6 +5,7 @@ import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.program.internal.cli.Converters;
 import io.hotshot4j.program.internal.cli.GasArguments;
 import io.hotshot4j.program.internal.commands.MemberKey;
+import io.hotshot4j.program.internal.http.ApiSettings;
 import io.hotshot4j.program.internal.options.ApiArguments;
 import io.hotshot4j.program.internal.options.EpochArguments;
 import io.hotshot4j.program.internal.options.MeshArguments;
@@ -73,7 +74,7 @@ final class RunArguments {
       paramLabel = "ADDRESS",
       description =
           "Address that the API listens on; 0.0.0.0 for all interfaces. [default: 127.0.0.1]")
-  String host = RollupNode.LOOPBACK;
+  String host = ApiSettings.LOOPBACK;
 
   @Option(
       names = "--page",

@@ -59,7 +59,7 @@ final class Notes implements StateMachine<Long> {
 
   static ApiSettings settings(Access access) {
     return new ApiSettings(
-        Optional.of("127.0.0.1"),
+        "127.0.0.1",
         0,
         TrustedProxies.parse("127.0.0.1"),
         PageOrigins.parse("https://friend.example"),

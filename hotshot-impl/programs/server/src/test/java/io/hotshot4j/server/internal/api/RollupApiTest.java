@@ -126,7 +126,7 @@ class RollupApiTest {
     String hex = Responses.hex(request.encoded());
     visitor
         .open(
-            "POST /v0/requests HTTP/1.0\r\nContent-Type: text/plain\r\nContent-Length: "
+            "POST /v0/requests HTTP/1.0\r\nHost: localhost\r\nContent-Type: text/plain\r\nContent-Length: "
                 + hex.length()
                 + "\r\n\r\n"
                 + hex)

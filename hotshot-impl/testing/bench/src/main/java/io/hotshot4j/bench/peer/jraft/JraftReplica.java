@@ -7,6 +7,8 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
+import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
+import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
 import io.hotshot4j.bench.load.Counters;
 import io.hotshot4j.bench.load.LoadTransaction;
 import io.hotshot4j.bench.load.Loaded;
@@ -39,9 +41,24 @@ public final class JraftReplica implements Loaded {
   private JraftReplica(PeerSetup setup, Outcomes outcomes) throws IOException {
     this.outcomes = outcomes;
     stateMachine = new EchoStateMachine(setup.payload(), outcomes);
-    node =
-        new RaftGroupService(GROUP, peer(setup, setup.index()), options(setup, stateMachine))
-            .start();
+    PeerId self = peer(setup, setup.index());
+    node = new RaftGroupService(GROUP, self, options(setup, stateMachine), server(self)).start();
+  }
+
+  /** Returns JRaft's usual server, but on the peer's address instead of all interfaces. */
+  private static BoltRpcServer server(PeerId self) throws IOException {
+    try {
+      // Bolt is only on the peer's class path, so this class cannot name it.
+      Class<?> bolt = Class.forName("com.alipay.remoting.rpc.RpcServer");
+      Object sockets =
+          bolt.getConstructor(String.class, int.class, boolean.class)
+              .newInstance(self.getIp(), self.getPort(), true);
+      BoltRpcServer server = BoltRpcServer.class.getConstructor(bolt).newInstance(sockets);
+      RaftRpcServerFactory.addRaftRequestProcessors(server);
+      return server;
+    } catch (ReflectiveOperationException e) {
+      throw new IOException("this version of JRaft is not supported", e);
+    }
   }
 
   /** See {@link PeerProcess}. */
