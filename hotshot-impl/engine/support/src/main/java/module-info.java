@@ -21,6 +21,7 @@ module io.hotshot4j.support {
   exports io.hotshot4j.support.internal.file to
       io.hotshot4j.adaptor,
       io.hotshot4j.crypto,
+      io.hotshot4j.engine,
       io.hotshot4j.ethereum,
       io.hotshot4j.node,
       io.hotshot4j.program,
@@ -31,6 +32,7 @@ module io.hotshot4j.support {
       io.hotshot4j.state,
       io.hotshot4j.storage,
       io.hotshot4j.transport.cdn,
+      io.hotshot4j.transport.nats,
       io.hotshot4j.transport.tcp;
   exports io.hotshot4j.support.internal.genesis to
       io.hotshot4j.engine,

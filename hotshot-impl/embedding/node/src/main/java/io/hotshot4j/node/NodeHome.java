@@ -13,6 +13,7 @@ import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.ethereum.internal.shared.HomeFileNames;
 import io.hotshot4j.node.internal.NodeAdviceNames;
+import io.hotshot4j.node.internal.SettlementTreeFiles;
 import io.hotshot4j.node.internal.StorageOwnershipCheck;
 import io.hotshot4j.runtime.NextStart;
 import io.hotshot4j.runtime.internal.shared.StoredRecords;
@@ -21,6 +22,7 @@ import io.hotshot4j.storage.GenesisFile;
 import io.hotshot4j.storage.internal.shared.StorageView;
 import io.hotshot4j.support.internal.file.DirectoryLock;
 import io.hotshot4j.support.internal.file.DurableFiles;
+import io.hotshot4j.support.internal.file.PrivateFiles;
 import io.hotshot4j.support.internal.file.UnmountedDiskDetector;
 import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
@@ -55,6 +57,9 @@ public final class NodeHome implements AutoCloseable {
   private static final List<String> PARTS =
       List.of("key.pem", "genesis.json", "consensus", "query", "accepted.log");
 
+  private static final List<String> SUBDIRECTORIES =
+      List.of("consensus", "query", "extensions", SettlementTreeFiles.NAME);
+
   private static final List<String> NO_CONTENTS = List.of("lost+found", "lock", "lock.jvm");
 
   private final Path directory;
@@ -84,7 +89,8 @@ public final class NodeHome implements AutoCloseable {
 
   /**
    * Creates the directory if necessary, and returns a copy that locks it until it is closed. Fails
-   * if the home is in use, or holds an {@linkplain #unfinishedImport unfinished import}.
+   * if the home is in use, or holds an {@linkplain #unfinishedImport unfinished import}. Removes
+   * other users' permissions from the directory and from the node's files.
    */
   public NodeHome lock() {
     NodeHome locked = lockForImport();
@@ -110,6 +116,7 @@ public final class NodeHome implements AutoCloseable {
         Optional<DirectoryLock> held =
             isStorageInUse() ? Optional.empty() : DirectoryLock.tryLock(directory, "lock");
         if (held.isPresent()) {
+ restrict();
           return new NodeHome(directory, password, held.get());
         }
         if (attempt == ATTEMPTS) {
@@ -121,6 +128,11 @@ public final class NodeHome implements AutoCloseable {
     } catch (IOException e) {
       throw unusable(e);
     }
+  }
+
+  /** Closes to other users what an earlier release, a copy or a mount has left open to them. */
+  private void restrict() {
+    PrivateFiles.restrictDirectory(directory, SUBDIRECTORIES.toArray(String[]::new));
   }
 
   private void create() throws IOException {
@@ -453,6 +465,7 @@ public final class NodeHome implements AutoCloseable {
     try {
       if (!hasGenesis()) {
         GenesisFile.write(genesisFile(), genesis);
+ PrivateFiles.restrict(genesisFile());
       }
     } catch (HotShotException e) {
       throw new NodeException(String.valueOf(e.getMessage()), e);

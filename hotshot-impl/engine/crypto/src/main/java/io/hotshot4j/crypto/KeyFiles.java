@@ -1,6 +1,7 @@
 package io.hotshot4j.crypto;
 
 import io.hotshot4j.support.internal.file.DurableFiles;
+import io.hotshot4j.support.internal.file.SecretFiles;
 import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.io.InputStream;
@@ -54,9 +55,10 @@ public final class KeyFiles {
   }
 
   /**
-   * Reads a key pair from a key file.
+   * Reads a key pair from a key file. If other users can read the file, this removes their
+   * permissions, or fails if it cannot. A group may read a file that belongs to root.
    *
-   * @param password required for an encrypted file, otherwise ignored; the caller should wipe it
+   * @param password required for an encrypted file, and an error otherwise; the caller should wipe it
    * @throws KeyFileException if the key cannot be read; the message gives the reason
    */
   public static KeyPair read(Path file, Optional<char[]> password) throws KeyFileException {
@@ -73,6 +75,8 @@ public final class KeyFiles {
     byte[] content = content(file);
     try {
       Pem pem = format.decode(content);
+ // Only now, so that a wrong path does not change the permissions of some other file.
+ requirePrivate(file);
       byte[] der = decrypt(pem, password);
       try {
         return decoder.decode(der);
@@ -98,10 +102,16 @@ public final class KeyFiles {
   }
 
   private static byte[] decrypt(Pem pem, Optional<char[]> password) throws Pkcs8Exception {
+    boolean hasPassword = password.filter(it -> it.length > 0).isPresent();
     if (pem.label().equals(Pem.PLAIN)) {
+      if (hasPassword) {
+        throw new Pkcs8Exception(
+            "a password was given, but the key is not encrypted; remove the password, or encrypt"
+                + " the key with 'openssl pkcs8 -topk8'");
+      }
       return pem.content().clone();
     }
-    if (password.isEmpty() || password.get().length == 0) {
+    if (!hasPassword) {
       throw new Pkcs8Exception("it is encrypted and needs a password, but none was given");
     }
     try {
@@ -125,6 +135,14 @@ public final class KeyFiles {
     return password.length > 0
         && (Character.isWhitespace(password[0])
             || Character.isWhitespace(password[password.length - 1]));
+  }
+
+  private static void requirePrivate(Path file) throws KeyFileException {
+    try {
+      SecretFiles.requirePrivate(file);
+    } catch (IOException e) {
+      throw new KeyFileException(file, FailureText.text(e), e);
+    }
   }
 
   private static byte[] content(Path file) throws KeyFileException {

@@ -133,7 +133,7 @@ public final class GenesisFile {
    */
   public static void write(Path file, Genesis genesis) {
     try {
-      DurableFiles.write(file, Bytes.ofUtf8(format(genesis)).toByteArray());
+      DurableFiles.writePublic(file, Bytes.ofUtf8(format(genesis)).toByteArray());
     } catch (IOException e) {
       throw new HotShotException(
           "cannot write the genesis file " + file + ": " + FailureText.describe(e), e);

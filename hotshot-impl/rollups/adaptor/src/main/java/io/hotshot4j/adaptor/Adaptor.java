@@ -14,6 +14,7 @@ import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.support.internal.file.DirectoryLock;
 import io.hotshot4j.support.internal.file.DurableFiles;
+import io.hotshot4j.support.internal.file.PrivateFiles;
 import io.hotshot4j.support.internal.lifecycle.CloseableStack;
 import io.hotshot4j.support.internal.thread.RepeatingTaskThread;
 import io.hotshot4j.support.internal.time.Scheduler;
@@ -149,6 +150,7 @@ public final class Adaptor implements AutoCloseable {
 
   private static DirectoryLock lock(Path directory) throws IOException {
     DurableFiles.createDirectories(directory);
+ PrivateFiles.restrictDirectory(directory);
     return DirectoryLock.tryLock(directory, "outbox.lock")
         .orElseThrow(() -> new IOException("another adaptor is using " + directory));
   }

@@ -1,6 +1,8 @@
 package io.hotshot4j.engine;
 
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.support.internal.file.SecretFiles;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -34,9 +36,10 @@ public final class JwtSecret {
   }
 
   /**
-   * Reads a file with 64 hexadecimal digits, which may start with {@code 0x}.
+   * Reads a file with 64 hexadecimal digits, which may start with {@code 0x}. Only its owner and
+   * its group may read it; this removes the permissions of other users.
    *
-   * @throws EngineException if the file is unreadable or has other content
+   * @throws EngineException if the file is unreadable, has other content, or stays open to others
    */
   public static JwtSecret read(Path file) {
     String text = TextFiles.read(file, "JWT secret", MAX_FILE_BYTES).strip();
@@ -45,6 +48,11 @@ public final class JwtSecret {
           ("the JWT secret %s must contain 64 hexadecimal digits and nothing else; use the same"
                   + " file as the execution client, or create one with 'openssl rand -hex 32'")
               .formatted(file));
+    }
+    try {
+      SecretFiles.requirePrivateToGroup(file);
+    } catch (IOException e) {
+      throw new EngineException("cannot use the JWT secret " + file + ": " + e.getMessage(), e);
     }
     return of(Bytes.ofHex(text));
   }

@@ -5,6 +5,7 @@ import com.google.common.io.RecursiveDeleteOption;
 import io.hotshot4j.examples.contracts.Tools;
 import io.hotshot4j.examples.sequencer.demo.Demo;
 import io.hotshot4j.examples.sequencer.demo.DemoException;
+import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.file.OwnerOnlyFileCreator;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -47,7 +48,7 @@ public record Workspace(Demo demo, Path bin, Path packages, Path directory, int 
     return Demo.attempt(() -> {
       Path packages = Tools.packages(cache, Workspace.class, false);
       delete(directory);
-      Files.createDirectories(directory);
+      DurableFiles.createDirectories(directory);
       return new Workspace(demo, bin, packages, directory.toAbsolutePath(), first);
     });
   }

@@ -3,6 +3,7 @@ package io.hotshot4j.examples.sequencer.cli;
 import com.google.common.net.HostAndPort;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
 import io.hotshot4j.program.internal.http.ApiSettings;
+import io.hotshot4j.support.internal.file.PrivateFiles;
 import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -39,7 +40,7 @@ final class ApiPort {
    */
   static void store(Path storage, int port) {
     try {
-      Files.writeString(storage.resolve(FILE), port + "\n");
+      Files.writeString(PrivateFiles.prepare(storage.resolve(FILE)), port + "\n");
     } catch (IOException e) {
       LOG.info(
           "cannot store the port, so the next start takes another: {}", FailureText.describe(e));

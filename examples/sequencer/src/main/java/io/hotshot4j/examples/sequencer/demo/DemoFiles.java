@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.demo;
 
+import io.hotshot4j.support.internal.file.PrivateFiles;
 import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,6 +53,7 @@ record DemoFiles(Path state) {
   void clear() {
     try {
       Files.createDirectories(directory());
+ PrivateFiles.restrictDirectory(directory());
       Files.deleteIfExists(list());
     } catch (IOException e) {
       throw new DemoException("cannot use " + directory() + ": " + FailureText.describe(e), e);

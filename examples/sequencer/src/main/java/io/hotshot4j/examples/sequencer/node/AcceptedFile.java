@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.node;
 
+import io.hotshot4j.support.internal.file.PrivateFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -26,7 +27,7 @@ final class AcceptedFile implements Closeable {
   interface Opener {
     Opener DISK =
         path ->
-            FileChannel.open(
+            PrivateFiles.open(
                 path, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE);
 
     FileChannel open(Path path) throws IOException;

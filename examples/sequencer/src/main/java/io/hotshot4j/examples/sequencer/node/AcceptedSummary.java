@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.node;
 
+import io.hotshot4j.support.internal.file.PrivateFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -89,7 +90,7 @@ record AcceptedSummary(Path log) {
   }
 
   private void write(int offset, long value) {
-    try (var out = FileChannel.open(file(), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+    try (var out = PrivateFiles.open(file(), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       out.write(ByteBuffer.allocate(FIELD_BYTES).putLong(value).putLong(~value).flip(), offset);
     } catch (IOException e) {
       LOG.debug("cannot write {}", file(), e);

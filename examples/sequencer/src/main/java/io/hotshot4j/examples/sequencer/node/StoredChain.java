@@ -15,6 +15,7 @@ import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.runtime.internal.shared.StoredRecords;
 import io.hotshot4j.storage.internal.shared.StorageView;
+import io.hotshot4j.support.internal.file.PrivateFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -111,7 +112,7 @@ record StoredChain(
       // Saving an empty tree makes the next start read the unreadable block. Without snapshots that
       // start could fail, so keep the old tree, and the node goes on voting.
       if (file.isPresent() && (!retention.isAll() || tree.size() > 0)) {
-        Files.write(file.get(), tree.encoded().toByteArray());
+        Files.write(PrivateFiles.prepare(file.get()), tree.encoded().toByteArray());
       }
     } catch (IOException e) {
       LOG.debug("cannot save the block tree in {}: {}", file, e.toString());

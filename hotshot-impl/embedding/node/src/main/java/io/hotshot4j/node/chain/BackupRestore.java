@@ -10,6 +10,7 @@ import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.file.OwnerOnlyFileCreator;
+import io.hotshot4j.support.internal.file.PrivateFiles;
 import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.io.InputStream;
@@ -132,12 +133,13 @@ record BackupRestore(
           DurableFiles.createDirectories(file.resolveSibling(""));
           // Overwrite, because a file that was replaced during the backup may be listed twice. The
           // temporary file needs a unique name, because an extension may have a file NAME.new.
-          DurableFiles.write(file, content, DurableFiles.ownerOnly(file));
+          DurableFiles.write(file, content);
         };
     try (InputStream in = Files.newInputStream(backup)) {
       var unused =
           new ChainFileReader(backup.toString(), in, ChainFileFormat.Kind.BACKUP, settings, files);
-    }
+ }
+ PrivateFiles.restrictDirectory(home.path(), "extensions");
   }
 
   @Override

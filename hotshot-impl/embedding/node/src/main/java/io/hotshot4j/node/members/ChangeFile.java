@@ -138,7 +138,7 @@ public final class ChangeFile {
     byte[] content = format(change).getBytes(StandardCharsets.UTF_8);
     try {
       if (!Files.exists(file)) {
-        DurableFiles.write(file, content);
+        DurableFiles.writePublic(file, content);
         return;
       }
       if (!Files.isRegularFile(file)) {

@@ -2,6 +2,7 @@ package io.hotshot4j.storage.internal;
 
 import io.hotshot4j.support.internal.file.DirectoryLock;
 import io.hotshot4j.support.internal.file.DurableFiles;
+import io.hotshot4j.support.internal.file.PrivateFiles;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.text.SettingName;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
@@ -92,6 +93,13 @@ public final class LocalDisk implements Disk {
                 + " is in use by another node, in this process or another one; stop that node or"
                 + " give this one its own directory");
       }
+      if (!PrivateFiles.restrictDirectory(directory)) {
+        LOG.get()
+            .warn(
+                "cannot close {} to other users: give this node a directory that it owns, on a file"
+                    + " system with permissions",
+                directory);
+      }
       return new LocalDisk(directory, lock.get(), windows);
     } catch (FileSystemException e) {
       throw new IOException(
@@ -116,9 +124,7 @@ public final class LocalDisk implements Disk {
     requireNoLoss();
     return remember(
         name,
-        FileChannel.open(
-            directory.resolve(name),
-            StandardOpenOption.CREATE_NEW,
+        PrivateFiles.open(directory.resolve(name), StandardOpenOption.CREATE_NEW,
             StandardOpenOption.READ,
             StandardOpenOption.WRITE));
   }

@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.support.internal.file.DurableFiles;
+import io.hotshot4j.support.internal.file.PrivateFiles;
 import io.hotshot4j.support.internal.text.FailureText;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -132,7 +133,7 @@ public final class OutboxLog<T> implements AutoCloseable {
     try {
       FileOutputStream open = out;
       if (open == null) {
-        open = new FileOutputStream(file.get().toFile(), true);
+        open = new FileOutputStream(PrivateFiles.prepare(file.get()).toFile(), true);
         out = open;
         DurableFiles.syncDirectory(file.get().toAbsolutePath().resolveSibling(""));
       }

@@ -2,6 +2,7 @@ package io.hotshot4j.state.internal.backend;
 
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.support.internal.file.PrivateFiles;
 import io.hotshot4j.support.internal.jdbc.DatabaseAddress;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.io.IOException;
@@ -76,6 +77,9 @@ public final class JdbcBackend implements StateBackend {
 
   @Override
   public Optional<Bytes> head() throws IOException {
+    if (retries.repeats) {
+      query(loan -> loan.dialect().files(loan.connection())).forEach(PrivateFiles::restrict);
+    }
     // Warn only at startup, which is the only time that the backend has retries enabled.
     if (retries.repeats
         && query(loan -> loan.dialect().savesPartialTransactions(loan.connection()))) {

@@ -1,6 +1,8 @@
 package io.hotshot4j.state.internal.backend;
 
 import io.hotshot4j.support.internal.jdbc.PostgresSessionInfo;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -108,6 +110,31 @@ enum SqlDialect {
                 "SELECT 1 FROM INFORMATION_SCHEMA.SETTINGS WHERE SETTING_NAME = 'WRITE_DELAY'"
                     + " AND SETTING_VALUE <> '0' AND DATABASE_PATH() IS NOT NULL")) {
       return rows.next();
+    }
+  }
+
+  /** Returns the files that an embedded database may have on this machine. */
+  List<Path> files(Connection connection) throws SQLException {
+    return switch (this) {
+      case SQLITE ->
+          files(
+              SqlTables.value(connection, "SELECT file FROM pragma_database_list WHERE seq = 0"),
+              List.of("", "-wal", "-shm", "-journal"));
+      case H2 ->
+          connection.getMetaData().getURL().matches("jdbc:h2:(tcp|ssl):.*")
+              ? List.of()
+              : files(
+                  SqlTables.value(connection, "SELECT DATABASE_PATH()"),
+                  List.of(".mv.db", ".trace.db"));
+      case POSTGRESQL -> List.of();
+    };
+  }
+
+  private static List<Path> files(String name, List<String> suffixes) {
+    try {
+      return name.isEmpty() ? List.of() : suffixes.stream().map(end -> Path.of(name + end)).toList();
+    } catch (InvalidPathException e) {
+      return List.of(); // One of H2's own file systems, such as memFS:.
     }
   }
 

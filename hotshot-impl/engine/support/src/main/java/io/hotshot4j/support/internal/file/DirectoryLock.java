@@ -50,7 +50,7 @@ public final class DirectoryLock implements Closeable {
 
   private static @Nullable FileChannel locked(Path file) throws IOException {
     FileChannel channel =
-        FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        PrivateFiles.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     boolean isHeld = false;
     try {
       isHeld = channel.tryLock() != null;

@@ -8,6 +8,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -18,7 +19,8 @@ import java.util.UUID;
 
 /**
  * File operations that survive a power loss once the call has returned. A crash before that leaves
- * the old content or the new, never a part.
+ * the old content or the new, never a part. Only the owner can read what they create, except with
+ * {@link #writePublic}.
  */
 public final class DurableFiles {
   private DurableFiles() {}
@@ -31,15 +33,20 @@ public final class DurableFiles {
   }
 
   /** Creates or replaces a file. */
-  public static void write(Path file, byte[] content, FileAttribute<?>... attributes)
-      throws IOException {
-    write(file, out -> out.write(content), attributes);
+  public static void write(Path file, byte[] content) throws IOException {
+    write(file, out -> out.write(content));
   }
 
   /** Creates or replaces a file. If {@code content} throws, the file stays as it was. */
-  public static void write(Path file, Content content, FileAttribute<?>... attributes)
-      throws IOException {
-    writeVia(uniqueDraft(file), file, content, attributes);
+  public static void write(Path file, Content content) throws IOException {
+    writeVia(uniqueDraft(file), file, content);
+  }
+
+  /** Creates or replaces a file that is meant for others, with the permissions of the umask. */
+  public static void writePublic(Path file, byte[] content) throws IOException {
+    try (Draft written = new Draft(uniqueDraft(file), out -> out.write(content), true)) {
+      rename(written.path, file);
+    }
   }
 
   /**
@@ -54,9 +61,8 @@ public final class DurableFiles {
     writeVia(draft, file, content);
   }
 
-  static void writeVia(Path draft, Path file, Content content, FileAttribute<?>... attributes)
-      throws IOException {
-    try (Draft written = new Draft(draft, content, attributes)) {
+  static void writeVia(Path draft, Path file, Content content) throws IOException {
+ try (Draft written = new Draft(draft, content, false)) {
       rename(written.path, file);
     }
   }
@@ -70,7 +76,7 @@ public final class DurableFiles {
     if (Files.exists(file)) {
       throw new FileAlreadyExistsException(file.toString());
     }
-    try (Draft draft = new Draft(uniqueDraft(file), out -> out.write(content), ownerOnly(file))) {
+    try (Draft draft = new Draft(uniqueDraft(file), out -> out.write(content), false)) {
       try {
         // Publishes the file with a hard link, which fails if the name is taken, whereas a rename
         // would replace the file.
@@ -103,12 +109,6 @@ public final class DurableFiles {
     }
   }
 
-  /** Returns the attributes of a file that only its owner can read. */
-  public static FileAttribute<?>[] ownerOnly(Path file) {
-    var mode = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
-    return isPosix(file) ? new FileAttribute<?>[] {mode} : new FileAttribute<?>[0];
-  }
-
   private static Path uniqueDraft(Path file) {
     return file.resolveSibling("." + UUID.randomUUID() + ".new");
   }
@@ -117,10 +117,10 @@ public final class DurableFiles {
   private static final class Draft implements AutoCloseable {
     final Path path;
 
-    Draft(Path path, Content content, FileAttribute<?>... attributes) throws IOException {
+    Draft(Path path, Content content, boolean isPublic) throws IOException {
       this.path = path;
-      var options = Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-      FileChannel channel = FileChannel.open(path, options, attributes);
+      OpenOption[] options = {StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE};
+      FileChannel channel = isPublic ? FileChannel.open(path, options) : PrivateFiles.open(path, options);
       try (channel) {
         OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel), 64 << 10);
         content.writeTo(out);
@@ -144,19 +144,27 @@ public final class DurableFiles {
     syncDirectory(parentOf(to));
   }
 
-  /** Creates a directory and its missing parents. */
+  /**
+   * Creates a directory and its missing parents. The parents get the permissions of the umask,
+   * because other users' directories may follow in them.
+   */
   public static void createDirectories(Path directory) throws IOException {
+    createDirectories(directory, PrivateFiles.attributes(directory, "rwx------"));
+  }
+
+  private static void createDirectories(Path directory, FileAttribute<?>[] attributes)
+      throws IOException {
     Path parent = directory.toAbsolutePath().getParent();
     if (parent != null && !Files.isDirectory(directory)) {
-      createDirectories(parent);
-      Files.createDirectories(directory);
+      createDirectories(parent, new FileAttribute<?>[0]);
+      Files.createDirectories(directory, attributes);
       syncDirectory(parent);
     }
   }
 
   /** Makes the names in a directory durable. Windows cannot do that, so there it does nothing. */
   public static void syncDirectory(Path directory) throws IOException {
-    if (isPosix(directory)) {
+    if (PrivateFiles.isPosix(directory)) {
       try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
         channel.force(true);
       }
@@ -165,9 +173,5 @@ public final class DurableFiles {
 
   private static Path parentOf(Path file) {
     return file.toAbsolutePath().resolveSibling("");
-  }
-
-  private static boolean isPosix(Path file) {
-    return file.getFileSystem().supportedFileAttributeViews().contains("posix");
   }
 }

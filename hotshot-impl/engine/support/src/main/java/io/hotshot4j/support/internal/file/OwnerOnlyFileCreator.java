@@ -35,7 +35,7 @@ public final class OwnerOnlyFileCreator {
     Path draft = file.resolveSibling(file.getFileName() + ".new");
     try {
       Files.deleteIfExists(draft);
-      DurableFiles.writeVia(draft, file, content, DurableFiles.ownerOnly(file));
+      DurableFiles.writeVia(draft, file, content);
     } catch (IOException e) {
       throw new IOException("cannot write " + file + ": " + e.getMessage(), e);
     }

@@ -7,6 +7,7 @@ import io.hotshot4j.ethereum.internal.http.RpcErrorException;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.support.internal.file.DirectoryLock;
 import io.hotshot4j.support.internal.file.DurableFiles;
+import io.hotshot4j.support.internal.file.PrivateFiles;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
 import io.hotshot4j.support.internal.text.FailureText;
@@ -123,6 +124,7 @@ public final class PaymentJournal {
       Optional<DirectoryLock> lock;
       try {
         DurableFiles.createDirectories(place);
+ PrivateFiles.restrictDirectory(place);
         lock = DirectoryLock.tryLock(place, "lock");
       } catch (IOException e) {
         throw unwritable(place, e);

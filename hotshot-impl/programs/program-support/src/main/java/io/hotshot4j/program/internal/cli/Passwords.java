@@ -1,6 +1,7 @@
 package io.hotshot4j.program.internal.cli;
 
 import io.hotshot4j.program.internal.ProgramException;
+import io.hotshot4j.support.internal.file.SecretFiles;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.text.TextFileDecoder;
 import java.io.IOException;
@@ -54,7 +55,9 @@ public final class Passwords {
   /** Returns the whole text of a file that holds a secret. */
   public static String text(String what, Path file) {
     try {
-      return TextFileDecoder.read(existing(what, file), MAX_BYTES);
+      String text = TextFileDecoder.read(existing(what, file), MAX_BYTES);
+      SecretFiles.requirePrivate(file);
+      return text;
     } catch (IOException e) {
       throw new ProgramException(
           "cannot read the %s file %s: %s".formatted(what, file, FailureText.text(e)), e);

@@ -3,6 +3,7 @@ package io.hotshot4j.program.internal.cli;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.program.internal.ProgramException;
+import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.file.FileTrees;
 import io.hotshot4j.support.internal.text.FailureText;
 import java.io.File;
@@ -88,7 +89,7 @@ public final class SqliteLibrary {
   private static Path emptied(Path storage) {
     try (NodeHome state = Programs.expecting(NodeHome.of(storage)::lock, NodeException.class)) {
       Path directory = state.path().resolve(".native");
-      Files.createDirectories(directory);
+      DurableFiles.createDirectories(directory);
       try (Stream<Path> files = Files.list(directory)) {
         for (Path file : files.toList()) {
           FileTrees.delete(file);

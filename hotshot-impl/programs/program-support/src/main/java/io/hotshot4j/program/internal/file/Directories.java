@@ -1,6 +1,7 @@
 package io.hotshot4j.program.internal.file;
 
 import io.hotshot4j.support.internal.file.DurableFiles;
+import io.hotshot4j.support.internal.file.PrivateFiles;
 import io.hotshot4j.support.internal.file.UnmountedDiskDetector;
 import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
@@ -22,7 +23,8 @@ public final class Directories {
     if (!holdsState(directory)) {
       UnmountedDiskDetector.SYSTEM.requireMounted(directory);
     }
-    Files.createDirectories(directory);
+    DurableFiles.createDirectories(directory);
+ PrivateFiles.restrictDirectory(directory);
   }
 
   /** Stores one line in a file of a data directory, or throws {@link IllegalArgumentException}. */

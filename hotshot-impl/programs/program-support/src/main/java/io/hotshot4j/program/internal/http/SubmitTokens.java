@@ -90,7 +90,12 @@ public final class SubmitTokens implements AutoCloseable {
     }
 
     @Override
-    public String onUnusable() {
+ public List<Path> secrets() {
+ return List.of(file);
+ }
+
+ @Override
+ public String onUnusable() {
       submitters = List.of();
       return "nobody can submit until it is readable";
     }

@@ -2,6 +2,7 @@ package io.hotshot4j.program.internal.http;
 
 import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.support.internal.text.FailureText;
+import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Instant;
@@ -46,7 +47,12 @@ public final class TlsConnector implements AutoCloseable {
               }
 
               @Override
-              public void afterLook() {
+ public List<Path> secrets() {
+ return List.of(named.key());
+ }
+
+ @Override
+ public void afterLook() {
                 warnOfExpiry();
               }
             });

@@ -1,6 +1,7 @@
 package io.hotshot4j.program.internal.http;
 
 import io.hotshot4j.program.internal.ProgramException;
+import io.hotshot4j.support.internal.file.SecretFiles;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.text.TextFileDecoder;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
@@ -36,6 +37,11 @@ public final class WatchedFiles implements AutoCloseable {
      */
     void take(List<String> contents);
 
+    /** Returns those of the files that no other user may be able to read. */
+    default List<Path> secrets() {
+      return List.of();
+    }
+
     /** Called if the files cannot be read or applied. Returns the consequence, for the log. */
     default String onUnusable() {
       return "the previous version stays in use";
@@ -65,6 +71,7 @@ public final class WatchedFiles implements AutoCloseable {
     try {
       last = read();
       use.take(last);
+ requirePrivate();
     } catch (IllegalArgumentException e) {
       clock.shutdownNow();
       throw new ProgramException(String.valueOf(e.getMessage()), e);
@@ -77,8 +84,9 @@ public final class WatchedFiles implements AutoCloseable {
   public synchronized void look() {
     List<String> now = List.of();
     try {
-      now = read();
-      if (!now.equals(last)) {
+      requirePrivate();
+ now = read();
+ if (!now.equals(last)) {
         use.take(now);
         fault = "";
         LOG.info("reloaded {}", files);
@@ -96,6 +104,16 @@ public final class WatchedFiles implements AutoCloseable {
     }
     last = now;
     use.afterLook();
+  }
+
+  private void requirePrivate() {
+    for (Path file : use.secrets()) {
+      try {
+        SecretFiles.requirePrivate(file);
+      } catch (IOException e) {
+        throw new IllegalArgumentException("cannot use " + file + ": " + FailureText.text(e), e);
+      }
+    }
   }
 
   private List<String> read() {

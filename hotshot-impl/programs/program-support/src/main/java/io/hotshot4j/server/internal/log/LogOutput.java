@@ -13,6 +13,7 @@ import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
 import ch.qos.logback.core.util.Duration;
 import ch.qos.logback.core.util.FileSize;
 import io.hotshot4j.program.internal.ProgramException;
+import io.hotshot4j.support.internal.file.PrivateFiles;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import io.hotshot4j.support.internal.warmup.WarmUpThreadDetector;
 import java.io.IOException;
@@ -194,7 +195,7 @@ public final class LogOutput {
     Path given = file.path().toAbsolutePath();
     Files.createDirectories(given.resolveSibling(""));
     // Fail here if the file cannot be written, because Logback would not report it.
-    Files.newOutputStream(given, StandardOpenOption.CREATE, StandardOpenOption.APPEND).close();
+    PrivateFiles.open(given, StandardOpenOption.CREATE, StandardOpenOption.APPEND).close();
     if (!Files.isRegularFile(given)) {
       // Do not rotate a device such as /dev/stdout, because that would rename it.
       FileAppender<ILoggingEvent> device =
@@ -209,6 +210,9 @@ public final class LogOutput {
     }
     // Resolve a link: rotation would rename it, and the log would continue in the link's directory.
     Path path = Files.isSymbolicLink(given) ? given.toRealPath() : given;
+    for (int rotated = 1; rotated <= file.kept(); rotated++) {
+      PrivateFiles.restrict(Path.of(path + "." + rotated));
+    }
     ReopeningAppender appender = new ReopeningAppender();
     appender.setFile(path.toString());
     FixedWindowRollingPolicy names = new FixedWindowRollingPolicy();

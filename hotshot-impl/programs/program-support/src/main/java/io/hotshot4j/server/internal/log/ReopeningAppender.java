@@ -2,6 +2,7 @@ package io.hotshot4j.server.internal.log;
 
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.rolling.RollingFileAppender;
+import io.hotshot4j.support.internal.file.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +31,9 @@ final class ReopeningAppender extends RollingFileAppender<ILoggingEvent> {
 
   @Override
   public void openFile(String name) throws IOException {
-    super.openFile(name);
+    Files.createDirectories(Path.of(name).resolveSibling(""));
+ PrivateFiles.prepare(Path.of(name));
+ super.openFile(name);
     setOutputStream(new CheckedStream(name));
     opened = named();
   }

@@ -5,6 +5,7 @@ import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.cli.Programs;
 import io.hotshot4j.support.internal.file.DurableFiles;
+import io.hotshot4j.support.internal.file.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,8 @@ record DevState(Path directory) {
   /** Returns whether the directory has a stopped rollup, or false if it is empty or was missing. */
   boolean open() throws IOException {
     DurableFiles.createDirectories(directory);
-    if (Files.exists(bridge())) {
+ if (Files.exists(bridge())) {
+ PrivateFiles.restrictDirectory(directory);
       Programs.expecting(NodeHome.of(home(1))::lock, NodeException.class).close();
       if (Files.notExists(chain())
           || Files.getLastModifiedTime(chain()).compareTo(Files.getLastModifiedTime(bridge()))
@@ -59,6 +61,7 @@ record DevState(Path directory) {
                 + " empty it, or name another directory");
       }
     }
+    PrivateFiles.restrictDirectory(directory);
     return false;
   }
 

@@ -1,5 +1,6 @@
 package io.hotshot4j.query.internal.db;
 
+import io.hotshot4j.support.internal.file.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +70,7 @@ final class Damage {
           directory,
           what);
       try {
-        Files.writeString(directory.resolve(MARKER), what + System.lineSeparator());
+        Files.writeString(PrivateFiles.prepare(directory.resolve(MARKER)), what + System.lineSeparator());
       } catch (IOException e) {
         LOG.debug("cannot record the damage for the next start: {}", e.toString());
       }

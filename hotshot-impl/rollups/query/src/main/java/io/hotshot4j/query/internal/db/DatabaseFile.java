@@ -6,6 +6,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.support.internal.file.DirectoryLock;
 import io.hotshot4j.support.internal.file.DurableFiles;
+import io.hotshot4j.support.internal.file.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,7 +106,8 @@ final class DatabaseFile implements Pool {
 
   /** Creates the directory if it is missing, and locks it. */
   private static DirectoryLock lock(Path directory) throws IOException {
-    Files.createDirectories(directory);
+    DurableFiles.createDirectories(directory);
+ PrivateFiles.restrictDirectory(directory);
     // A second FileIndex would miss the entries of the first, and delete its new files.
     return DirectoryLock.tryLock(directory, "chain.lock").orElseThrow(() -> inUse(directory));
   }
@@ -136,6 +138,8 @@ final class DatabaseFile implements Pool {
 
   private Optional<String> open() throws IOException, SQLException {
     boolean hasSums = Files.exists(directory.resolve(PageSums.NAME));
+    // SQLite gives its other files the permissions of this one.
+    PrivateFiles.prepare(directory.resolve(PageSums.DATABASE));
     Connection connection = source(directory).getConnection();
     Checkpoints opened;
     try {

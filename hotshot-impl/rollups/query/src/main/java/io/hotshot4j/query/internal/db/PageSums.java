@@ -1,5 +1,6 @@
 package io.hotshot4j.query.internal.db;
 
+import io.hotshot4j.support.internal.file.PrivateFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -41,7 +42,8 @@ final class PageSums implements AutoCloseable {
 
   PageSums(Path directory, boolean isWritable) throws IOException {
     this.isWritable = isWritable;
-    this.sums = new RandomAccessFile(directory.resolve(NAME).toFile(), isWritable ? "rw" : "r");
+    Path file = isWritable ? PrivateFiles.prepare(directory.resolve(NAME)) : directory.resolve(NAME);
+    this.sums = new RandomAccessFile(file.toFile(), isWritable ? "rw" : "r");
     try {
       this.database = new RandomAccessFile(directory.resolve(DATABASE).toFile(), "r");
     } catch (IOException e) {

@@ -2,6 +2,7 @@ package io.hotshot4j.query.internal.index;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.support.internal.file.DurableFiles;
+import io.hotshot4j.support.internal.file.PrivateFiles;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
@@ -56,7 +57,7 @@ final class RunWriter {
       Path path, Bytes key, Cursor source, long limit, long floor, BooleanSupplier isAbandoned)
       throws IOException {
     try (FileChannel channel =
-        FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+        PrivateFiles.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
       new RunWriter(channel, key, limit).copy(source, floor, isAbandoned);
       DurableFiles.syncDirectory(path.toAbsolutePath().resolveSibling("."));
     } catch (IOException | RuntimeException e) {

@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.ethereum.internal.types.EthereumSignature;
 import io.hotshot4j.support.internal.file.DurableFiles;
+import io.hotshot4j.support.internal.file.PrivateFiles;
 import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -138,7 +139,7 @@ public final class SignatureFile {
     unsaved.forEach(record -> record.putInto(records));
     records.flip();
     try (FileChannel channel =
-        FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+        PrivateFiles.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       while (records.hasRemaining()) {
         channel.write(records, length + records.position());
       }

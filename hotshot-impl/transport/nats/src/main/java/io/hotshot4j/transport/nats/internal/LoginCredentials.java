@@ -1,5 +1,6 @@
 package io.hotshot4j.transport.nats.internal;
 
+import io.hotshot4j.support.internal.file.SecretFiles;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.nats.client.Nats;
 import io.nats.client.Options;
@@ -62,6 +63,12 @@ public final class LoginCredentials {
     if (!seed.find()) {
       throw new IllegalArgumentException(
           file + " holds no NKey seed of a user; give a .creds file or a file with a seed (SU...)");
+    }
+    try {
+      SecretFiles.requirePrivate(file);
+    } catch (IOException e) {
+      throw new IllegalArgumentException(
+          "cannot use the NATS credentials file " + file + ": " + e.getMessage(), e);
     }
     Matcher jwt = JWT.matcher(text);
     options.authHandler(
