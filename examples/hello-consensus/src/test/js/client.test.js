@@ -273,12 +273,24 @@ test("a call that no node admits is not signed, and one node cannot block a call
   assert.equal((await call("", fields)).height, 3n);
 });
 
+test("a token leaves this machine only over HTTPS", () => {
+  const withToken = (url) => () => new Nodes({ nodes: [url], tokens: { [url]: "secret" } });
+  for (const host of ["a.invalid", "localhost.invalid", "127.0.0.1.invalid", "192.0.2.1", "[::]"]) {
+    assert.throws(withToken(`http://${host}`), /unencrypted.*allowPlainText/);
+    assert.doesNotThrow(withToken(`https://${host}`));
+  }
+  for (const host of ["localhost", "LOCALHOST:9", "127.1.2.3", "[0::1]:9"]) {
+    assert.doesNotThrow(withToken(`http://${host}`));
+  }
+});
+
 test("one of four nodes cannot invent a success, and a token goes only to its node", async (t) => {
   const nodes = [..."abcd"].map((name) => `http://${name}.invalid`);
   const responses = ["9x", "3x", "3y", "3y"].map(([height, result]) => ({ height, result }));
   const { submit, asked } = await script(t, responses, {
     nodes,
     tokens: { [`${nodes[1]}/`]: "secret" },
+    allowPlainText: true,
   });
   assert.equal((await submit(REQUEST)).result, "y");
   assert.deepEqual(asked, ["a 0x04", "b Bearer secret", "c 0x04", "d 0x04"]);

@@ -112,6 +112,7 @@ module io.hotshot4j.support {
       io.hotshot4j.transport.tcp;
   exports io.hotshot4j.support.internal.transport to
       io.hotshot4j.engine,
+      io.hotshot4j.ethereum,
       io.hotshot4j.l1,
       io.hotshot4j.program,
       io.hotshot4j.runtime,

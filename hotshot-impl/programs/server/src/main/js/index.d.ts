@@ -59,6 +59,8 @@ export interface Options {
   l1?: L1Options;
   /** The bearer token of each node that requires one, by its URL. */
   tokens?: Record<string, string>;
+  /** Allows a token for an `http://` node that is not on loopback. Anyone on the path can read it. */
+  allowPlainText?: boolean;
   /** How many nodes must report the same outcome and result. */
   agreeingNodes?: number;
   /** Keeps unfinished deposits and claims; by default a browser's `localStorage`. */

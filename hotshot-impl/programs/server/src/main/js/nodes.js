@@ -28,6 +28,10 @@ const REFUSALS = ["not_admitted", "refused", "threw"];
 /** @param {string} url */
 const baseOf = (url) => new URL(url).href.replace(/\/$/, "");
 
+/** Returns whether a URL is HTTPS or on loopback. @param {URL} url */
+const isSafeForToken = ({ protocol, hostname }) =>
+  protocol === "https:" || /^((.+\.)?localhost\.?|127(\.\d+){3}|\[::1\])$/.test(hostname);
+
 export class Nodes {
   /** @type {string[]} */
   #urls;
@@ -41,7 +45,7 @@ export class Nodes {
   #leftAt = new Map();
 
   /** @param {Options} options */
-  constructor({ nodes, timeout = 60_000, tokens = {}, agreeingNodes }) {
+  constructor({ nodes, timeout = 60_000, tokens = {}, allowPlainText, agreeingNodes }) {
     check(Array.isArray(nodes) && nodes.length > 0, "nodes must be an array of one or more URLs");
     this.#urls = [...new Set(nodes.map(baseOf))];
     this.#timeout = timeout;
@@ -51,6 +55,10 @@ export class Nodes {
       check(
         this.#urls.includes(url) && typeof token === "string" && /^[!-~]+$/.test(token),
         "a token must be for one of the nodes, in printable ASCII without spaces",
+      );
+      check(
+        allowPlainText === true || isSafeForToken(new URL(url)),
+        `the token would travel unencrypted to ${new URL(url).origin}: use https or, on a network that you trust, allowPlainText`,
       );
     }
     const count = this.#urls.length;

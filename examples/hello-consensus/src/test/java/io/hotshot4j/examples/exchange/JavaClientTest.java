@@ -139,8 +139,7 @@ class JavaClientTest {
                 .pollInterval(POLL)
                 .start());
     var settings =
-        new ApiSettings(
-            "127.0.0.1", 0, TrustedProxies.NONE, PageOrigins.OWN, Access.OPEN, "test");
+        new ApiSettings("127.0.0.1", 0, TrustedProxies.NONE, PageOrigins.OWN, Access.OPEN, "test");
     RollupApi api = own(RollupApi.of(rollup.state()).bridge(rollup, bridge).start(settings));
     List<URI> nodes = List.of(faulty(rollup), URI.create("http://127.0.0.1:" + api.port()));
     List<URI> providers = List.of(l1.url());

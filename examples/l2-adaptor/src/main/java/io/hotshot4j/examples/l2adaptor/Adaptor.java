@@ -108,7 +108,7 @@ public final class Adaptor implements AutoCloseable {
           parts.add(
               wait.until(
                   () -> KnownNetwork.connect(genesis, settings.sequencers(), seats, checkpoint)));
-      HotShotClient hotshot = settings.token().map(anybody::withToken).orElse(anybody);
+      HotShotClient hotshot = settings.token().map(anybody::withPlainTextToken).orElse(anybody);
       Feed feed = new Feed(hotshot, id, rules, node.apply(rollup), opening, settings.storage());
       Outbox outbox =
           parts.add(

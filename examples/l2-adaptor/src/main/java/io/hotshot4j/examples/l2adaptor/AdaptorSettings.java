@@ -20,7 +20,8 @@ import java.util.Optional;
  * @param port the port to listen on; 0 for any free port
  * @param trustedProxies reverse proxies trusted to report the client's address
  * @param sequencers API URLs of HotShot nodes
- * @param token the bearer token for submitting transactions; empty if the nodes require none
+ * @param token the bearer token for submitting transactions, which every one of the {@code
+ *     sequencers} gets, even in plain text; empty if they require none
  * @param genesis the network's genesis hash; empty to trust the first node on first use
  * @param rollup the JSON-RPC URL of the rollup node
  * @param namespace the rollup's namespace; empty to use its chain id

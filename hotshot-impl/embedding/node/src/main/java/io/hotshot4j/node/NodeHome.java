@@ -116,7 +116,7 @@ public final class NodeHome implements AutoCloseable {
         Optional<DirectoryLock> held =
             isStorageInUse() ? Optional.empty() : DirectoryLock.tryLock(directory, "lock");
         if (held.isPresent()) {
- restrict();
+          restrict();
           return new NodeHome(directory, password, held.get());
         }
         if (attempt == ATTEMPTS) {
@@ -465,7 +465,7 @@ public final class NodeHome implements AutoCloseable {
     try {
       if (!hasGenesis()) {
         GenesisFile.write(genesisFile(), genesis);
- PrivateFiles.restrict(genesisFile());
+        PrivateFiles.restrict(genesisFile());
       }
     } catch (HotShotException e) {
       throw new NodeException(String.valueOf(e.getMessage()), e);

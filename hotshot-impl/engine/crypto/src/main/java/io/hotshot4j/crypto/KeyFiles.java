@@ -58,7 +58,8 @@ public final class KeyFiles {
    * Reads a key pair from a key file. If other users can read the file, this removes their
    * permissions, or fails if it cannot. A group may read a file that belongs to root.
    *
-   * @param password required for an encrypted file, and an error otherwise; the caller should wipe it
+   * @param password required for an encrypted file, and an error otherwise; the caller should wipe
+   *     it
    * @throws KeyFileException if the key cannot be read; the message gives the reason
    */
   public static KeyPair read(Path file, Optional<char[]> password) throws KeyFileException {
@@ -75,8 +76,8 @@ public final class KeyFiles {
     byte[] content = content(file);
     try {
       Pem pem = format.decode(content);
- // Only now, so that a wrong path does not change the permissions of some other file.
- requirePrivate(file);
+      // Only now, so that a wrong path does not change the permissions of some other file.
+      requirePrivate(file);
       byte[] der = decrypt(pem, password);
       try {
         return decoder.decode(der);

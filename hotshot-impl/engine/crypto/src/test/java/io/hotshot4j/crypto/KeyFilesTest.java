@@ -19,6 +19,8 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,7 +45,29 @@ class KeyFilesTest {
             "-----END PRIVATE KEY-----"),
         Files.readAllLines(file()));
     assertEquals(ofRfc.publicKey(), KeyFiles.read(file(), NO_PASSWORD).publicKey());
-    assertEquals(ofRfc.publicKey(), KeyFiles.read(file(), PASSWORD).publicKey());
+  }
+
+  @Test
+  void aPasswordForAPlainFileIsAnError() throws IOException {
+    KeyFiles.write(file(), pair, NO_PASSWORD);
+    String message =
+        assertThrows(KeyFileException.class, () -> KeyFiles.read(file(), PASSWORD)).toString();
+    assertTrue(message.contains("a password was given, but the key is not encrypted"), message);
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void readingRepairsAKeyButNoOtherFile() throws IOException {
+    KeyFiles.write(file(), pair, NO_PASSWORD);
+    Path other = Files.writeString(directory.resolve("genesis.json"), "{}");
+    var open = PosixFilePermissions.fromString("rw-rw-r--");
+    Files.setPosixFilePermissions(file(), open);
+    Files.setPosixFilePermissions(other, open);
+    KeyFiles.read(file(), NO_PASSWORD);
+    assertThrows(KeyFileException.class, () -> KeyFiles.read(other, NO_PASSWORD));
+    assertEquals(
+        PosixFilePermissions.fromString("rw-------"), Files.getPosixFilePermissions(file()));
+    assertEquals(open, Files.getPosixFilePermissions(other));
   }
 
   @Test

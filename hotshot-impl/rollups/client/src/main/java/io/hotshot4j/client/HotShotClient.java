@@ -169,13 +169,22 @@ public final class HotShotClient implements AutoCloseable {
 
   /**
    * Returns a copy that sends this bearer token with submissions. Both share their connections, so
-   * closing one closes both. Use tokens only over HTTPS.
+   * closing one closes both.
    *
    * @param token a token issued by the operator of the nodes
    * @throws IllegalArgumentException if the token is not printable ASCII without spaces, or is
-   *     empty
+   *     empty, or if a node's URL is neither HTTPS nor on loopback
    */
   public HotShotClient withToken(String token) {
+    Http.requireSafeForToken(uris, "HotShotClient.withPlainTextToken");
+    return withPlainTextToken(token);
+  }
+
+  /**
+   * Like {@link #withToken}, but also sends the token over plain HTTP to other machines. Anyone on
+   * the path can read it.
+   */
+  public HotShotClient withPlainTextToken(String token) {
     if (!token.matches("[!-~]+")) {
       throw new IllegalArgumentException("a token must be printable ASCII without spaces");
     }

@@ -1,5 +1,6 @@
 package io.hotshot4j.client;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -35,6 +36,35 @@ class UrlSecretsTest {
         assertThrows(IllegalArgumentException.class, () -> HotShotClient.of(genesis, nodes))
             .toString();
     assertFalse(message.contains("SECRET"), message);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "a.invalid",
+        "localhost.invalid:1",
+        "localhost@a.invalid",
+        "a_b:1",
+        "192.0.2.1",
+        "[::]:1"
+      })
+  void aTokenLeavesThisMachineInPlainTextOnlyWithConsent(String host) {
+    List<URI> nodes = List.of(URI.create("http://localhost:1"), URI.create("http://" + host));
+    try (HotShotClient client = HotShotClient.of(chain.genesis(), nodes)) {
+      String message =
+          assertThrows(IllegalArgumentException.class, () -> client.withToken("SECRET")).toString();
+      assertTrue(message.contains("withPlainTextToken") && !message.contains("SECRET"), message);
+      assertDoesNotThrow(() -> client.withPlainTextToken("SECRET"));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"https://a.invalid", "http://LocalHost", "http://127.1.2.3:1/a", "http://[::1]:1"})
+  void aTokenNeedsNoConsentOverHttpsOrLoopback(String url) {
+    try (HotShotClient client = HotShotClient.of(chain.genesis(), List.of(URI.create(url)))) {
+      assertDoesNotThrow(() -> client.withToken("SECRET"));
+    }
   }
 
   @Test

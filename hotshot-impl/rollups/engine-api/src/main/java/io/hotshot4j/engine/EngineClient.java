@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -76,6 +77,7 @@ public final class EngineClient implements AutoCloseable {
     private final JwtSecret secret;
     private Optional<URI> ethUrl = Optional.empty();
     private Duration timeout = Duration.ofSeconds(8);
+    private boolean allowsPlainText;
 
     private Builder(URI engineUrl, JwtSecret secret) {
       this.engineUrl = requireHttp(engineUrl, "Engine API");
@@ -103,8 +105,25 @@ public final class EngineClient implements AutoCloseable {
       return this;
     }
 
-    /** Creates the client without connecting. */
+    /**
+     * Allows an Engine API on another machine or in another container over plain HTTP. Anyone on
+     * the path can copy a request's token, and control the execution client for about a minute.
+     */
+    public Builder allowPlainText() {
+      allowsPlainText = true;
+      return this;
+    }
+
+    /**
+     * Creates the client without connecting.
+     *
+     * @throws IllegalArgumentException if the Engine API's URL is neither HTTPS nor on loopback,
+     *     unless that is {@linkplain #allowPlainText allowed}
+     */
     public EngineClient build() {
+      if (!allowsPlainText) {
+        Http.requireSafeForToken(List.of(engineUrl), "EngineClient.Builder.allowPlainText");
+      }
       return new EngineClient(this);
     }
 

@@ -89,6 +89,13 @@ class SettingsAndLifecycleTest {
   }
 
   @Test
+  void tokensLeaveThisMachineInPlainTextOnlyWithConsent() {
+    var builder = EngineClient.builder(URI.create("http://geth_1:8551"), SECRET);
+    assertRefused("EngineClient.Builder.allowPlainText", builder::build);
+    builder.allowPlainText().build().close();
+  }
+
+  @Test
   void theTimeoutIsAtLeastAMillisecondAndMayBeEndless() {
     try (var client = ScriptedClient.start()) {
       var builder = EngineClient.builder(client.engineUrl(), JwtSecret.of(client.jwtSecret()));

@@ -492,8 +492,21 @@ public final class RollupClient implements AutoCloseable {
       return this;
     }
 
-    /** Sets the bearer token with which one of the nodes takes requests. No other node gets it. */
+    /**
+     * Sets the bearer token with which one of the nodes takes requests. No other node gets it.
+     *
+     * @throws IllegalArgumentException if the node's URL is neither HTTPS nor on loopback
+     */
     public Builder token(URI node, String token) {
+      Http.requireSafeForToken(List.of(node), "RollupClient.Builder.plainTextToken");
+      return plainTextToken(node, token);
+    }
+
+    /**
+     * Like {@link #token}, but also sends the token over plain HTTP to another machine. Anyone on
+     * the path can read it.
+     */
+    public Builder plainTextToken(URI node, String token) {
       if (!nodes.contains(node) || !token.matches("[!-~]+")) {
         throw new IllegalArgumentException(
             "a token must be for one of the client's nodes, in printable ASCII without spaces");

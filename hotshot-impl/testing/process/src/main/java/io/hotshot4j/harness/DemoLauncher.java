@@ -45,7 +45,10 @@ public final class DemoLauncher implements AutoCloseable {
     return run;
   }
 
-  /** Starts the script, and waits until it has printed a text. Fails if it exits first. */
+  /**
+   * Starts the script, and waits until it has printed a text. Fails if it exits first, or if one of
+   * its processes listens beyond loopback.
+   */
   public Program startUntil(String arguments, String text) {
     Program run = start(arguments);
     while (run.isAlive() && !run.log().contains(text)) {
@@ -54,6 +57,7 @@ public final class DemoLauncher implements AutoCloseable {
     if (!run.log().contains(text)) {
       throw new ScenarioException(run.name() + " has exited:\n" + run.log());
     }
+    Exposure.requireLoopback(run);
     return run;
   }
 

@@ -3,11 +3,13 @@ package io.hotshot4j.examples.evmnode.cli;
 import io.hotshot4j.engine.EngineClient;
 import io.hotshot4j.engine.EngineException;
 import io.hotshot4j.engine.JwtSecret;
+import io.hotshot4j.ethereum.internal.http.Http;
 import io.hotshot4j.program.internal.cli.Converters;
 import io.hotshot4j.program.internal.cli.Programs;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -32,6 +34,13 @@ final class ClientArguments {
   private @Nullable Path secret;
 
   @Option(
+      names = "--engine-allow-plaintext",
+      description =
+          "Allow an --engine-url with http:// on another machine or in another container. Anyone on"
+              + " the path can copy its tokens. [default: only on loopback]")
+  private boolean allowsPlainText;
+
+  @Option(
       names = "--engine-timeout",
       defaultValue = "8s",
       paramLabel = "DURATION",
@@ -43,10 +52,16 @@ final class ClientArguments {
   EngineClient.Builder builder() {
     Path file = Objects.requireNonNull(secret);
 
+    URI engine = Objects.requireNonNull(url);
     return Programs.expecting(
-        () ->
-            EngineClient.builder(Objects.requireNonNull(url), JwtSecret.read(file))
-                .timeout(timeout),
+        () -> {
+          if (!allowsPlainText) {
+            Http.requireSafeForToken(List.of(engine), "--engine-allow-plaintext");
+          }
+          return EngineClient.builder(engine, JwtSecret.read(file))
+              .timeout(timeout)
+              .allowPlainText();
+        },
         EngineException.class);
   }
 }

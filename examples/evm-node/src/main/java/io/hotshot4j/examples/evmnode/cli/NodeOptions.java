@@ -15,6 +15,7 @@ final class NodeOptions {
       Stream.of(
               "--engine-url",
               "--jwt-secret",
+              "--engine-allow-plaintext",
               "--engine-timeout",
               "--eth-url",
               "--evm-genesis",

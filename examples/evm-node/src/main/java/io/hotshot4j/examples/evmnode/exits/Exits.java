@@ -86,7 +86,7 @@ public final class Exits implements Pruner.Guard {
   public Exits(Path home, Supplier<ChainReader> stored, Supplier<Optional<Bytes>> named) {
     this.directory = home.resolve("exits");
     PrivateFiles.restrictDirectory(directory);
- this.paths = new KeptPaths(directory);
+    this.paths = new KeptPaths(directory);
     this.stored = stored;
     this.named = named;
   }

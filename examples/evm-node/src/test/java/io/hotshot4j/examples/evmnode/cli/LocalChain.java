@@ -199,7 +199,6 @@ public final class LocalChain implements AutoCloseable {
               "--eth-url=" + client.ethUrl(),
               "--evm-genesis=" + file("evm-genesis.json"),
               "--block-period=100ms",
-              "--host=127.0.0.1",
               "--port=" + port,
               "--key=" + keyFile(),
               "--genesis=" + file("genesis.json"),

@@ -64,6 +64,7 @@ class OptionsTest {
     "--idle-period=61min, is not between",
     "--engine-timeout=0s, is not between",
     "--engine-url=localhost:8551, expected a URL such as",
+    "--engine-url=http://me:pw@localhost:8551, put the URL into ESPRESSO_SEQUENCER_ENGINE_URL",
     "--engine-url=http://localhost:65536, expected a URL such as",
     "--eth-url=ws://localhost/hunter2, expected a URL such as",
     "--eth-url=http://localhost/ hunter2, expected a URL such as"

@@ -198,8 +198,7 @@ class SetupTest {
   @Test
   void theLoggedSettingsOmitSecretsInUrls() {
     String url =
-        "http://user:hunter2@127.0.0.1:%d/hunter2?key=hunter2"
-            .formatted(first.client.ethUrl().getPort());
+        "http://127.0.0.1:%d/hunter2?key=hunter2".formatted(first.client.ethUrl().getPort());
     try (CapturedLog log = new CapturedLog()) {
       Command.run(
               Map.of(),

@@ -6,9 +6,9 @@ import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.program.internal.cli.Converters;
 import io.hotshot4j.program.internal.cli.DefaultDirectories;
 import io.hotshot4j.program.internal.cli.GasArguments;
-import io.hotshot4j.program.internal.cli.Passwords;
 import io.hotshot4j.program.internal.cli.ServiceArguments;
 import io.hotshot4j.program.internal.cli.Storage;
+import io.hotshot4j.program.internal.cli.SubmitToken;
 import io.hotshot4j.program.internal.http.ApiSettings;
 import io.hotshot4j.program.internal.http.TrustedProxies;
 import io.hotshot4j.program.internal.options.NodeConverters;
@@ -72,6 +72,8 @@ final class AdaptorArguments {
 
   @Option(names = "--submit-token-file", paramLabel = "FILE", description = TOKEN_HELP)
   @Nullable Path tokenFile;
+
+  @Mixin SubmitToken submitToken = new SubmitToken();
 
   @Option(
       names = "--genesis",
@@ -175,16 +177,16 @@ final class AdaptorArguments {
   @Option(
       names = "--host",
       paramLabel = "ADDRESS",
-      description =
-          "Address to listen on; 0.0.0.0 for all interfaces. [default: 127.0.0.1]")
+      description = "Address to listen on; 0.0.0.0 for all interfaces. [default: 127.0.0.1]")
   String host = ApiSettings.LOOPBACK;
 
   @Option(
       names = "--trusted-proxies",
       paramLabel = "ADDRESSES",
       converter = Converters.Proxies.class,
-      description = "Reverse proxies trusted to report the client's address. With one, an adaptor on loopback"
- + " answers for any host name. [default: none]")
+      description =
+          "Reverse proxies trusted to report the client's address. With one, an adaptor on loopback"
+              + " answers for any host name. [default: none]")
   TrustedProxies trustedProxies = TrustedProxies.NONE;
 
   @Option(
@@ -196,9 +198,8 @@ final class AdaptorArguments {
   @Nullable Storage storage;
 
   /** Returns the token for submitting, from its file or its environment variable. */
-  static Optional<String> token(@Nullable Path file, Map<String, String> environment) {
-    return Passwords.find("token", file, TOKEN_VARIABLE, environment)
-        .map(token -> new String(token).strip());
+  Optional<String> token(Map<String, String> environment) {
+    return submitToken.read(tokenFile, TOKEN_VARIABLE, environment, sequencers);
   }
 
   /** Where what waits is kept; absent if in memory. */

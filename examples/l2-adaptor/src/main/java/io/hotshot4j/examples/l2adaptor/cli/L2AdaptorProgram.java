@@ -19,8 +19,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -112,7 +110,7 @@ public final class L2AdaptorProgram extends Program {
         arguments.port,
         arguments.trustedProxies,
         arguments.sequencers,
-        AdaptorArguments.token(arguments.tokenFile, environment),
+        arguments.token(environment),
         Optional.ofNullable(arguments.genesis),
         arguments.rollup,
         Optional.ofNullable(arguments.namespace),

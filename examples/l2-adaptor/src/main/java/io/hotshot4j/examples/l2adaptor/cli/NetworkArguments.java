@@ -5,6 +5,7 @@ import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.examples.l2adaptor.KnownNetwork;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.program.internal.cli.Converters;
+import io.hotshot4j.program.internal.cli.SubmitToken;
 import io.hotshot4j.program.internal.options.NodeConverters;
 import java.net.URI;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** How the subcommands that activate rules 2 reach HotShot. */
@@ -31,6 +33,8 @@ final class NetworkArguments {
       paramLabel = "FILE",
       description = AdaptorArguments.TOKEN_HELP)
   private @Nullable Path tokenFile;
+
+  @Mixin private SubmitToken submitToken = new SubmitToken();
 
   @Option(
       names = "--genesis",
@@ -57,11 +61,12 @@ final class NetworkArguments {
 
   /** Connects to the network of --genesis, or else to this one, or else to the first node's. */
   HotShotClient connect(Optional<Hash> known, Map<String, String> environment) {
-    Optional<String> token = AdaptorArguments.token(tokenFile, environment);
+    Optional<String> token =
+        submitToken.read(tokenFile, AdaptorArguments.TOKEN_VARIABLE, environment, sequencers);
     Hash hash =
         KnownNetwork.genesis(
             Optional.ofNullable(genesis).or(() -> known), Optional.empty(), sequencers);
     HotShotClient client = KnownNetwork.connect(hash, sequencers, Optional.ofNullable(checkpoint));
-    return token.map(client::withToken).orElse(client);
+    return token.map(client::withPlainTextToken).orElse(client);
   }
 }

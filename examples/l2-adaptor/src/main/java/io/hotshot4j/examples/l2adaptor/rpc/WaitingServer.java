@@ -2,7 +2,6 @@ package io.hotshot4j.examples.l2adaptor.rpc;
 
 import io.hotshot4j.program.internal.http.TrustedProxies;
 import io.javalin.Javalin;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Holds the adaptor's port while it waits for HotShot, and gives every caller the reason. */
@@ -14,8 +13,7 @@ public final class WaitingServer implements AutoCloseable {
    *
    * @throws IllegalArgumentException if the port cannot be bound
    */
-  public WaitingServer(
-      String host, int port, TrustedProxies proxies, Supplier<String> reason) {
+  public WaitingServer(String host, int port, TrustedProxies proxies, Supplier<String> reason) {
     Requests.Handler refusal =
         (method, parameters) -> {
           throw new RpcError(RpcError.UNAVAILABLE, reason.get());

@@ -2,8 +2,10 @@ package io.hotshot4j.examples.l2adaptor.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.program.internal.ProgramException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +26,7 @@ class AdaptorOptionsTest {
 
   private static final Map<String, String> VALUES =
       Map.ofEntries(
+          Map.entry("--allow-plaintext", "true"),
           Map.entry("--batch-interval", "7s"),
           Map.entry("--max-state-age", "9s"),
           Map.entry("--block-time", "7s"),
@@ -92,6 +95,15 @@ class AdaptorOptionsTest {
     assertEquals(Optional.empty(), token(Map.of()));
   }
 
+  @Test
+  void theTokenLeavesThisMachineOnlyOverHttpsOrWithConsent() {
+    Map<String, String> environment = Map.of("ESPRESSO_ZKEVM_SUBMIT_TOKEN", "t0ken");
+    String remote = "--sequencer-url=http://node.invalid";
+    var refusal = assertThrows(ProgramException.class, () -> token(environment, remote));
+    assertTrue(refusal.toString().endsWith("--allow-plaintext"), refusal::toString);
+    assertEquals(Optional.of("t0ken"), token(environment, remote, "--allow-plaintext"));
+  }
+
   private static Optional<String> token(Map<String, String> environment, String... arguments) {
     L2AdaptorProgram program = parse("", environment, arguments).getCommand();
     return program.settings().token();
@@ -110,7 +122,7 @@ class AdaptorOptionsTest {
         Stream.concat(
                 Stream.of("--sequencer-url", "--l2-provider")
                     .filter(required -> !required.equals(tested))
-                    .map(required -> required + "=http://required:1"),
+                    .map(required -> required + "=http://localhost:1"),
                 Stream.of(arguments))
             .toArray(String[]::new));
     return program;

@@ -12,6 +12,7 @@ class VariablesTest {
   void adaptorArgumentsKeepTheirVariables() {
     assertVariables(
         """
+        --allow-plaintext=ESPRESSO_ZKEVM_ALLOW_PLAINTEXT
         --batch-interval=ESPRESSO_ZKEVM_BATCH_INTERVAL
         --block-time=ESPRESSO_ZKEVM_BLOCK_TIME
         --checkpoint=ESPRESSO_ZKEVM_CHECKPOINT

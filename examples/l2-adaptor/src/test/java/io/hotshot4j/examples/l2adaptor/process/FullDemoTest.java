@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hotshot4j.examples.l2adaptor.demo.FullDemo;
 import io.hotshot4j.harness.DemoLauncher;
+import io.hotshot4j.harness.Exposure;
 import io.hotshot4j.harness.ProcessNetwork;
 import io.hotshot4j.harness.Program;
 import java.nio.file.Path;
@@ -43,6 +44,7 @@ class FullDemoTest {
               "press Ctrl-C")) {
         demo.awaitLog(step);
       }
+      Exposure.requireLoopback(demo);
       demo.stop(Duration.ofSeconds(30));
     }
   }

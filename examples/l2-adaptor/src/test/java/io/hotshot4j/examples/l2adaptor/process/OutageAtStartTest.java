@@ -10,6 +10,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.ethereum.internal.http.JsonRpc;
 import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.harness.Anvil;
+import io.hotshot4j.harness.Exposure;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.program.internal.members.GenesisFile;
@@ -54,6 +55,7 @@ class OutageAtStartTest {
         node.found(file, List.of(node));
         adaptor.await("it is ready", () -> readiness(url).startsWith("200 "));
         assertEquals(Wallet.CHAIN, wallet.call("eth_chainId").counter());
+        Exposure.requireLoopback(adaptor);
         assertEquals(1, misled.awaitEnd());
         assertTrue(misled.log().contains("check --sequencer-url and --genesis"), misled::tail);
       }
@@ -66,7 +68,6 @@ class OutageAtStartTest {
         directory.resolve(port + ".log"),
         List.of(
             Program.launchers().resolve("l2-adaptor").toString(),
-            "--host=127.0.0.1",
             "--port=" + port,
             "--genesis=" + genesis,
             "--sequencer-url=" + node.api.url(),

@@ -3,6 +3,7 @@ package io.hotshot4j.examples.ledger.process;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.harness.Exposure;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.harness.ScenarioException;
 import io.hotshot4j.storage.GenesisFile;
@@ -10,10 +11,12 @@ import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import io.hotshot4j.testkit.FreePorts;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -147,6 +150,19 @@ final class LedgerProcess implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return new Answer(Answer.LOST, "{}");
+    }
+  }
+
+  void requireLoopback() {
+    Exposure.requireLoopback(process.orElseThrow());
+  }
+
+  /** Returns the status line of the response to a request for another host name. */
+  String statusFor(String host) throws IOException {
+    try (Socket socket = new Socket("127.0.0.1", httpPort)) {
+      String request = "GET /actuator/health HTTP/1.0\r\nHost: " + host + "\r\n\r\n";
+      socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+      return new String(socket.getInputStream().readNBytes(12), StandardCharsets.UTF_8);
     }
   }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.harness.Exposure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,6 +38,12 @@ class LedgerSmokeTest {
       assertTrue(node.get("/actuator/prometheus").body().contains("hotshot_ready 1"));
       assertFalse(node.log().contains(LedgerProcess.TOKEN));
       assertEquals("7", node.balance("a").body());
+
+      node.requireLoopback();
+      assertEquals("HTTP/1.1 200", node.statusFor("localhost"));
+      assertEquals("HTTP/1.1 403", node.statusFor("localhost.page.example"));
+      node.kill();
+      assertEquals(List.of(), Exposure.openFiles(node.home));
     }
   }
 }

@@ -49,7 +49,8 @@ final class ApiPort {
 
   /** Returns the URL at which a client on this machine reaches the API. */
   static String url(SequencerSettings settings, int port) {
-    boolean isLocal = List.of(ApiSettings.LOOPBACK, "0.0.0.0", "::", "[::]").contains(settings.host());
+    boolean isLocal =
+        List.of(ApiSettings.LOOPBACK, "0.0.0.0", "::", "[::]").contains(settings.host());
     String host = isLocal ? "localhost" : settings.host();
     String scheme = settings.access().tls().isPresent() ? "https" : "http";
     return scheme + "://" + HostAndPort.fromParts(host, port);

@@ -13,8 +13,8 @@ import io.hotshot4j.light.NamespacedTransaction;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.cli.Converters;
-import io.hotshot4j.program.internal.cli.Passwords;
 import io.hotshot4j.program.internal.cli.ProgramNames;
+import io.hotshot4j.program.internal.cli.SubmitToken;
 import io.hotshot4j.program.internal.commands.MembersNode;
 import io.hotshot4j.program.internal.commands.StateProgram;
 import io.hotshot4j.support.internal.text.FailureText;
@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -65,6 +66,8 @@ final class ResubmitProgram extends StateProgram {
               + "]")
   private @Nullable Path tokenFile;
 
+  @Mixin private SubmitToken submitToken = new SubmitToken();
+
   @Override
   protected void run() {
     NodeHome home = NodeHome.of(Objects.requireNonNull(directory));
@@ -72,11 +75,11 @@ final class ResubmitProgram extends StateProgram {
         home.genesis()
             .orElseThrow(() -> new ProgramException(home.path() + " has no genesis.json"));
     Optional<String> token =
-        Passwords.find("token", tokenFile, TOKEN_VARIABLE, environment())
-            .map(text -> new String(text).strip());
+        submitToken.read(
+            tokenFile, TOKEN_VARIABLE, environment(), List.of(Objects.requireNonNull(url)));
     Map<Hash, Transaction> accepted = read(home.path().resolve("accepted.log"));
     try (HotShotClient client = HotShotClient.of(genesis, List.of(Objects.requireNonNull(url)))) {
-      int submitted = submit(token.map(client::withToken).orElse(client), accepted);
+      int submitted = submit(token.map(client::withPlainTextToken).orElse(client), accepted);
       say(
           "submitted %d transactions; %d were decided already"
               .formatted(submitted, accepted.size() - submitted));

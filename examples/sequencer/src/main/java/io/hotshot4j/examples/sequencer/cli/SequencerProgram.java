@@ -167,7 +167,8 @@ public final class SequencerProgram extends NodeProgram {
     return runUntilEnd(() -> {
       Sequencer node =
           Sequencer.start(
-              given.withPlace(storage.map(it -> ApiPort.previous(it, given.host())).orElse(0), storage),
+              given.withPlace(
+                  storage.map(it -> ApiPort.previous(it, given.host())).orElse(0), storage),
               Optional.empty(),
               warmsUp());
       storage.ifPresent(directory -> ApiPort.store(directory, node.port()));

@@ -53,7 +53,7 @@ record DemoFiles(Path state) {
   void clear() {
     try {
       Files.createDirectories(directory());
- PrivateFiles.restrictDirectory(directory());
+      PrivateFiles.restrictDirectory(directory());
       Files.deleteIfExists(list());
     } catch (IOException e) {
       throw new DemoException("cannot use " + directory() + ": " + FailureText.describe(e), e);

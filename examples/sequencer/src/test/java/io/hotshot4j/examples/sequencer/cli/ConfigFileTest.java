@@ -169,7 +169,7 @@ class ConfigFileTest {
             Map.of(
                 "ESPRESSO_SEQUENCER_API_HOST", "c", "ESPRESSO_SEQUENCER_KEY_PASSWORD", "s3cr3t"));
     program.parseArgs(
-        "--config", file.toString(), "-c", "http://me:pa,ss@b:2/v3/key?x=1", "--retrieval=false");
+        "--config", file.toString(), "-c", "http://b:2/v3/key?x=1", "--retrieval=false");
     String told = Sources.inForce(program.getCommandSpec());
     assertEquals(
         "--chain-id 5, --port 8, --storage /var/my node (%s); --host c (environment);"

@@ -135,8 +135,12 @@ class NetworkArgumentsTest {
     Files.writeString(genesis, GenesisFile.format(SampleChain.GENESIS));
     Run run =
         run(
-            Map.of("ESPRESSO_SEQUENCER_GENESIS", genesis.toString()),
-            "--host localhost --nats-url http://user:hunter2@localhost");
+            Map.of(
+                "ESPRESSO_SEQUENCER_GENESIS",
+                genesis.toString(),
+                "ESPRESSO_SEQUENCER_NATS_URL",
+                "http://user:hunter2@localhost"),
+            "--host localhost");
     assertEquals(1, run.exitCode(), run.err());
     assertTrue(run.err().contains("--nats"), run.err());
     assertFalse(run.err().contains("hunter2"), run.err());

@@ -37,8 +37,8 @@ class UrlSecretsTest {
       assertFalse(run.err().isEmpty() || run.toString().contains("SECRET"), run::toString);
     }
 
-    CommandLine program = sequencer(Map.of());
-    program.parseArgs("--cdn-url", url, "--port=1");
+    CommandLine program = sequencer(Map.of("ESPRESSO_SEQUENCER_CDN_URL", url));
+    program.parseArgs("--port=1");
     String settings = Sources.inForce(program.getCommandSpec());
     assertTrue(settings.contains("--cdn-url") && !settings.contains("SECRET"), settings);
 

@@ -91,7 +91,7 @@ class VerifyEpochsTest {
     expect(2, "--checkpoint: a checkpoint must be HEIGHT:HASH", leaf, "--checkpoint=2");
     expect(1, "not the last block of an epoch", leaf, ends, checkpoint.replace("=2:", "=1:"));
     expect(2, "'ends' is missing", leaf, "--ends=" + write("leaf.json", leaf));
-    expect(2, "needs http or https", leaf, "--url=ftp://me:SECRET@localhost");
+    expect(2, "needs http or https", leaf, "--url=ftp://localhost?key=SECRET");
     expect(2, "--url", leaf, "--url=http://me:SECRET@local host");
   }
 

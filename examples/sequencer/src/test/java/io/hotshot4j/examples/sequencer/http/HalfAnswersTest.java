@@ -119,7 +119,8 @@ class HalfAnswersTest {
   void overHttp10OnlyACompleteBodyEndsInOrderAndNoneIsCacheable() throws Exception {
     for (String end : List.of("complete", "exception", "error", "shutdown")) {
       try (RawClient proxy = new RawClient(server.port())) {
-        String head = proxy.send("GET /held/" + end + " HTTP/1.0\r\nHost: localhost\r\n\r\n").head();
+        String head =
+            proxy.send("GET /held/" + end + " HTTP/1.0\r\nHost: localhost\r\n\r\n").head();
         if (end.equals("shutdown")) {
           server.jettyServer().server().getConnectors()[0].stop();
         }

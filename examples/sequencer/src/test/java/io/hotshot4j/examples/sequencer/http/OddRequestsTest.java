@@ -42,7 +42,8 @@ class OddRequestsTest {
 
   private static String answer(ApiFixture api, Matcher request) throws IOException {
     String body = Objects.requireNonNullElse(request.group(3), "");
-    StringBuilder text = new StringBuilder(request.group(1)).append(" HTTP/1.1\r\nHost: localhost\r\n");
+    StringBuilder text =
+        new StringBuilder(request.group(1)).append(" HTTP/1.1\r\nHost: localhost\r\n");
     if (request.group(2) != null) {
       text.append(request.group(2).replace("; ", "\r\n")).append("\r\n");
     }

@@ -203,7 +203,8 @@ class TlsTest {
     socket.setSoTimeout(20_000);
     socket
         .getOutputStream()
-        .write("GET /healthz HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+        .write(
+            "GET /healthz HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
     InputStream in = socket.getInputStream();
     StringBuilder answer = new StringBuilder();
     while (answer.indexOf("alive\"}") < 0) {

@@ -95,8 +95,7 @@ class StalledDiskTest {
   void everyRouteAnswersAndSubmissionsAreRefusedInTime() throws Exception {
     HttpClient client = HttpClient.newHttpClient();
     ApiSettings settings =
-        new ApiSettings(
-            "127.0.0.1", 0, TrustedProxies.NONE, PageOrigins.OWN, Access.OPEN, "test");
+        new ApiSettings("127.0.0.1", 0, TrustedProxies.NONE, PageOrigins.OWN, Access.OPEN, "test");
     try (QueryDatabase database = QueryDatabase.inMemory();
         ApiServer server =
             ApiServer.start(settings, database.reader(), gateway, Optional.empty())) {

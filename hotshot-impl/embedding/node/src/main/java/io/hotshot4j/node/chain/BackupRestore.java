@@ -138,8 +138,8 @@ record BackupRestore(
     try (InputStream in = Files.newInputStream(backup)) {
       var unused =
           new ChainFileReader(backup.toString(), in, ChainFileFormat.Kind.BACKUP, settings, files);
- }
- PrivateFiles.restrictDirectory(home.path(), "extensions");
+    }
+    PrivateFiles.restrictDirectory(home.path(), "extensions");
   }
 
   @Override

@@ -124,7 +124,9 @@ public final class LocalDisk implements Disk {
     requireNoLoss();
     return remember(
         name,
-        PrivateFiles.open(directory.resolve(name), StandardOpenOption.CREATE_NEW,
+        PrivateFiles.open(
+            directory.resolve(name),
+            StandardOpenOption.CREATE_NEW,
             StandardOpenOption.READ,
             StandardOpenOption.WRITE));
   }

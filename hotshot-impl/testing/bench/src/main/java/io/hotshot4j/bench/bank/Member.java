@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -97,12 +96,7 @@ final class Member implements Loaded {
           RollupApi.of(node)
               .start(
                   new ApiSettings(
-                      "127.0.0.1",
-                      0,
-                      TrustedProxies.NONE,
-                      PageOrigins.OWN,
-                      Access.OPEN,
-                      "bench"));
+                      "127.0.0.1", 0, TrustedProxies.NONE, PageOrigins.OWN, Access.OPEN, "bench"));
     }
     return api;
   }

@@ -14,7 +14,6 @@ import io.hotshot4j.state.machine.Outcome;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -33,8 +32,7 @@ class RollupTargetTest implements Outcomes {
   void countsOnlyCallsThatHaveSucceeded(int batch) throws Exception {
     Iterator<String> calls = List.of("no", "yes", "yes").iterator();
     var settings =
-        new ApiSettings(
-            "127.0.0.1", 0, TrustedProxies.NONE, PageOrigins.OWN, Access.OPEN, "test");
+        new ApiSettings("127.0.0.1", 0, TrustedProxies.NONE, PageOrigins.OWN, Access.OPEN, "test");
     try (var cluster =
             LocalCluster.<String>start(
                 1,

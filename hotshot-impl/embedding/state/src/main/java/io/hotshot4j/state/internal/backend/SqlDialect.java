@@ -132,7 +132,9 @@ enum SqlDialect {
 
   private static List<Path> files(String name, List<String> suffixes) {
     try {
-      return name.isEmpty() ? List.of() : suffixes.stream().map(end -> Path.of(name + end)).toList();
+      return name.isEmpty()
+          ? List.of()
+          : suffixes.stream().map(end -> Path.of(name + end)).toList();
     } catch (InvalidPathException e) {
       return List.of(); // One of H2's own file systems, such as memFS:.
     }

@@ -13,8 +13,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -62,7 +60,7 @@ public final class DurableFiles {
   }
 
   static void writeVia(Path draft, Path file, Content content) throws IOException {
- try (Draft written = new Draft(draft, content, false)) {
+    try (Draft written = new Draft(draft, content, false)) {
       rename(written.path, file);
     }
   }
@@ -120,7 +118,8 @@ public final class DurableFiles {
     Draft(Path path, Content content, boolean isPublic) throws IOException {
       this.path = path;
       OpenOption[] options = {StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE};
-      FileChannel channel = isPublic ? FileChannel.open(path, options) : PrivateFiles.open(path, options);
+      FileChannel channel =
+          isPublic ? FileChannel.open(path, options) : PrivateFiles.open(path, options);
       try (channel) {
         OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel), 64 << 10);
         content.writeTo(out);

@@ -20,12 +20,15 @@ import java.util.Set;
  * systemd's credentials and Debian's {@code ssl-cert} give a secret to a service.
  */
 public final class SecretFiles {
-  private static final Set<PosixFilePermission> OWNER = PosixFilePermissions.fromString("rwx------");
-  private static final Set<PosixFilePermission> GROUP = PosixFilePermissions.fromString("rwxr-x---");
+  private static final Set<PosixFilePermission> OWNER =
+      PosixFilePermissions.fromString("rwx------");
+  private static final Set<PosixFilePermission> GROUP =
+      PosixFilePermissions.fromString("rwxr-x---");
 
   /** The file systems that can show one mode for all files, which then says nothing about one. */
   private static final Set<String> WITHOUT_PERMISSIONS =
-      Set.of("vfat", "msdos", "exfat", "ntfs", "ntfs3", "fuseblk", "cifs", "smb3", "drvfs", "vboxsf");
+      Set.of(
+          "vfat", "msdos", "exfat", "ntfs", "ntfs3", "fuseblk", "cifs", "smb3", "drvfs", "vboxsf");
 
   private SecretFiles() {}
 
@@ -35,22 +38,27 @@ public final class SecretFiles {
    * @throws IOException if others can still read it; the message says what to do, without the path
    */
   public static void requirePrivate(Path file) throws IOException {
-    require(file, false);
+    require(file, false, Files::setPosixFilePermissions);
   }
 
   /** Like {@link #requirePrivate}, but its group may read it, because another program needs it. */
   public static void requirePrivateToGroup(Path file) throws IOException {
-    require(file, true);
+    require(file, true, Files::setPosixFilePermissions);
   }
 
-  private static void require(Path file, boolean isShared) throws IOException {
+  /** Changes a file's permissions. */
+  interface Chmod {
+    void set(Path file, Set<PosixFilePermission> permissions) throws IOException;
+  }
+
+  static void require(Path file, boolean isShared, Chmod chmod) throws IOException {
     if (!PrivateFiles.isPosix(file) || !Files.isRegularFile(file)) {
       return;
     }
     boolean isRoots = isRoot(file, "unix:uid");
     // A repair by root must not lock out a service that reads the file through its own group.
     boolean keepsGroup = isShared || (isRoots && !isRoot(file, "unix:gid"));
-    if (repair(file, keepsGroup ? GROUP : OWNER)) {
+    if (repair(file, keepsGroup ? GROUP : OWNER, chmod)) {
       return;
     }
     Set<PosixFilePermission> found = Files.getPosixFilePermissions(file);
@@ -72,11 +80,11 @@ public final class SecretFiles {
    * Removes all other permissions, and returns false if that fails. A file system that ignores the
    * change has no permissions, so that is no failure.
    */
-  private static boolean repair(Path file, Set<PosixFilePermission> allowed) {
+  private static boolean repair(Path file, Set<PosixFilePermission> allowed, Chmod chmod) {
     try {
       Set<PosixFilePermission> permissions = new HashSet<>(Files.getPosixFilePermissions(file));
       if (permissions.retainAll(allowed)) {
-        Files.setPosixFilePermissions(file, permissions);
+        chmod.set(file, permissions);
       }
       return true;
     } catch (IOException e) {

@@ -5,6 +5,7 @@ import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
+import io.hotshot4j.support.internal.transport.LocalAddresses;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -100,6 +101,28 @@ public final class Http implements AutoCloseable {
    */
   public static boolean hasHost(URI url) {
     return url.getHost() != null || ContainerHosts.isNamedBy(url) && ProviderUrls.isHttp(url);
+  }
+
+  /** Returns whether a request to a URL may cross a network unencrypted. Resolves no name. */
+  public static boolean isPlainTextBeyondLoopback(URI url) {
+    String host = ProviderUrls.server(url).orElse("").replaceFirst(":\\d+$", "");
+    return !"https".equalsIgnoreCase(url.getScheme()) && !LocalAddresses.isLoopback(host);
+  }
+
+  /**
+   * Refuses to send a token to nodes if others could read it on the way.
+   *
+   * @param consent the call or option with which the user can allow that
+   * @throws IllegalArgumentException if one of the URLs is neither HTTPS nor on loopback
+   */
+  public static void requireSafeForToken(List<URI> urls, String consent) {
+    for (URI url : urls) {
+      if (isPlainTextBeyondLoopback(url)) {
+        throw new IllegalArgumentException(
+            "the token would travel unencrypted to %s: use https or, on a network that you trust, %s"
+                .formatted(origin(url), consent));
+      }
+    }
   }
 
   /** Returns the scheme, host and port of a URL, which are safe to print. */

@@ -122,6 +122,7 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
     program
         .options()
         .forEach(option -> SecretOptions.check(option, arguments, written(option), paths));
+    UrlPasswords.refuse(program, arguments, this::variable);
     return false;
   }
 

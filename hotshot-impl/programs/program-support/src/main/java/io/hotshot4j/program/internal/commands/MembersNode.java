@@ -143,6 +143,11 @@ public final class MembersNode {
    * the response's JSON string.
    */
   public String post(String route, String token) {
+    if (Http.isPlainTextBeyondLoopback(URI.create(base))) {
+      throw new ProgramException(
+          "this command's token would travel unencrypted: run it on the node's machine or through"
+              + " an SSH tunnel, with --url http://localhost:PORT");
+    }
     return send(request(route)
             .header("Authorization", "Bearer " + token)
             .POST(HttpRequest.BodyPublishers.noBody()))

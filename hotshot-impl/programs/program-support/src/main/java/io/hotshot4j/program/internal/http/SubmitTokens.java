@@ -90,12 +90,12 @@ public final class SubmitTokens implements AutoCloseable {
     }
 
     @Override
- public List<Path> secrets() {
- return List.of(file);
- }
+    public List<Path> secrets() {
+      return List.of(file);
+    }
 
- @Override
- public String onUnusable() {
+    @Override
+    public String onUnusable() {
       submitters = List.of();
       return "nobody can submit until it is readable";
     }

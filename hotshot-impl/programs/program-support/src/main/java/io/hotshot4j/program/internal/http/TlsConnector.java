@@ -47,12 +47,12 @@ public final class TlsConnector implements AutoCloseable {
               }
 
               @Override
- public List<Path> secrets() {
- return List.of(named.key());
- }
+              public List<Path> secrets() {
+                return List.of(named.key());
+              }
 
- @Override
- public void afterLook() {
+              @Override
+              public void afterLook() {
                 warnOfExpiry();
               }
             });

@@ -71,7 +71,7 @@ public final class WatchedFiles implements AutoCloseable {
     try {
       last = read();
       use.take(last);
- requirePrivate();
+      requirePrivate();
     } catch (IllegalArgumentException e) {
       clock.shutdownNow();
       throw new ProgramException(String.valueOf(e.getMessage()), e);
@@ -85,8 +85,8 @@ public final class WatchedFiles implements AutoCloseable {
     List<String> now = List.of();
     try {
       requirePrivate();
- now = read();
- if (!now.equals(last)) {
+      now = read();
+      if (!now.equals(last)) {
         use.take(now);
         fault = "";
         LOG.info("reloaded {}", files);

@@ -6,7 +6,6 @@ import io.hotshot4j.program.internal.cli.Version;
 import io.hotshot4j.program.internal.http.ApiSettings;
 import io.hotshot4j.program.internal.http.PageOrigins;
 import io.hotshot4j.program.internal.http.TrustedProxies;
-import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 

@@ -32,8 +32,8 @@ final class ReopeningAppender extends RollingFileAppender<ILoggingEvent> {
   @Override
   public void openFile(String name) throws IOException {
     Files.createDirectories(Path.of(name).resolveSibling(""));
- PrivateFiles.prepare(Path.of(name));
- super.openFile(name);
+    PrivateFiles.prepare(Path.of(name));
+    super.openFile(name);
     setOutputStream(new CheckedStream(name));
     opened = named();
   }

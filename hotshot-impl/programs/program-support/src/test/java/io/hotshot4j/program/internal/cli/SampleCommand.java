@@ -30,6 +30,9 @@ final class SampleCommand {
   @Option(names = "--nats-url")
   @Nullable String url;
 
+  @Option(names = {"-c", "--cdn-url"})
+  @Nullable String cdn;
+
   @Option(names = "--host")
   @Nullable String host;
 

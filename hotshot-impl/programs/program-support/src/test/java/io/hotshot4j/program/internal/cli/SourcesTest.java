@@ -24,7 +24,7 @@ class SourcesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "nats://member:pa$$word@a:1",
+        "member:pa$$word@a:1",
         "${PATH}",
         "${NO_SUCH_VARIABLE}",
         "${NO_SUCH_VARIABLE:-x}",
@@ -50,7 +50,7 @@ class SourcesTest {
   }
 
   private void assertArrives(String value) throws IOException {
-    assertEquals(value, parse(Map.of(), "--nats-url", value).url);
+    assertEquals(value, parse(Map.of(), "--host", value).host);
     assertEquals(value, parse(Map.of(PREFIX + "NATS_URL", value)).url);
     assertEquals(value, parse(Map.of(), config("nats-url = '" + value + "' # remark")).url);
   }

@@ -39,8 +39,8 @@ record DevState(Path directory) {
   /** Returns whether the directory has a stopped rollup, or false if it is empty or was missing. */
   boolean open() throws IOException {
     DurableFiles.createDirectories(directory);
- if (Files.exists(bridge())) {
- PrivateFiles.restrictDirectory(directory);
+    if (Files.exists(bridge())) {
+      PrivateFiles.restrictDirectory(directory);
       Programs.expecting(NodeHome.of(home(1))::lock, NodeException.class).close();
       if (Files.notExists(chain())
           || Files.getLastModifiedTime(chain()).compareTo(Files.getLastModifiedTime(bridge()))

@@ -29,7 +29,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * A machine for tests. The call "NAME LENGTH" counts the name, and stores and emits so many bytes.

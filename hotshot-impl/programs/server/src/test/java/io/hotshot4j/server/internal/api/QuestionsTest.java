@@ -381,6 +381,10 @@ class QuestionsTest {
   @Test
   void aTokenOpensRequestsAndSimulations(@TempDir Path directory) throws Exception {
     String token = "t".repeat(16);
+    URI remote = URI.create("http://node.invalid");
+    var elsewhere = RollupClient.builder(cluster.genesis(), List.of(remote));
+    assertThrows(IllegalArgumentException.class, () -> elsewhere.token(remote, token));
+    elsewhere.plainTextToken(remote, token);
     Access access =
         new Access(
             Optional.empty(),

@@ -78,7 +78,8 @@ record Visitor(int port) {
 
   /** Opens a stream over HTTP/1.0, which has no chunks. */
   BufferedReader events(String query, String headers) throws IOException {
-    return lines(open("GET /v0/events" + query + " HTTP/1.0\r\nHost: localhost\r\n" + headers + "\r\n"));
+    return lines(
+        open("GET /v0/events" + query + " HTTP/1.0\r\nHost: localhost\r\n" + headers + "\r\n"));
   }
 
   static BufferedReader lines(Socket socket) throws IOException {

@@ -20,6 +20,7 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.ethereum.internal.http.Http;
 import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.Exposure;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.members.ChangeFile;
 import io.hotshot4j.program.internal.cli.ProgramNames;
@@ -40,6 +41,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
@@ -301,7 +303,11 @@ class CommandsTest {
           "it waits for a chain", () -> detail.get().contains("no peer has shown a chain"), detail);
       assertTrue(detail.get().contains("'bank mark-new-key DIR'"), detail);
       refused(1, "start the node with --operator-port", "members status --url " + url(port));
+      for (InetSocketAddress listener : Exposure.listeners(ProcessHandle.current().pid())) {
+        assertTrue(listener.getPort() != port || listener.getAddress().isLoopbackAddress());
+      }
     }
+    assertEquals(List.of(), Exposure.openFiles(directory.resolve("a")));
   }
 
   @Test

@@ -70,7 +70,8 @@ final class Damage {
           directory,
           what);
       try {
-        Files.writeString(PrivateFiles.prepare(directory.resolve(MARKER)), what + System.lineSeparator());
+        Files.writeString(
+            PrivateFiles.prepare(directory.resolve(MARKER)), what + System.lineSeparator());
       } catch (IOException e) {
         LOG.debug("cannot record the damage for the next start: {}", e.toString());
       }

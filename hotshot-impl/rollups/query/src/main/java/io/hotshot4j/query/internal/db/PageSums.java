@@ -42,7 +42,8 @@ final class PageSums implements AutoCloseable {
 
   PageSums(Path directory, boolean isWritable) throws IOException {
     this.isWritable = isWritable;
-    Path file = isWritable ? PrivateFiles.prepare(directory.resolve(NAME)) : directory.resolve(NAME);
+    Path file =
+        isWritable ? PrivateFiles.prepare(directory.resolve(NAME)) : directory.resolve(NAME);
     this.sums = new RandomAccessFile(file.toFile(), isWritable ? "rw" : "r");
     try {
       this.database = new RandomAccessFile(directory.resolve(DATABASE).toFile(), "r");
