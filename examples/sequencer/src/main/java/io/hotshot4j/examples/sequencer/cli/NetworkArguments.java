@@ -32,6 +32,7 @@ final class NetworkArguments extends Arguments {
           "--nats-url",
           "--nats-credentials",
           "--nats-ca",
+          "--nats-allow-plaintext",
           "--nats-subject-prefix",
           "--nats-observers");
 
@@ -69,7 +70,7 @@ final class NetworkArguments extends Arguments {
       paramLabel = "URL,...",
       description =
           "Servers of a NATS cluster, as nats://host:port or tls://host:port, optionally with"
-              + " user:password@ or token@ before the host.")
+              + " user:password@ or token@ before the host, which only the variable and the configuration file may have.")
   private String natsUrls = "";
 
   @Option(
@@ -85,6 +86,13 @@ final class NetworkArguments extends Arguments {
           "Require TLS from the NATS servers, and trust only the certificates in this PEM file."
               + " [default: the JVM's trust store]")
   private @Nullable Path natsAuthorities;
+
+  @Option(
+      names = "--nats-allow-plaintext",
+      description =
+          "Send a password or token to NATS servers on other machines without TLS. Anyone on the"
+              + " path can read it. [default: only on loopback]")
+  private boolean natsAllowsPlainText;
 
   @Option(
       names = "--nats-subject-prefix",
@@ -169,6 +177,7 @@ final class NetworkArguments extends Arguments {
             urls,
             Optional.ofNullable(natsCredentials),
             Optional.ofNullable(natsAuthorities),
+            natsAllowsPlainText,
             natsSubjectPrefix,
             Optional.ofNullable(natsObservers)));
   }

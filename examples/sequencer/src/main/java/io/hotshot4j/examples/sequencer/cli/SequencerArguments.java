@@ -160,7 +160,7 @@ final class SequencerArguments {
       names = "--query-db",
       paramLabel = "URL",
       description =
-          "PostgreSQL query database, as jdbc:postgresql://HOST/DATABASE?user=NAME. You can set the"
+          "PostgreSQL query database, as jdbc:postgresql://HOST/DATABASE?user=NAME. Set the"
               + " password in "
               + QUERY_DB_PASSWORD_VARIABLE
               + ". Sequencers of the same network can share a database. [default: an embedded"

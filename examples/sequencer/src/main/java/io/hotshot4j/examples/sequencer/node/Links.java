@@ -86,6 +86,7 @@ final class Links implements CdnStartup {
               .withSubjectPrefix(given.subjectPrefix());
       options = given.credentials().map(options::withCredentialsFile).orElse(options);
       options = given.authorities().map(options::withCaFile).orElse(options);
+      options = given.allowsPlainText() ? options.withPlainTextLogin() : options;
     } catch (IllegalArgumentException e) {
       throw new SequencerException("cannot use the --nats options: " + e.getMessage(), e);
     }

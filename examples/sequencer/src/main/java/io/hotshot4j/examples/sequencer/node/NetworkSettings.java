@@ -41,12 +41,14 @@ public record NetworkSettings(
    * @param urls the servers; a URL may contain a password
    * @param credentials a {@code .creds} or NKey seed file
    * @param authorities a PEM file with the certificates to trust
+   * @param allowsPlainText whether a password may go to another machine without TLS
    * @param observers the keys to admit besides the network's; empty for none
    */
   public record Nats(
       List<String> urls,
       Optional<Path> credentials,
       Optional<Path> authorities,
+      boolean allowsPlainText,
       String subjectPrefix,
       Optional<Observers> observers) {
     @Override

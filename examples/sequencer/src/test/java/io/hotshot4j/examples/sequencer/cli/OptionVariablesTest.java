@@ -68,6 +68,7 @@ class OptionVariablesTest {
           Map.entry("--min-propose-time", List.of("7s", "8s")),
           Map.entry("--min-transactions", List.of("7", "8")),
           Map.entry("--namespace", List.of("7", "8")),
+          Map.entry("--nats-allow-plaintext", List.of("true", "false")),
           Map.entry("--nats-ca", List.of("a", "b")),
           Map.entry("--nats-credentials", List.of("a", "b")),
           Map.entry("--nats-observers", List.of("a", "any")),

@@ -36,6 +36,7 @@ class VariablesTest {
         --max-propose-time=ESPRESSO_SEQUENCER_MAX_PROPOSE_TIME
         --min-propose-time=ESPRESSO_SEQUENCER_MIN_PROPOSE_TIME
         --min-transactions=ESPRESSO_SEQUENCER_MIN_TRANSACTIONS
+        --nats-allow-plaintext=ESPRESSO_SEQUENCER_NATS_ALLOW_PLAINTEXT
         --nats-ca=ESPRESSO_SEQUENCER_NATS_CA
         --nats-credentials=ESPRESSO_SEQUENCER_NATS_CREDENTIALS
         --nats-observers=ESPRESSO_SEQUENCER_NATS_OBSERVERS

@@ -23,7 +23,7 @@ class TransportProblemsTest {
   private TransportProblems using(String relay) {
     var nats =
         new NetworkSettings.Nats(
-            List.of(), Optional.empty(), Optional.empty(), "", Optional.empty());
+            List.of(), Optional.empty(), Optional.empty(), false, "", Optional.empty());
     TransportProblems obstacles =
         new TransportProblems(
             new NetworkSettings(

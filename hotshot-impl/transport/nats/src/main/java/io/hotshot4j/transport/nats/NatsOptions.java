@@ -84,6 +84,14 @@ public final class NatsOptions {
   }
 
   /**
+   * Returns a copy that also sends a password or token to other machines without TLS, where anyone
+   * on the path can read it. Otherwise the transport refuses to open in that case.
+   */
+  public NatsOptions withPlainTextLogin() {
+    return with(new ClusterAccessSettings(access.servers(), access.context(), true));
+  }
+
+  /**
    * Returns a copy that requires TLS and uses this context, which may hold a client certificate.
    * The server's certificate must also name the host that was dialed.
    */

@@ -24,7 +24,7 @@ public final class NatsTransport extends ForwardingTransport {
         NatsTransportClient.open(
             options.genesis(),
             options.crypto(),
-            options.access(),
+            options.access().requireSafeLogin(),
             options.subjectPrefix(),
             options.observers()));
   }

@@ -20,6 +20,21 @@ class NatsOptionsTest {
   }
 
   @Test
+  void aPasswordLeavesThisMachineWithoutTlsOnlyWithConsent() {
+    for (NatsOptions open :
+        List.of(
+            Nodes.options(0, "nats://me:secret@localhost", "a.invalid"),
+            Nodes.options(0, "a.invalid").withToken("secret"))) {
+      String message = error(() -> NatsTransport.open(open));
+      assertTrue(message.contains("withPlainTextLogin") && !message.contains("secret"), message);
+      open.withPlainTextLogin().access().requireSafeLogin();
+    }
+    for (String safe : List.of("tls://secret@a.invalid", "secret@[::1]:7", "a.invalid")) {
+      Nodes.options(0, safe).access().requireSafeLogin();
+    }
+  }
+
+  @Test
   void urlsAreShownWithoutCredentials() {
     NatsOptions options =
         Nodes.options(0, "nats://me:secret@a.test", "TLS://secret@[::1]:7/", "b.test:9")

@@ -96,6 +96,7 @@ public record ProgramNames(
     all.put("ROLLUP_TRUSTED_EPOCH", "--l1-trusted-epoch");
     all.put("APPROVE_RULES", command("approve rules"));
     all.put("APPROVE_REFUND", command("approve refund"));
+    all.put("NATS_ALLOW_PLAINTEXT", "--nats-allow-plaintext");
     all.put("ENGINE_URL", "--engine-url");
     all.put("JWT_SECRET", "--jwt-secret");
     all.put("ETH_URL", "--eth-url");

@@ -162,7 +162,7 @@ class CommandsTest {
 
   static Stream<SettingName> settings() {
     return ProgramNames.SEQUENCER.allSettings().keySet().stream()
-        .filter(id -> !id.matches("(QUERY|EVM|ENGINE|JWT|ETH)_.*"))
+        .filter(id -> !id.matches("(QUERY|EVM|ENGINE|JWT|ETH|NATS)_.*"))
         .map(id -> new SettingName(id, id));
   }
 

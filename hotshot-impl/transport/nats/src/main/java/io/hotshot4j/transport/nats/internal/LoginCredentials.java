@@ -14,16 +14,18 @@ import java.util.regex.Pattern;
 
 /** The credentials for a server. It has no accessors, so nothing can print them. */
 public final class LoginCredentials {
-  static final LoginCredentials NONE = new LoginCredentials(options -> {});
+  static final LoginCredentials NONE = new LoginCredentials(options -> {}, false);
 
   private static final Pattern SEED = Pattern.compile("(?m)^\\s*(SU[A-Z2-7]{56})\\s*$");
   private static final Pattern JWT =
       Pattern.compile("(?m)^\\s*(ey[\\w-]+\\.[\\w-]+\\.[\\w-]+)\\s*$");
 
   private final Consumer<Options.Builder> setter;
+  private final boolean sendsSecret;
 
-  private LoginCredentials(Consumer<Options.Builder> setter) {
+  private LoginCredentials(Consumer<Options.Builder> setter, boolean sendsSecret) {
     this.setter = setter;
+    this.sendsSecret = sendsSecret;
   }
 
   /** Returns a login by password. */
@@ -32,7 +34,7 @@ public final class LoginCredentials {
       throw new IllegalArgumentException("the NATS user and password must not be empty");
     }
     return new LoginCredentials(
-        options -> options.userInfo(user.toCharArray(), password.toCharArray()));
+        options -> options.userInfo(user.toCharArray(), password.toCharArray()), true);
   }
 
   /** Returns a login by token. */
@@ -40,12 +42,12 @@ public final class LoginCredentials {
     if (token.isEmpty()) {
       throw new IllegalArgumentException("the NATS token must not be empty");
     }
-    return new LoginCredentials(options -> options.token(token.toCharArray()));
+    return new LoginCredentials(options -> options.token(token.toCharArray()), true);
   }
 
   /** Returns a login by a file, which is checked now and read again for each connection. */
   public static LoginCredentials ofFile(Path file) {
-    LoginCredentials login = new LoginCredentials(options -> read(file, options));
+    LoginCredentials login = new LoginCredentials(options -> read(file, options), false);
     login.applyTo(new Options.Builder());
     return login;
   }
@@ -74,6 +76,11 @@ public final class LoginCredentials {
     options.authHandler(
         Nats.staticCredentials(
             jwt.find() ? jwt.group(1).toCharArray() : null, seed.group(1).toCharArray()));
+  }
+
+  /** Returns whether the login sends the secret itself. An NKey only signs the server's nonce. */
+  boolean sendsSecret() {
+    return sendsSecret;
   }
 
   boolean isGiven() {
