@@ -101,7 +101,7 @@ final class Sha256Batch {
    * slower than hashing one by one until it has run often enough to be JIT-compiled.
    */
   static boolean isTrial(long group) {
-    return group % Math.max(4, Math.min(Long.highestOneBit(group) / 4, TRIAL_PERIOD)) == 0;
+    return group % Math.clamp(Long.highestOneBit(group) / 4, 4, TRIAL_PERIOD) == 0;
   }
 
   private void hashGroup(

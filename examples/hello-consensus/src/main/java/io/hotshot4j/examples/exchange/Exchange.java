@@ -71,12 +71,12 @@ public record Exchange(Account bank, int machineVersion)
 
   @Override
   public Admission check(StateView state, Call call, Account caller) {
-    Optional<String> objection = Optional.empty();
-    if (call instanceof Send send) {
-      objection = state.objectionToAccount(send.to.bytes());
-    } else if (call instanceof Withdraw out) {
-      objection = state.objectionToRecipient(out.to.bytes());
-    }
+    Optional<String> objection =
+        switch (call) {
+          case Send send -> state.objectionToAccount(send.to.bytes());
+          case Withdraw out -> state.objectionToRecipient(out.to.bytes());
+          case Place _, Cancel _ -> Optional.empty();
+        };
     if (objection.isPresent()) {
       return Admission.refuse(objection.get());
     }
@@ -91,27 +91,32 @@ public record Exchange(Account bank, int machineVersion)
     state.add("fees", call.fee());
     state.keep(); // A call that fails from here on still pays.
     // end:fee
-    if (call instanceof Send send) {
-      (send.asset == Asset.CASH ? CASH : GOLD).move(state, caller, send.to, send.amount);
-      return Outcome.done("sent");
-    } else if (call instanceof Withdraw out) {
-      CASH.take(state, caller, out.gwei);
-      return Outcome.done("withdrawal " + state.withdraw(out.to.bytes(), out.gwei));
-    } else if (call instanceof Cancel cancel) {
-      var own = ORDERS.get(state, cancel.order).filter(order -> order.owner.equals(caller));
-      own.ifPresent(order -> release(state, cancel.order, order, order.quantity));
-      return own.isPresent() ? Outcome.done("cancelled") : Outcome.never("not your open order");
-    }
-    Place place = (Place) call;
+    return switch (call) {
+      case Send(_, var asset, var to, var amount) -> {
+        (asset == Asset.CASH ? CASH : GOLD).move(state, caller, to, amount);
+        yield Outcome.done("sent");
+      }
+      case Withdraw(_, var to, var gwei) -> {
+        CASH.take(state, caller, gwei);
+        yield Outcome.done("withdrawal " + state.withdraw(to.bytes(), gwei));
+      }
+      case Cancel(_, var id) -> {
+        var own = ORDERS.get(state, id).filter(order -> order.owner.equals(caller));
+        own.ifPresent(order -> release(state, id, order, order.quantity));
+        yield own.isPresent() ? Outcome.done("cancelled") : Outcome.never("not your open order");
+      }
+      case Place place -> {
     if (state.machineVersion() >= 2 && place.price % 5 != 0) {
-      return Outcome.never("the price must be a multiple of 5");
+      yield Outcome.never("the price must be a multiple of 5");
     }
     boolean buys = place.side == Side.BUY;
     (buys ? CASH : GOLD).take(state, caller, place.quantity * (buys ? place.price : 1L));
     // Bids are scanned backward, so their ranks count down to put the oldest first.
     var id = new OrderId(place.side, place.price, state.add("placed", 1) * (buys ? -1 : 1));
     ORDERS.put(state, id, new Order(caller, place.quantity));
-    return Outcome.done(ORDERS.keys().encode(id).utf8());
+    yield Outcome.done(ORDERS.keys().encode(id).utf8());
+}
+};
   }
 
   /** Matches the best orders at the seller's price, up to 1,000 times in a block. */

@@ -172,12 +172,24 @@ final class EpochMeters {
    * none reports that a member has become ready for that change.
    */
   synchronized void onEvent(NodeEvent event) {
-    if (event instanceof NodeEvent.EpochBegun begun) {
-      keepCountersOf(begun.committee());
-      refresh();
-    } else if (event instanceof NodeEvent.ChangeDue
-        || registry.config().clock().monotonicTime() - refreshedAt >= REFRESH_NANOS) {
-      refresh();
+    switch (event) {
+      case NodeEvent.EpochBegun begun -> {
+        keepCountersOf(begun.committee());
+        refresh();
+      }
+      case NodeEvent.ChangeDue _ -> refresh();
+      case NodeEvent.ViewEntered _,
+          NodeEvent.ViewTimedOut _,
+          NodeEvent.BlockDecided _,
+          NodeEvent.Equivocation _,
+          NodeEvent.ForkSeen _,
+          NodeEvent.ConnectionChanged _,
+          NodeEvent.VersionUnknown _,
+          NodeEvent.Trouble _ -> {
+        if (registry.config().clock().monotonicTime() - refreshedAt >= REFRESH_NANOS) {
+          refresh();
+        }
+      }
     }
   }
 

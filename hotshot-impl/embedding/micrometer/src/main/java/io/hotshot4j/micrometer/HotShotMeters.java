@@ -287,14 +287,24 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
   @Override
   public void onNext(NodeEvent event) {
     members.values().forEach(each -> each.onEvent(event));
-    if (event instanceof NodeEvent.ViewEntered entered) {
-      view = entered.view();
-      leader = entered.leader();
-    } else if (event instanceof NodeEvent.ViewTimedOut timedOut && timedOut.view().equals(view)) {
-      Optional.ofNullable(leader)
-          .ifPresent(key -> members.values().forEach(each -> each.countLeaderFailure(key)));
-    } else if (event instanceof NodeEvent.Equivocation equivocation) {
-      members.values().forEach(each -> each.countContradiction(equivocation.culprit()));
+    switch (event) {
+      case NodeEvent.ViewEntered entered -> {
+        view = entered.view();
+        leader = entered.leader();
+      }
+      case NodeEvent.ViewTimedOut timedOut when timedOut.view().equals(view) ->
+          Optional.ofNullable(leader)
+              .ifPresent(key -> members.values().forEach(each -> each.countLeaderFailure(key)));
+      case NodeEvent.Equivocation equivocation ->
+          members.values().forEach(each -> each.countContradiction(equivocation.culprit()));
+      case NodeEvent.ViewTimedOut _,
+          NodeEvent.BlockDecided _,
+          NodeEvent.ForkSeen _,
+          NodeEvent.ConnectionChanged _,
+          NodeEvent.ChangeDue _,
+          NodeEvent.EpochBegun _,
+          NodeEvent.VersionUnknown _,
+          NodeEvent.Trouble _ -> {}
     }
   }
 

@@ -23,7 +23,7 @@ public interface Disk {
    * the disk, but from 16 MiB to 1 GiB.
    */
   default long reserveBytes() throws IOException {
-    return Math.max(16L << 20, Math.min(1L << 30, totalBytes() / 20));
+    return Math.clamp(totalBytes() / 20, 16L << 20, 1L << 30);
   }
 
   /**

@@ -70,8 +70,7 @@ final class DiskSpaceMonitor implements Runnable, AutoCloseable {
   }
 
   private Thread newThread(Runnable task) {
-    Thread daemon = new Thread(task, "hotshot-disk");
-    daemon.setDaemon(true);
+    Thread daemon = Thread.ofPlatform().name("hotshot-disk").daemon().unstarted(task);
     watcher = daemon;
     return daemon;
   }

@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -28,7 +29,7 @@ final class BlockFetcher {
   private final Map<Hash, MissingItem> wants = new LinkedHashMap<>();
 
   /** The items that were evicted after being requested. Their responses are still accepted. */
-  private final Map<Hash, MissingItem> resting = new LinkedHashMap<>();
+  private final SequencedMap<Hash, MissingItem> resting = new LinkedHashMap<>();
 
   /** A request that is due. */
   record Request(PeerId peer, Message message) {}
@@ -135,7 +136,7 @@ final class BlockFetcher {
 
   private void rest(Hash leaf, MissingItem missingItem) {
     if (resting.size() >= Limits.OUTSTANDING_FETCHES) {
-      resting.remove(resting.keySet().iterator().next());
+      resting.pollFirstEntry();
     }
     resting.put(leaf, missingItem);
   }

@@ -203,20 +203,24 @@ final class BlockSynchronizer {
   /** The path to a block if all of it is known; asks for the missing ancestor otherwise. */
   List<Entry> pathIfKnown(Entry top) {
     Path path = state.tree.pathTo(top);
-    if (path instanceof Path.Complete complete) {
-      return complete.entries();
-    }
-    if (path instanceof Path.Missing missing) {
-      boolean byRanges = isWide(top) && !catchUp.isFruitless();
-      if (byRanges) {
-        catchUp.begin();
+    switch (path) {
+      case Path.Complete complete -> {
+        return complete.entries();
       }
-      // Also requests the single block during catch-up if the node is behind by fewer blocks than
-      // there are members. Faulty leaders can cause such a gap, and the next view waits until it is
-      // closed.
-      if (!byRanges || gap(top) < state.committee.size()) {
-        want(missing.certificate(), state.now);
+      case Path.Missing missing -> {
+        boolean byRanges = isWide(top) && !catchUp.isFruitless();
+        if (byRanges) {
+          catchUp.begin();
+        }
+        // Also requests the single block during catch-up if the node is behind by fewer blocks than
+        // there are members. Faulty leaders can cause such a gap, and the next view waits until it
+        // is
+        // closed.
+        if (!byRanges || gap(top) < state.committee.size()) {
+          want(missing.certificate(), state.now);
+        }
       }
+      case Path.Abandoned _ -> {}
     }
     return List.of();
   }

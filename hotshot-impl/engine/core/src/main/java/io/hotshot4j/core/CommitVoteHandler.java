@@ -1,5 +1,6 @@
 package io.hotshot4j.core;
 
+import io.hotshot4j.core.safety.Unsigned.UnsignedCommitVote;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitCertificate;
@@ -64,7 +65,7 @@ final class CommitVoteHandler {
     state.lastCommitView = View.max(state.lastCommitView, lastCast);
     state.attest(
         state.record,
-        Unsigned.commitVote(block.view(), state.epoch(), block.commitment(), state.self.getAsInt()),
+        new UnsignedCommitVote(block.view(), state.epoch(), block.commitment(), state.self.getAsInt()),
         Recipients.EVERYONE);
   }
 

@@ -5,9 +5,14 @@ import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.BlockResponse;
+import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.PayloadMessage;
 import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.RangeResponse;
+import io.hotshot4j.core.message.RequestMessage;
+import io.hotshot4j.core.message.ResponseMessage;
+import io.hotshot4j.core.message.ViewMessage;
 import io.hotshot4j.core.tree.Entry;
 import io.hotshot4j.core.tree.Path;
 import io.hotshot4j.transport.PeerId;
@@ -15,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -41,7 +47,7 @@ final class RejoinObserverBlockFetcher {
   private final QuorumCertificateHandler certifier;
 
   /** When each observer may be asked next, in the order in which they appeared. */
-  private final Map<PeerId, Long> dueNanos = new LinkedHashMap<>();
+  private final SequencedMap<PeerId, Long> dueNanos = new LinkedHashMap<>();
 
   /** The observers that have yet to prove their last decided block. */
   private final Set<PeerId> unanswered = new TreeSet<>();
@@ -87,7 +93,7 @@ final class RejoinObserverBlockFetcher {
       dueNanos.put(peer, state.now);
       unanswered.add(peer);
       if (dueNanos.size() > MAX_OBSERVERS) {
-        forget(dueNanos.keySet().iterator().next());
+        forget(dueNanos.firstEntry().getKey());
       }
       ask(peer, new RangeRequest(state.tree.decided().height().next()));
     }
@@ -108,15 +114,18 @@ final class RejoinObserverBlockFetcher {
 
   /** Handles a message if it is an observer's answer, and returns whether it was one. */
   boolean takes(PeerId from, Message message) {
-    if (!hasAsked
-        || !(message instanceof RangeResponse || message instanceof BlockResponse)
-        || suppliers.indexOf(from) >= 0) {
+    boolean hasBlocks = message instanceof RangeResponse || message instanceof BlockResponse;
+    if (!hasAsked || !hasBlocks || suppliers.indexOf(from) >= 0) {
       return false;
     }
-    if (message instanceof BlockResponse response) {
-      onBlock(from, response);
-    } else if (message instanceof RangeResponse range && isActive()) {
-      onRange(from, range);
+    switch (message) {
+      case BlockResponse response -> onBlock(from, response);
+      case RangeResponse range when isActive() -> onRange(from, range);
+      case ViewMessage _,
+          Certificates _,
+          PayloadMessage _,
+          RequestMessage _,
+          ResponseMessage _ -> {}
     }
     return true;
   }

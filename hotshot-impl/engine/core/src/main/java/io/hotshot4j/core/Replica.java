@@ -9,17 +9,25 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.TraceEvent.EntryReason;
 import io.hotshot4j.core.internal.BlockPacing;
 import io.hotshot4j.core.internal.MessageEpochLookup;
+import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.CommitVote;
 import io.hotshot4j.core.message.DaCertified;
+import io.hotshot4j.core.message.DaProposal;
 import io.hotshot4j.core.message.DaVote;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
+import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.message.Report;
 import io.hotshot4j.core.message.ReportRequest;
+import io.hotshot4j.core.message.ShareRequest;
+import io.hotshot4j.core.message.SnapshotRequest;
+import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.core.message.Timeout;
+import io.hotshot4j.core.message.TransactionForward;
+import io.hotshot4j.core.message.VidShare;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.pacemaker.Presence;
 import io.hotshot4j.transport.PeerId;
@@ -300,33 +308,45 @@ public final class Replica {
   }
 
   private void hear(PeerId from, Message message) {
-    if (message instanceof Proposal proposal) {
-      onProposal(proposal);
-      peerUpdater.answerIfOld(from, proposal.view());
-    } else if (message instanceof Vote vote) {
-      certifier.onVote(vote);
-      peerUpdater.onVote(from, vote.view());
-    } else if (message instanceof CommitVote vote) {
-      commitVotes.add(vote);
-    } else if (message instanceof Timeout timeout) {
-      timeouts.onTimeout(from, timeout);
-    } else if (message instanceof DaVote vote) {
-      availability.onVote(vote);
-    } else if (message instanceof DaCertified news) {
-      availability.learn(news.certificate(), proposals.of(news.certificate().view()).orElse(null));
-    } else if (message instanceof Certificates pair) {
-      certifier.onCertificates(from, pair);
-      observerBlockFetcher.onPeer(from, true);
-    } else if (message instanceof BlockResponse response) {
-      if (synchronizer.onBlock(from, response)) {
-        certifier.learn(response.justify());
-        schedule.onBlock(response.block().commitment());
+    switch (message) {
+      case Proposal proposal -> {
+        onProposal(proposal);
+        peerUpdater.answerIfOld(from, proposal.view());
       }
-    } else if (message instanceof ReportRequest request) {
-      recordRecovery.answer(from, request.nonce());
-    } else if (message instanceof Report report) {
-      certifier.learn(report.highQc(), report.highTc());
-      recordRecovery.onReport(report);
+      case Vote vote -> {
+        certifier.onVote(vote);
+        peerUpdater.onVote(from, vote.view());
+      }
+      case CommitVote vote -> commitVotes.add(vote);
+      case Timeout timeout -> timeouts.onTimeout(from, timeout);
+      case DaVote vote -> availability.onVote(vote);
+      case DaCertified news ->
+          availability.learn(
+              news.certificate(), proposals.of(news.certificate().view()).orElse(null));
+      case Certificates pair -> {
+        certifier.onCertificates(from, pair);
+        observerBlockFetcher.onPeer(from, true);
+      }
+      case BlockResponse response -> {
+        if (synchronizer.onBlock(from, response)) {
+          certifier.learn(response.justify());
+          schedule.onBlock(response.block().commitment());
+        }
+      }
+      case ReportRequest request -> recordRecovery.answer(from, request.nonce());
+      case Report report -> {
+        certifier.learn(report.highQc(), report.highTc());
+        recordRecovery.onReport(report);
+      }
+      case DaProposal _,
+          VidShare _,
+          TransactionForward _,
+          BlockRequest _,
+          RangeRequest _,
+          ShareRequest _,
+          SnapshotRequest _,
+          RangeResponse _,
+          SnapshotResponse _ -> {}
     }
   }
 

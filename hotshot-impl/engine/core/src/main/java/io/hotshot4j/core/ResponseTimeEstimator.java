@@ -6,6 +6,7 @@ import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.transport.PeerId;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 
@@ -35,7 +36,7 @@ final class ResponseTimeEstimator {
   private final LongSupplier oneHonest;
 
   /** When each unanswered request was first sent. */
-  private final Map<SentRequest, Long> askedNanos = new LinkedHashMap<>();
+  private final SequencedMap<SentRequest, Long> askedNanos = new LinkedHashMap<>();
 
   private final Map<PeerId, Sample> latest = new LinkedHashMap<>();
 
@@ -51,7 +52,7 @@ final class ResponseTimeEstimator {
   void onRequest(PeerId peer, Message request, long nowNanos) {
     askedNanos.putIfAbsent(new SentRequest(peer, request), nowNanos);
     if (askedNanos.size() > CAPACITY) {
-      askedNanos.remove(askedNanos.keySet().iterator().next());
+      askedNanos.pollFirstEntry();
     }
   }
 

@@ -1,5 +1,7 @@
 package io.hotshot4j.core;
 
+import io.hotshot4j.core.message.CommitVote;
+import io.hotshot4j.core.message.DaCertified;
 import io.hotshot4j.core.message.DaVote;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
@@ -67,7 +69,7 @@ final class Retransmitter {
 
   /** Starts the wait for a retransmission. */
   private void repeatAfter(long nanos) {
-    repeatNanos = Math.min(Math.max(nanos, SHORTEST_REPEAT_NANOS), LONGEST_REPEAT_NANOS);
+    repeatNanos = Math.clamp(nanos, SHORTEST_REPEAT_NANOS, LONGEST_REPEAT_NANOS);
     sentNanos = state.now;
     state.setTimer(TimerKind.RESEND, dueNanos());
   }
@@ -95,18 +97,17 @@ final class Retransmitter {
 
   /** Records a durable, sent statement of this member, and starts the wait to retransmit it. */
   void remember(Message own) {
-    if (own instanceof Proposal mine && mine.view().equals(state.view())) {
-      proposal = Optional.of(mine);
-    } else if (own instanceof Vote mine && mine.view().equals(state.view())) {
-      vote = Optional.of(mine);
-    } else if (own instanceof DaVote mine && mine.view().equals(state.view())) {
-      daVote = Optional.of(mine);
-    } else if (own instanceof Timeout mine && mine.view().equals(state.view())) {
-      timeout = Optional.of(mine);
+    if (!(own instanceof ViewMessage current) || !current.view().equals(state.view())) {
+      return;
     }
-    if (own instanceof ViewMessage mine && mine.view().equals(state.view())) {
-      repeatAfter(own instanceof Timeout ? schedule.timeoutNanos() : schedule.retransmitNanos());
+    switch (current) {
+      case Proposal mine -> proposal = Optional.of(mine);
+      case Vote mine -> vote = Optional.of(mine);
+      case DaVote mine -> daVote = Optional.of(mine);
+      case Timeout mine -> timeout = Optional.of(mine);
+      case CommitVote _, DaCertified _ -> {}
     }
+    repeatAfter(own instanceof Timeout ? schedule.timeoutNanos() : schedule.retransmitNanos());
   }
 
   private boolean hasTimeoutForCollectors() {

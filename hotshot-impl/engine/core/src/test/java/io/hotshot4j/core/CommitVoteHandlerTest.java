@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.core.safety.Unsigned.UnsignedCommitVote;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Epoch;
@@ -37,7 +38,7 @@ class CommitVoteHandlerTest {
     node.hearCertificate(first);
     node.hearCertificate(first);
 
-    Unsigned vote = Unsigned.commitVote(first.view(), Epoch.FIRST, first.commitment(), 0);
+    Unsigned vote = new UnsignedCommitVote(first.view(), Epoch.FIRST, first.commitment(), 0);
     assertEquals(
         List.of(new Effect.Attest(locked, vote, Recipients.EVERYONE)),
         node.all(Effect.Attest.class));

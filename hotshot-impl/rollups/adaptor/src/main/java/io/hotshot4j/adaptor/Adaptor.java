@@ -88,7 +88,7 @@ public final class Adaptor implements AutoCloseable {
     }
 
     ExecutorService sender =
-        Executors.newSingleThreadExecutor(task -> new Thread(task, "rollup-submit"));
+        Executors.newSingleThreadExecutor(Thread.ofPlatform().name("rollup-submit").factory());
     outbox =
         parts.add(
             new OpaqueOutbox(

@@ -5,7 +5,7 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.ethereum.internal.types.TreeCertificate;
 import io.hotshot4j.light.SettlementProof;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 
 /**
  * Verifies members' signatures on the Merkle root over a chain's blocks ({@link TreeCertificate}),
@@ -16,7 +16,7 @@ final class TreeCertificates {
 
   private record Verified(TreeCertificate certificate, Epoch epoch) {}
 
-  private final Map<Verified, SettlementProof.Tree> trees = new LinkedHashMap<>();
+  private final SequencedMap<Verified, SettlementProof.Tree> trees = new LinkedHashMap<>();
 
   /**
    * Returns the Merkle tree that a certificate signs, or throws a {@link NodeFault} unless members
@@ -32,7 +32,7 @@ final class TreeCertificates {
                   certificate.height(), certificate.leaf(), certificate.blocks());
             });
     if (trees.size() > REMEMBERED) {
-      trees.remove(trees.keySet().iterator().next());
+      trees.pollFirstEntry();
     }
     return tree;
   }

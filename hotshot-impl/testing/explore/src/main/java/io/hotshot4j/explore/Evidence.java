@@ -1,5 +1,6 @@
 package io.hotshot4j.explore;
 
+import io.hotshot4j.core.safety.Unsigned.UnsignedCommitVote;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitCertificate;
 import io.hotshot4j.api.types.CommitProof;
@@ -243,7 +244,7 @@ final class Evidence {
 
   Message commitVote(int signer, int leaf) {
     Statement statement = commit(leaf);
-    return Unsigned.commitVote(
+    return new UnsignedCommitVote(
             statement.view(), membership.epoch(), leaves.block(leaf).commitment(), signer)
         .signed(KeyedHashes.sign(key(signer), statement));
   }

@@ -25,8 +25,13 @@ import io.hotshot4j.core.TimerKind;
 import io.hotshot4j.core.internal.MessageEpochLookup;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.BlockResponse;
+import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.PayloadMessage;
 import io.hotshot4j.core.message.RangeRequest;
+import io.hotshot4j.core.message.RequestMessage;
+import io.hotshot4j.core.message.ResponseMessage;
+import io.hotshot4j.core.message.ViewMessage;
 import io.hotshot4j.core.rules.LeaderSchedule;
 import io.hotshot4j.core.rules.Ruleset;
 import io.hotshot4j.core.rules.Thresholds;
@@ -264,17 +269,29 @@ final class Revival {
       if (!MessageEpochLookup.of(message, membership.epoch()).equals(membership.epoch())) {
         tellEnd(from);
         from.tellEnd(this); // This node has asked for it.
-      } else if (message instanceof BlockRequest request) {
-        BlockResponse block = blocks.get(request.leaf());
-        if (block != null) {
-          transmit(Recipients.only(from.key.toPeerId()), block);
+        return;
+      }
+      switch (message) {
+        case BlockRequest request -> {
+          BlockResponse block = blocks.get(request.leaf());
+          if (block != null) {
+            transmit(Recipients.only(from.key.toPeerId()), block);
+          }
         }
-      } else if (!(message instanceof RangeRequest)) {
-        MessageVerifier verifier = verifiers.computeIfAbsent(membership, Revival.this::verifier);
-        if (!(verifier.check(from.key.toPeerId(), message) instanceof Verification.Passed passed)) {
-          throw new IllegalStateException("an honest member's message does not verify: " + message);
+        case RangeRequest _ -> {}
+        case ViewMessage _,
+            Certificates _,
+            PayloadMessage _,
+            RequestMessage _,
+            ResponseMessage _ -> {
+          MessageVerifier verifier = verifiers.computeIfAbsent(membership, Revival.this::verifier);
+          if (!(verifier.check(from.key.toPeerId(), message)
+              instanceof Verification.Passed passed)) {
+            throw new IllegalStateException(
+                "an honest member's message does not verify: " + message);
+          }
+          input(new Input.Received(passed.message()));
         }
-        input(new Input.Received(passed.message()));
       }
     }
 

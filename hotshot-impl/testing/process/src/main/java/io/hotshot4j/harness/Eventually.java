@@ -75,7 +75,7 @@ public final class Eventually {
         throw new ScenarioException(what + ": timed out after " + LIMIT.toSeconds() + " s");
       }
       // Polling less often in a long wait leaves the processor to the awaited process.
-      sleep(Math.max(PAUSE_MILLIS, Math.min(LONGEST_PAUSE_MILLIS, waitedMillis / 20)), what + ": ");
+      sleep(Math.clamp(waitedMillis / 20, PAUSE_MILLIS, LONGEST_PAUSE_MILLIS), what + ": ");
     }
   }
 

@@ -75,9 +75,7 @@ public final class VirtualTime implements Scheduler {
   @Override
   public Task start(String name, Runnable body) {
     Turn task = new Turn();
-    Thread thread = new Thread(() -> run(task, body), name);
-    thread.setDaemon(true);
-    thread.start();
+    Thread thread = Thread.ofPlatform().name(name).daemon().start(() -> run(task, body));
     wake(task, Duration.ZERO);
     return () -> {
       if (queue.removeIf(wakeup -> wakeup.task().equals(task))) {

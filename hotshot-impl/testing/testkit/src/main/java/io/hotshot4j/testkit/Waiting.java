@@ -120,9 +120,7 @@ final class Waiting {
     static Worker start(String name, Runnable action) {
       CompletableFuture<Void> begin = new CompletableFuture<>();
       CompletionStage<Void> outcome = begin.thenRun(action);
-      Thread thread = new Thread(() -> begin.complete(null), name);
-      thread.setDaemon(true);
-      thread.start();
+      Thread thread = Thread.ofPlatform().name(name).daemon().start(() -> begin.complete(null));
       return new Worker(thread, outcome);
     }
   }

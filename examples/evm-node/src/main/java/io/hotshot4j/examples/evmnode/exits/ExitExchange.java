@@ -136,10 +136,10 @@ public final class ExitExchange implements NodeExtension {
   private void handle(ExitFetch fetch, PeerId from, Bytes encoded) {
     try {
       ExitFrame frame = ExitFrame.decode(encoded);
-      if (frame instanceof Request request) {
-        new ExitPages(exits).answer(request).ifPresent(page -> send(from, page));
-      } else if (frame instanceof Page page) {
-        fetch.onPage(from, page);
+      switch (frame) {
+        case Request request ->
+            new ExitPages(exits).answer(request).ifPresent(page -> send(from, page));
+        case Page page -> fetch.onPage(from, page);
       }
     } catch (IOException | DecodeException | QueryException e) {
       LOG.debug("cannot exchange proofs of withdrawals with {}: {}", from, FailureText.text(e));

@@ -94,7 +94,7 @@ final class BlockRule {
    * short blocks, and the requests few for long runs of skipped transactions.
    */
   private Set<EthereumAddress> senders(List<Inputs.Entry> ahead) {
-    int limit = Math.min(MAX_READ, Math.max(FIRST_READ, accounts.size()));
+    int limit = Math.clamp(accounts.size(), FIRST_READ, MAX_READ);
     return ahead.stream()
         .map(entry -> entry.transaction().sender())
         .filter(sender -> !accounts.containsKey(sender))

@@ -100,7 +100,7 @@ public final class Outbox implements FeedListener, AutoCloseable {
     OutboxLog<SignedTransaction> file = OutboxFile.open(directory);
     // One thread each for submitting, checking and syncing, since any of them may block.
     ScheduledExecutorService threads =
-        Executors.newScheduledThreadPool(3, task -> new Thread(task, "rollup-outbox"));
+        Executors.newScheduledThreadPool(3, Thread.ofPlatform().name("rollup-outbox").factory());
     Runnable end = () -> MoreExecutors.shutdownAndAwaitTermination(threads, Duration.ofSeconds(10));
     Outbox outbox =
         new Outbox(

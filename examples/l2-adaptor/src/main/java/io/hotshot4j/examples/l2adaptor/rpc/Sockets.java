@@ -37,7 +37,7 @@ final class Sockets implements AutoCloseable {
   private final Map<Session, Open> open = new ConcurrentHashMap<>();
   private final AtomicLong queued = new AtomicLong();
   private final ScheduledExecutorService threads =
-      Executors.newScheduledThreadPool(THREADS, task -> new Thread(task, "rpc-socket"));
+      Executors.newScheduledThreadPool(THREADS, Thread.ofPlatform().name("rpc-socket").factory());
 
   @SuppressWarnings("FutureReturnValueIgnored") // The pings end with the executor.
   Sockets(TrustedProxies proxies, Requests.Handler methods, Subscriptions subscriptions) {

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -96,7 +97,7 @@ public final class KnownContract {
                 .formatted(answers.values().stream().map(Rpc::server).toList(), address));
       }
       if (answers.size() == 1) {
-        return answers.keySet().iterator().next();
+        return answers.firstEntry().getKey();
       }
     }
     throw new IllegalArgumentException(
@@ -106,7 +107,7 @@ public final class KnownContract {
 
   private static Map<Identity, Rpc> ask(
       List<? extends Rpc> providers, EthereumAddress address, List<String> problems) {
-    Map<Identity, Rpc> answers = new LinkedHashMap<>();
+    SequencedMap<Identity, Rpc> answers = new LinkedHashMap<>();
     for (Rpc provider : providers) {
       try {
         answers.putIfAbsent(Deployment.identify(provider, address), provider);

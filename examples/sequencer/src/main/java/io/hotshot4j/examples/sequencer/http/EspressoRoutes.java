@@ -164,16 +164,17 @@ final class EspressoRoutes {
 
   private Optional<TransactionPlace> indexed(Context context, Hash hash) {
     SecondHashes.Answer answer = hashes.find(hash);
-    if (answer instanceof SecondHashes.Indexing indexing) {
-      context.header("Retry-After", "1");
-      throw Lookups.cannotTell(
-          "indexing",
-          "the index of TX~ hashes lacks block %s of %s"
-              .formatted(indexing.next(), chain.reader().height()));
-    }
-    return answer instanceof SecondHashes.Found found
-        ? Optional.of(found.place())
-        : Optional.empty();
+    return switch (answer) {
+      case SecondHashes.Indexing indexing -> {
+        context.header("Retry-After", "1");
+        throw Lookups.cannotTell(
+            "indexing",
+            "the index of TX~ hashes lacks block %s of %s"
+                .formatted(indexing.next(), chain.reader().height()));
+      }
+      case SecondHashes.Found found -> Optional.of(found.place());
+      case SecondHashes.Unknown _ -> Optional.empty();
+    };
   }
 
   private void windows(RoutesConfig routes) {

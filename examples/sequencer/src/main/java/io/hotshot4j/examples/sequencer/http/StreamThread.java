@@ -16,7 +16,7 @@ final class StreamThread implements StreamScheduler, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(StreamThread.class);
 
   private final ScheduledThreadPoolExecutor executor =
-      new ScheduledThreadPoolExecutor(1, task -> new Thread(task, "api-streams"));
+      new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().name("api-streams").factory());
 
   StreamThread() {
     executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);

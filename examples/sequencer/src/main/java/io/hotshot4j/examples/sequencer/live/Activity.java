@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +42,7 @@ public final class Activity {
   private final Deque<Second> seconds = new ArrayDeque<>();
   private final Deque<Led> blocks = new ArrayDeque<>();
   private final Deque<Certificate> certificates = new ArrayDeque<>();
-  private final Map<View, PublicKey> leaders = new LinkedHashMap<>();
+  private final SequencedMap<View, PublicKey> leaders = new LinkedHashMap<>();
   private final Set<PeerId> present = new HashSet<>();
 
   /**
@@ -144,21 +145,28 @@ public final class Activity {
 
   /** Updates the statistics from a consensus event, such as a new view or a timeout. */
   public synchronized void onNext(NodeEvent event) {
-    if (event instanceof NodeEvent.ViewEntered entered) {
-      tally(entered.leader()).led++;
-      leaders.put(entered.view(), entered.leader());
-      if (leaders.size() > LEADERS) {
-        leaders.remove(leaders.keySet().iterator().next());
+    switch (event) {
+      case NodeEvent.ViewEntered entered -> {
+        tally(entered.leader()).led++;
+        leaders.put(entered.view(), entered.leader());
+        if (leaders.size() > LEADERS) {
+          leaders.pollFirstEntry();
+        }
       }
-    } else if (event instanceof NodeEvent.ViewTimedOut timedOut) {
-      @Nullable PublicKey leader = leaders.get(timedOut.view());
-      if (leader != null) {
-        tally(leader).failed++;
+      case NodeEvent.ViewTimedOut timedOut -> {
+        @Nullable PublicKey leader = leaders.get(timedOut.view());
+        if (leader != null) {
+          tally(leader).failed++;
+        }
       }
-    } else if (event instanceof NodeEvent.Equivocation equivocation) {
-      tally(equivocation.culprit()).contradicted = true;
-    } else if (event instanceof NodeEvent.EpochBegun begun) {
-      enter(begun.epoch(), begun.committee());
+      case NodeEvent.Equivocation equivocation -> tally(equivocation.culprit()).contradicted = true;
+      case NodeEvent.EpochBegun begun -> enter(begun.epoch(), begun.committee());
+      case NodeEvent.BlockDecided _,
+          NodeEvent.ForkSeen _,
+          NodeEvent.ConnectionChanged _,
+          NodeEvent.ChangeDue _,
+          NodeEvent.VersionUnknown _,
+          NodeEvent.Trouble _ -> {}
     }
   }
 

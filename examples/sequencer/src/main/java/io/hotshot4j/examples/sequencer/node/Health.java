@@ -111,10 +111,17 @@ final class Health {
 
   /** Records the latest consensus warning, and clears it on a decision. Call it in event order. */
   void onEvent(NodeEvent event) {
-    if (event instanceof NodeEvent.Trouble warning) {
-      trouble = Optional.of(warning.what());
-    } else if (event instanceof NodeEvent.BlockDecided) {
-      trouble = Optional.empty();
+    switch (event) {
+      case NodeEvent.Trouble warning -> trouble = Optional.of(warning.what());
+      case NodeEvent.BlockDecided _ -> trouble = Optional.empty();
+      case NodeEvent.ViewEntered _,
+          NodeEvent.ViewTimedOut _,
+          NodeEvent.Equivocation _,
+          NodeEvent.ForkSeen _,
+          NodeEvent.ConnectionChanged _,
+          NodeEvent.ChangeDue _,
+          NodeEvent.EpochBegun _,
+          NodeEvent.VersionUnknown _ -> {}
     }
   }
 

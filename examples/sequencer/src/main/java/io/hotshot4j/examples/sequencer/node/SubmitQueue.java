@@ -37,7 +37,7 @@ final class SubmitQueue implements AutoCloseable {
    * server's.
    */
   static final long MEMORY_BYTES =
-      Math.max(16L << 20, Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 8));
+      Math.clamp(Runtime.getRuntime().maxMemory() / 8, 16L << 20, 64L << 20);
 
   private static final int BYTES_PER_TRANSACTION = 128;
   private static final int GROUP_BYTES = 1 << 20;

@@ -117,19 +117,13 @@ public final class ProofChecker {
   }
 
   private Verdict content(ProofDocument document, Verdict block, boolean isKnown) {
-    if (document instanceof ProofDocument.OfNamespace namespace) {
-      return namespace(namespace, block, isKnown);
-    }
-    if (document instanceof ProofDocument.OfTransaction transaction) {
-      return transaction(transaction, block, isKnown);
-    }
-    if (document instanceof ProofDocument.OfCommon common) {
-      return common(common, block);
-    }
-    if (document instanceof ProofDocument.OfShare share) {
-      return share(share, block);
-    }
-    return block;
+    return switch (document) {
+      case ProofDocument.OfNamespace namespace -> namespace(namespace, block, isKnown);
+      case ProofDocument.OfTransaction transaction -> transaction(transaction, block, isKnown);
+      case ProofDocument.OfCommon common -> common(common, block);
+      case ProofDocument.OfShare share -> share(share, block);
+      case ProofDocument.OfLeaf _, ProofDocument.OfOlderBlock _ -> block;
+    };
   }
 
   private static Verdict namespace(

@@ -218,12 +218,14 @@ final class ReplayRun implements AutoCloseable {
   }
 
   private static StateRef accepted(Block block, Verdict verdict) {
-    if (verdict instanceof Verdict.Rejected rejected) {
-      throw diverged(block, "rejects the block: " + rejected.reason(), Optional.empty());
-    }
-    StateRef state = ((Verdict.Accepted) verdict).state();
-    requireSame(block, state.commitment());
-    return state;
+    return switch (verdict) {
+      case Verdict.Rejected rejected ->
+          throw diverged(block, "rejects the block: " + rejected.reason(), Optional.empty());
+      case Verdict.Accepted(var state) -> {
+        requireSame(block, state.commitment());
+        yield state;
+      }
+    };
   }
 
   private static void requireSame(Block block, Hash computed) {

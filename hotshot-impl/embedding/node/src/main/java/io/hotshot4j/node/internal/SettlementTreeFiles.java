@@ -14,9 +14,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
@@ -49,7 +49,8 @@ public final class SettlementTreeFiles {
    */
   private final NavigableMap<Long, Bytes> stored = new TreeMap<>();
 
-  private final Map<Long, SettlementTreeSegment> cached = new LinkedHashMap<>(16, 0.75f, true);
+  private final SequencedMap<Long, SettlementTreeSegment> cached =
+      new LinkedHashMap<>(16, 0.75f, true);
   private SettlementTreeSegment open = new SettlementTreeSegment(BlockTree.EMPTY);
 
   /** Opens the tree in a directory, which need not exist, or an empty one in memory. */
@@ -196,7 +197,7 @@ public final class SettlementTreeFiles {
       return open;
     }
     if (cached.size() > MAX_CACHED) {
-      cached.remove(cached.keySet().iterator().next());
+      cached.pollFirstEntry();
     }
     return cached.computeIfAbsent(
         Math.max(first(), height - height % segmentEntries),

@@ -44,6 +44,6 @@ public final class SlowLinkTransitTime {
 
   /** Returns the estimated transit time of this many outstanding bytes. */
   public static long nanos(long bytes) {
-    return Math.min(Math.max(0, bytes - PROMPT_BYTES), MAX_NANOS / NANOS_PER_BYTE) * NANOS_PER_BYTE;
+    return Math.clamp(bytes - PROMPT_BYTES, 0, MAX_NANOS / NANOS_PER_BYTE) * NANOS_PER_BYTE;
   }
 }

@@ -8,4 +8,4 @@ import io.hotshot4j.api.types.Hash;
  * @param leaf the block's leaf commitment
  * @param withPayload whether to include the payload; always true without dispersal
  */
-public record BlockRequest(Hash leaf, boolean withPayload) implements Message {}
+public record BlockRequest(Hash leaf, boolean withPayload) implements RequestMessage {}

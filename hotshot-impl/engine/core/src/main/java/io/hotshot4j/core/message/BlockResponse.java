@@ -12,4 +12,4 @@ import io.hotshot4j.api.types.QuorumCertificate;
  * @param payload the encoded payload; with dispersal, empty if omitted
  */
 public record BlockResponse(Block block, QuorumCertificate justify, Bytes payload)
-    implements Message {}
+    implements ResponseMessage {}

@@ -11,4 +11,4 @@ import io.hotshot4j.api.types.View;
  * @param view the view that the payload is for
  * @param payload the encoded payload, not empty
  */
-public record DaProposal(View view, Bytes payload) implements Message {}
+public record DaProposal(View view, Bytes payload) implements PayloadMessage {}

@@ -18,7 +18,7 @@ import java.util.Optional;
  *     proof for any of them. A replica accepts no blocks without a proof
  */
 public record RangeResponse(BlockHeight decided, List<Entry> blocks, Optional<CommitProof> proof)
-    implements Message {
+    implements ResponseMessage {
   /** The maximum number of blocks in a response. */
   public static final int MAX_BLOCKS = 64;
 

@@ -42,7 +42,7 @@ public record Report(
     Optional<TimeoutCertificate> highTc,
     Signature signature,
     boolean blank)
-    implements Message {
+    implements ResponseMessage {
   private static final View FIRST = View.GENESIS.next();
 
   /** Returns a copy with these verified certificates. */

@@ -7,4 +7,4 @@ import io.hotshot4j.api.types.Hash;
  *
  * @param nonce new at every start, so that reports from an earlier start cannot be replayed
  */
-public record ReportRequest(Hash nonce) implements Message {}
+public record ReportRequest(Hash nonce) implements RequestMessage {}

@@ -9,4 +9,4 @@ import io.hotshot4j.api.types.Hash;
  * @param leaf the block's leaf commitment
  * @param member the index of the member whose share is requested
  */
-public record ShareRequest(Hash leaf, int member) implements Message {}
+public record ShareRequest(Hash leaf, int member) implements RequestMessage {}

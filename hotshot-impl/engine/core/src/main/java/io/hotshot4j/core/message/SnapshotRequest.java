@@ -9,7 +9,7 @@ import io.hotshot4j.api.types.Hash;
  *     description of the peer's latest snapshot
  * @param chunk the index of the requested chunk, from 0
  */
-public record SnapshotRequest(Hash snapshot, int chunk) implements Message {
+public record SnapshotRequest(Hash snapshot, int chunk) implements RequestMessage {
   /** Asks which snapshot a peer offers. */
   public static final SnapshotRequest OFFER = new SnapshotRequest(Hash.ZERO, 0);
 

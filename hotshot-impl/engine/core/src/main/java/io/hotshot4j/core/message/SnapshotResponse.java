@@ -15,7 +15,8 @@ import java.util.Optional;
  * @param chunk the chunk's index
  * @param bytes the chunk; empty if none was requested
  */
-public record SnapshotResponse(Optional<Offer> offer, int chunk, Bytes bytes) implements Message {
+public record SnapshotResponse(Optional<Offer> offer, int chunk, Bytes bytes)
+    implements ResponseMessage {
   /** The maximum number of content bytes in a response. */
   public static final int MAX_CHUNK_BYTES = 256 * 1024;
 

@@ -12,4 +12,4 @@ import java.util.Optional;
  *     empty if the sender does not report it
  */
 public record TransactionForward(Bytes transactions, Optional<BlockHeight> checkedHeight)
-    implements Message {}
+    implements PayloadMessage {}

@@ -17,4 +17,4 @@ import io.hotshot4j.api.types.View;
  * @param share the share and its proof, as encoded by the VID scheme
  */
 public record VidShare(View view, Hash vid, int member, Bytes common, Bytes share)
-    implements Message {}
+    implements PayloadMessage {}

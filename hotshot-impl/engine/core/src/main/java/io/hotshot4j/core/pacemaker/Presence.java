@@ -2,10 +2,15 @@ package io.hotshot4j.core.pacemaker;
 
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.DaVote;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.PayloadMessage;
 import io.hotshot4j.core.message.Proposal;
+import io.hotshot4j.core.message.RequestMessage;
+import io.hotshot4j.core.message.ResponseMessage;
 import io.hotshot4j.core.message.Timeout;
+import io.hotshot4j.core.message.ViewMessage;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.rules.LeaderSchedule;
 import io.hotshot4j.core.rules.Ruleset;
@@ -74,14 +79,16 @@ public final class Presence {
    * old. The peer that delivered the message does not matter.
    */
   public void hear(Message message, LeaderSchedule leaders, View current) {
-    if (message instanceof Proposal proposal) {
-      hear(leaders.leader(proposal.view()), proposal.view(), current);
-    } else if (message instanceof Vote vote) {
-      hear(vote.signer(), vote.view(), current);
-    } else if (message instanceof Timeout timeout) {
-      hear(timeout.signer(), timeout.view(), current);
-    } else if (message instanceof DaVote vote) {
-      hear(vote.signer(), vote.view(), current);
+    switch (message) {
+      case Proposal proposal -> hear(leaders.leader(proposal.view()), proposal.view(), current);
+      case Vote vote -> hear(vote.signer(), vote.view(), current);
+      case Timeout timeout -> hear(timeout.signer(), timeout.view(), current);
+      case DaVote vote -> hear(vote.signer(), vote.view(), current);
+      case ViewMessage _,
+          Certificates _,
+          PayloadMessage _,
+          RequestMessage _,
+          ResponseMessage _ -> {}
     }
   }
 

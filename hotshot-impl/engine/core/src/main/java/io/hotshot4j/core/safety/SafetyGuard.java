@@ -1,5 +1,6 @@
 package io.hotshot4j.core.safety;
 
+import io.hotshot4j.core.safety.Unsigned.UnsignedCommitVote;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Membership;
@@ -208,18 +209,14 @@ public final class SafetyGuard {
   }
 
   private static Epoch epochOf(Unsigned statement) {
-    if (statement instanceof UnsignedVote vote) {
-      return vote.epoch();
-    } else if (statement instanceof UnsignedCommitVote vote) {
-      return vote.epoch();
-    } else if (statement instanceof UnsignedProposal proposal) {
-      return proposal.block().leaf().epoch();
-    } else if (statement instanceof UnsignedTimeout timeout) {
-      return timeout.epoch();
-    } else if (statement instanceof UnsignedDaVote vote) {
-      return vote.epoch();
-    }
-    return ((UnsignedReport) statement).draft().epoch();
+    return switch (statement) {
+      case UnsignedVote vote -> vote.epoch();
+      case UnsignedCommitVote vote -> vote.epoch();
+      case UnsignedProposal proposal -> proposal.block().leaf().epoch();
+      case UnsignedTimeout timeout -> timeout.epoch();
+      case UnsignedDaVote vote -> vote.epoch();
+      case UnsignedReport report -> report.draft().epoch();
+    };
   }
 
   private static <T> Optional<String> takesBack(
@@ -253,28 +250,25 @@ public final class SafetyGuard {
   }
 
   private Optional<String> contradiction(SafetyRecord next, Unsigned statement) {
-    if (statement instanceof UnsignedReport report) {
-      return understatement(next, report.draft());
-    }
-    if (!statement.view().isAfter(last.floor()) && !isFoundersTimeout(statement)) {
+    // A report is no statement in a view, so the floor does not apply to it.
+    if (!(statement instanceof UnsignedReport)
+        && !statement.view().isAfter(last.floor())
+        && !isFoundersTimeout(statement)) {
       return Optional.of(
           "view " + statement.view() + " is not above the signing floor " + last.floor());
     }
-    if (statement instanceof UnsignedVote vote) {
-      return voteContradiction(next, vote);
-    }
-    if (statement instanceof UnsignedTimeout timeout) {
-      return timeoutContradiction(next, timeout);
-    }
-    if (statement instanceof UnsignedDaVote vote) {
-      return daVoteContradiction(next, vote);
-    }
-    if (statement instanceof UnsignedCommitVote vote) {
-      return commitContradiction(next, vote);
-    }
-    UnsignedProposal proposal = (UnsignedProposal) statement;
-    LeafChoice choice = new LeafChoice(proposal.view(), proposal.block().commitment());
-    return recorded(next.lastProposal().equals(Optional.of(choice)), "proposal", proposal.view());
+    return switch (statement) {
+      case UnsignedVote vote -> voteContradiction(next, vote);
+      case UnsignedTimeout timeout -> timeoutContradiction(next, timeout);
+      case UnsignedDaVote vote -> daVoteContradiction(next, vote);
+      case UnsignedCommitVote vote -> commitContradiction(next, vote);
+      case UnsignedProposal proposal -> {
+        LeafChoice choice = new LeafChoice(proposal.view(), proposal.block().commitment());
+        yield recorded(
+            next.lastProposal().equals(Optional.of(choice)), "proposal", proposal.view());
+      }
+      case UnsignedReport report -> understatement(next, report.draft());
+    };
   }
 
   private boolean isFoundersTimeout(Unsigned statement) {

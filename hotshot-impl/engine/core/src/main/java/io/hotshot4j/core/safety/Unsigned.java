@@ -1,5 +1,6 @@
 package io.hotshot4j.core.safety;
 
+import io.hotshot4j.core.message.CommitVote;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
@@ -20,16 +21,7 @@ import java.util.Optional;
 
 /** A statement that this member intends to sign. */
 public sealed interface Unsigned
-    permits Unsigned.UnsignedProposal,
-        Unsigned.UnsignedVote,
-        Unsigned.UnsignedDaVote,
-        Unsigned.UnsignedReport,
-        Unsigned.UnsignedTimeout,
-        UnsignedCommitVote {
-  /** Returns the commit vote of the member with this index. */
-  static Unsigned commitVote(View view, Epoch epoch, Hash leaf, int signer) {
-    return new UnsignedCommitVote(view, epoch, leaf, signer);
-  }
+    {
 
   /** Returns the statement's view. */
   View view();
@@ -71,7 +63,20 @@ public sealed interface Unsigned
     }
   }
 
-  /** A DA vote; parameters as in {@link DaVote}. */
+  /** A commit vote; parameters as in {@link CommitVote}. */
+record UnsignedCommitVote(View view, Epoch epoch, Hash leaf, int signer) implements Unsigned {
+  @Override
+  public Statement statement(SigningDomain domain) {
+    return Statement.commit(domain, epoch, view, leaf);
+  }
+
+  @Override
+  public CommitVote signed(Signature signature) {
+    return new CommitVote(view, epoch, leaf, signer, signature);
+  }
+}
+
+/** A DA vote; parameters as in {@link DaVote}. */
   record UnsignedDaVote(View view, Epoch epoch, Hash payload, Hash vid, int signer)
       implements Unsigned {
     @Override

@@ -15,17 +15,25 @@ import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.CommitVote;
 import io.hotshot4j.core.message.DaCertified;
+import io.hotshot4j.core.message.DaProposal;
 import io.hotshot4j.core.message.DaVote;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
+import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.message.Report;
 import io.hotshot4j.core.message.ReportRequest;
+import io.hotshot4j.core.message.ShareRequest;
+import io.hotshot4j.core.message.SnapshotRequest;
+import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.core.message.Timeout;
+import io.hotshot4j.core.message.TransactionForward;
+import io.hotshot4j.core.message.VidShare;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.rules.LeaderSchedule;
 import io.hotshot4j.transport.PeerId;
@@ -69,45 +77,32 @@ public final class MessageVerifier {
 
   /** Returns the verified message, or the reason for rejecting it. */
   public Verification check(PeerId from, Message message) {
-    Optional<? extends Message> checked;
-    String what;
-    if (message instanceof Proposal proposal) {
-      checked = checked(proposal);
-      what = "proposal";
-    } else if (message instanceof Vote vote) {
-      checked = checked(vote);
-      what = "vote";
-    } else if (message instanceof CommitVote vote) {
-      checked = checked(vote);
-      what = "commit vote";
-    } else if (message instanceof Timeout timeout) {
-      checked = checked(timeout);
-      what = "timeout";
-    } else if (message instanceof DaVote vote) {
-      checked = checked(vote);
-      what = "DA vote";
-    } else if (message instanceof DaCertified certified) {
-      checked = checked(certified);
-      what = "DA certificate";
-    } else if (message instanceof Certificates pair) {
-      checked = checked(pair);
-      what = "certificate";
-    } else if (message instanceof BlockResponse response) {
-      checked = checked(response);
-      what = "block";
-    } else if (message instanceof RangeResponse response) {
-      checked = checked(response);
-      what = "block range";
-    } else if (message instanceof ReportRequest request) {
-      checked = Optional.of(request);
-      what = "request";
-    } else if (message instanceof Report report) {
-      checked = checked(report);
-      what = "report";
-    } else {
-      checked = Optional.empty();
-      what = "unexpected " + message.getClass().getSimpleName();
-    }
+    return switch (message) {
+      case Proposal proposal -> verdict(from, "proposal", checked(proposal));
+      case Vote vote -> verdict(from, "vote", checked(vote));
+      case CommitVote vote -> verdict(from, "commit vote", checked(vote));
+      case Timeout timeout -> verdict(from, "timeout", checked(timeout));
+      case DaVote vote -> verdict(from, "DA vote", checked(vote));
+      case DaCertified certified -> verdict(from, "DA certificate", checked(certified));
+      case Certificates pair -> verdict(from, "certificate", checked(pair));
+      case BlockResponse response -> verdict(from, "block", checked(response));
+      case RangeResponse response -> verdict(from, "block range", checked(response));
+      case ReportRequest request -> verdict(from, "request", Optional.of(request));
+      case Report report -> verdict(from, "report", checked(report));
+      case DaProposal _,
+          VidShare _,
+          TransactionForward _,
+          BlockRequest _,
+          RangeRequest _,
+          ShareRequest _,
+          SnapshotRequest _,
+          SnapshotResponse _ ->
+          verdict(from, "unexpected " + message.getClass().getSimpleName(), Optional.empty());
+    };
+  }
+
+  private static Verification verdict(
+      PeerId from, String what, Optional<? extends Message> checked) {
     return checked.isPresent()
         ? new Verification.Passed(new Verified(from, checked.get()))
         : new Verification.Failed(new Rejection(from, what + " failed verification"));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.core.safety.Unsigned.UnsignedCommitVote;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
@@ -98,7 +99,7 @@ class SafetyGuardProperties {
   }
 
   private static Unsigned commitVote(QuorumCertificate qc) {
-    return Unsigned.commitVote(qc.view(), qc.epoch(), qc.leaf(), 0);
+    return new UnsignedCommitVote(qc.view(), qc.epoch(), qc.leaf(), 0);
   }
 
   private static Optional<LeafChoice> choice(Random dice, Optional<LeafChoice> old) {
@@ -145,7 +146,7 @@ class SafetyGuardProperties {
   private static Unsigned anyStatement(Random dice, SafetyRecord next) {
     View view = new View(1 + dice.nextInt(4));
     if (dice.nextInt(5) == 0) {
-      return Unsigned.commitVote(
+      return new UnsignedCommitVote(
           dice.nextInt(4) > 0 ? next.highQc().view() : view,
           Epoch.FIRST,
           dice.nextInt(4) > 0 ? next.highQc().leaf() : Fixture.hash("rival"),
@@ -262,7 +263,7 @@ class SafetyGuardProperties {
     Unsigned vote = commitVote(qc(3));
     assertTrue(allows(locked.withFloor(new View(2)), vote));
     assertFalse(allows(locked.withFloor(new View(3)), vote));
-    assertFalse(allows(locked, Unsigned.commitVote(vote.view(), new Epoch(2), qc(3).leaf(), 0)));
+    assertFalse(allows(locked, new UnsignedCommitVote(vote.view(), new Epoch(2), qc(3).leaf(), 0)));
     assertTrue(SafetyGuard.withoutRecord(locked).objection(locked, vote).isPresent());
     QuorumCertificate root =
         new QuorumCertificate(qc(3).leaf(), vote.view(), new Epoch(2), SignerSet.NONE, Bytes.EMPTY);

@@ -10,9 +10,14 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.core.Recipients;
+import io.hotshot4j.core.message.Certificates;
+import io.hotshot4j.core.message.PayloadMessage;
 import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.message.ReportRequest;
+import io.hotshot4j.core.message.RequestMessage;
+import io.hotshot4j.core.message.ResponseMessage;
+import io.hotshot4j.core.message.ViewMessage;
 import io.hotshot4j.runtime.internal.application.ApplicationLane;
 import io.hotshot4j.runtime.internal.application.EmptyBlocksAfterDaFailure;
 import io.hotshot4j.runtime.internal.application.LargePayloadSendBackoff;
@@ -154,11 +159,12 @@ final class EffectRunner {
   }
 
   private void onSend(Effect.Send effect) {
-    if (effect.message() instanceof RangeRequest range
-        && effect.to() instanceof Recipients.Only to) {
-      logWriter.whenWritten(to, () -> node.net().askForRange(to.peer(), range));
-    } else if (!(effect.message() instanceof ReportRequest) || hasReachedCheckpoint()) {
-      node.net().outbound().send(effect.to(), effect.message());
+    switch (effect.message()) {
+      case RangeRequest range when effect.to() instanceof Recipients.Only to ->
+          logWriter.whenWritten(to, () -> node.net().askForRange(to.peer(), range));
+      case ReportRequest _ when !hasReachedCheckpoint() -> {}
+      case ViewMessage _, Certificates _, PayloadMessage _, RequestMessage _, ResponseMessage _ ->
+          node.net().outbound().send(effect.to(), effect.message());
     }
   }
 

@@ -8,8 +8,12 @@ import io.hotshot4j.core.Input;
 import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.PayloadMessage;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.RangeResponse;
+import io.hotshot4j.core.message.RequestMessage;
+import io.hotshot4j.core.message.ResponseMessage;
+import io.hotshot4j.core.message.ViewMessage;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.runtime.internal.blocklog.BlockLogWriter;
 import io.hotshot4j.runtime.internal.context.NodeContext;
@@ -105,18 +109,17 @@ final class EngineCoordinator implements ReplicaLoop.Handler {
 
   @Override
   public void onEvent(ComponentNotification event) {
-    if (event instanceof ComponentNotification.ForwardsRepeated) {
-      applying.application.onForwardsRepeated();
-    } else if (event instanceof ComponentNotification.EpochEntered entered) {
-      onEpoch(entered.epoch());
-    } else if (event instanceof ComponentNotification.StateDiscarded discarded) {
-      consensus.effects.validateAgain(discarded.block());
-    } else if (event instanceof ComponentNotification.PayloadRetrieved retrieved) {
-      consensus.logWriter.supplement(retrieved.whole(), retrieved.then());
-    } else if (event instanceof ComponentNotification.PayloadStored stored) {
-      base.applicationLane.execute(() -> applying.cursor.onLate(stored.block(), stored.payload()));
-    } else {
-      consensus.repair.begin((ComponentNotification.BlockUnreadable) event);
+    switch (event) {
+      case ComponentNotification.ForwardsRepeated _ -> applying.application.onForwardsRepeated();
+      case ComponentNotification.EpochEntered entered -> onEpoch(entered.epoch());
+      case ComponentNotification.StateDiscarded discarded ->
+          consensus.effects.validateAgain(discarded.block());
+      case ComponentNotification.PayloadRetrieved retrieved ->
+          consensus.logWriter.supplement(retrieved.whole(), retrieved.then());
+      case ComponentNotification.PayloadStored stored ->
+          base.applicationLane.execute(
+              () -> applying.cursor.onLate(stored.block(), stored.payload()));
+      case ComponentNotification.BlockUnreadable unreadable -> consensus.repair.begin(unreadable);
     }
   }
 
@@ -166,14 +169,16 @@ final class EngineCoordinator implements ReplicaLoop.Handler {
       return false;
     }
     Message message = received.message().message();
-    if (message instanceof Proposal proposal) {
-      base.period.onProposal(proposal);
-    } else if (message instanceof Certificates) {
-      View view = loop.status().view();
-      Membership epoch = node.epochs().current().membership();
-      if (epoch.leader(view).key().toPeerId().equals(received.message().from())) {
-        applying.application.onHeartbeat(view);
+    switch (message) {
+      case Proposal proposal -> base.period.onProposal(proposal);
+      case Certificates _ -> {
+        View view = loop.status().view();
+        Membership epoch = node.epochs().current().membership();
+        if (epoch.leader(view).key().toPeerId().equals(received.message().from())) {
+          applying.application.onHeartbeat(view);
+        }
       }
+      case ViewMessage _, PayloadMessage _, RequestMessage _, ResponseMessage _ -> {}
     }
     return isForRecovery(message);
   }

@@ -3,7 +3,7 @@ package io.hotshot4j.storage.internal;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.zip.CRC32C;
 
 /**
@@ -22,7 +22,7 @@ final class IndexPages {
   private record Key(long segment, int page, int stamp) {}
 
   private final Disk disk;
-  private final Map<Key, ByteBuffer> cache = new LinkedHashMap<>(CACHED, 0.75f, true);
+  private final SequencedMap<Key, ByteBuffer> cache = new LinkedHashMap<>(CACHED, 0.75f, true);
 
   IndexPages(Disk disk) {
     this.disk = disk;
@@ -46,7 +46,7 @@ final class IndexPages {
     synchronized (cache) {
       cache.put(key, read);
       if (cache.size() > CACHED) {
-        cache.remove(cache.keySet().iterator().next());
+        cache.pollFirstEntry();
       }
     }
     return read;

@@ -33,8 +33,8 @@ final class WriterThread implements WriteExecutor {
 
   @Override
   public void start(BooleanSupplier round) {
-    Thread started = new Thread(() -> runRounds(round), "hotshot-storage");
-    started.setDaemon(true);
+    Thread started =
+        Thread.ofPlatform().name("hotshot-storage").daemon().unstarted(() -> runRounds(round));
     thread = started;
     started.start();
   }

@@ -88,7 +88,7 @@ public final class OutboxLog<T> implements AutoCloseable {
       while (true) {
         int size = in.readInt();
         int crc = in.readInt();
-        byte[] record = in.readNBytes(Math.min(Math.max(0, size), MAX_RECORD));
+        byte[] record = in.readNBytes(Math.clamp(size, 0, MAX_RECORD));
         if (size <= 0 || record.length != size || crc != crcOf(record)) {
           break;
         }

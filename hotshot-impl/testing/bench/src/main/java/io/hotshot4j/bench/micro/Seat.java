@@ -12,9 +12,14 @@ import io.hotshot4j.core.Replica;
 import io.hotshot4j.core.ReplicaConfig;
 import io.hotshot4j.core.TimerKind;
 import io.hotshot4j.core.message.BlockRequest;
+import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.DaProposal;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.PayloadMessage;
 import io.hotshot4j.core.message.RangeRequest;
+import io.hotshot4j.core.message.RequestMessage;
+import io.hotshot4j.core.message.ResponseMessage;
+import io.hotshot4j.core.message.ViewMessage;
 import io.hotshot4j.core.tree.PayloadKey;
 import io.hotshot4j.core.verify.Verification;
 import io.hotshot4j.crypto.KeyPair;
@@ -66,22 +71,26 @@ final class Seat {
   }
 
   void receive(PeerId from, Message message) {
-    if (message instanceof DaProposal payload) {
-      take(
-          new Input.PayloadAvailable(
-              payload.view(),
-              Hash.of(payload.payload().toByteArray()),
-              Hash.ZERO,
-              PayloadKey.ANY,
-              PayloadKey.ANY));
-    } else if (message instanceof BlockRequest request) {
-      Library.block(disk, request.leaf()).ifPresent(block -> network.send(index, from, block));
-    } else if (message instanceof RangeRequest request) {
-      network.send(index, from, Library.range(disk, request.from(), BLOCKS_PER_RANGE));
-    } else if (network.verifier.check(from, message) instanceof Verification.Passed passed) {
-      take(new Input.Received(passed.message()));
-    } else {
-      throw new IllegalStateException("A replica sent an invalid message: " + message);
+    switch (message) {
+      case DaProposal payload ->
+          take(
+              new Input.PayloadAvailable(
+                  payload.view(),
+                  Hash.of(payload.payload().toByteArray()),
+                  Hash.ZERO,
+                  PayloadKey.ANY,
+                  PayloadKey.ANY));
+      case BlockRequest request ->
+          Library.block(disk, request.leaf()).ifPresent(block -> network.send(index, from, block));
+      case RangeRequest request ->
+          network.send(index, from, Library.range(disk, request.from(), BLOCKS_PER_RANGE));
+      case ViewMessage _, Certificates _, PayloadMessage _, RequestMessage _, ResponseMessage _ -> {
+        if (network.verifier.check(from, message) instanceof Verification.Passed passed) {
+          take(new Input.Received(passed.message()));
+        } else {
+          throw new IllegalStateException("A replica sent an invalid message: " + message);
+        }
+      }
     }
   }
 

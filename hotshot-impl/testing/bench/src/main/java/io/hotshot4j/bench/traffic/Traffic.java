@@ -3,10 +3,15 @@ package io.hotshot4j.bench.traffic;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.DaProposal;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.PayloadMessage;
 import io.hotshot4j.core.message.Proposal;
+import io.hotshot4j.core.message.RequestMessage;
+import io.hotshot4j.core.message.ResponseMessage;
 import io.hotshot4j.core.message.TransactionForward;
+import io.hotshot4j.core.message.ViewMessage;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessageCodec;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
@@ -63,14 +68,14 @@ public final class Traffic {
       return;
     }
     Message message = decode(frame);
-    if (message instanceof Proposal proposal) {
-      counts.merge(new Key(proposal.view(), Kind.PROPOSAL), count, Count::plus);
-    } else if (message instanceof DaProposal payload) {
-      counts.merge(new Key(payload.view(), Kind.PAYLOAD), count, Count::plus);
-    } else if (message instanceof Vote vote) {
-      counts.merge(new Key(vote.view(), Kind.VOTE), count, Count::plus);
-    } else {
-      other = other.plus(count);
+    switch (message) {
+      case Proposal proposal ->
+          counts.merge(new Key(proposal.view(), Kind.PROPOSAL), count, Count::plus);
+      case DaProposal payload ->
+          counts.merge(new Key(payload.view(), Kind.PAYLOAD), count, Count::plus);
+      case Vote vote -> counts.merge(new Key(vote.view(), Kind.VOTE), count, Count::plus);
+      case ViewMessage _, Certificates _, PayloadMessage _, RequestMessage _, ResponseMessage _ ->
+          other = other.plus(count);
     }
     if (message instanceof TransactionForward) {
       forwards = forwards.plus(count);

@@ -6,10 +6,15 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.CommitVote;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.PayloadMessage;
 import io.hotshot4j.core.message.Proposal;
+import io.hotshot4j.core.message.RequestMessage;
+import io.hotshot4j.core.message.ResponseMessage;
 import io.hotshot4j.core.message.Timeout;
+import io.hotshot4j.core.message.ViewMessage;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
@@ -78,28 +83,31 @@ final class BoundaryGate {
   }
 
   private boolean passes(Hold at, int node, Message message) {
-    if (message instanceof Proposal proposal) {
-      if (at.step() == BoundaryStep.SUBMITTED) {
-        return node != at.taker()
-            || L1Position.afterPrefix(proposal.block().header().application()).isEmpty();
+    return switch (message) {
+      case Proposal proposal -> {
+        if (at.step() == BoundaryStep.SUBMITTED) {
+          yield node != at.taker()
+              || L1Position.afterPrefix(proposal.block().header().application()).isEmpty();
+        }
+        if (caught.isEmpty() && isReachedBy(at, proposal)) {
+          caught = Optional.of(new Caught(node, proposal));
+        }
+        int order = orderOf(proposal.block().leaf().epoch(), proposal.view());
+        yield order < 0 || (order == 0 && delivers(at.step()));
       }
-      if (caught.isEmpty() && isReachedBy(at, proposal)) {
-        caught = Optional.of(new Caught(node, proposal));
+      case CommitVote commit -> {
+        // They would decide the next epoch's first block as soon as it is certified.
+        yield at.step() != BoundaryStep.FIRST_CERTIFIED || commit.epoch().value() <= at.epoch();
       }
-      int order = orderOf(proposal.block().leaf().epoch(), proposal.view());
-      return order < 0 || (order == 0 && delivers(at.step()));
-    }
-    if (message instanceof CommitVote commit) {
-      // They would decide the next epoch's first block as soon as it is certified.
-      return at.step() != BoundaryStep.FIRST_CERTIFIED || commit.epoch().value() <= at.epoch();
-    }
-    // A timeout can carry a vote, and a quorum of timeouts would end the view.
-    int order = -1;
-    if (message instanceof Vote vote) {
-      order = orderOf(vote.epoch(), vote.view());
-    } else if (message instanceof Timeout timeout) {
-      order = orderOf(timeout.epoch(), timeout.view());
-    }
+      // A timeout can carry a vote, and a quorum of timeouts would end the view.
+      case Vote vote -> passesVote(node, orderOf(vote.epoch(), vote.view()));
+      case Timeout timeout -> passesVote(node, orderOf(timeout.epoch(), timeout.view()));
+      case ViewMessage _, Certificates _, PayloadMessage _, RequestMessage _, ResponseMessage _ ->
+          true;
+    };
+  }
+
+  private boolean passesVote(int node, int order) {
     if (order == 0) {
       voters.add(node);
     }

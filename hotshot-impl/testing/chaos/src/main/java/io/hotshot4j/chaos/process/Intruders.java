@@ -80,7 +80,7 @@ final class Intruders {
       Socket socket = connect(true);
       lives.add(
           CompletableFuture.supplyAsync(
-              () -> life(socket, new byte[0]), task -> new Thread(task, "chaos-intruder").start()));
+              () -> life(socket, new byte[0]), Thread.ofPlatform().name("chaos-intruder")::start));
     }
     try {
       return lives.stream().map(CompletableFuture::join).toList();

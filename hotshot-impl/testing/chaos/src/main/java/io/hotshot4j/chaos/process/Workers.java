@@ -37,8 +37,7 @@ public class Workers implements AutoCloseable {
             }
           }
         };
-    Thread thread = new Thread(loop, "chaos-" + name);
-    thread.setDaemon(true);
+    Thread thread = Thread.ofPlatform().name("chaos-" + name).daemon().unstarted(loop);
     threads.add(thread);
     thread.start();
   }

@@ -21,11 +21,17 @@ import io.hotshot4j.api.types.StatementType;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Effect;
+import io.hotshot4j.core.message.Certificates;
+import io.hotshot4j.core.message.CommitVote;
 import io.hotshot4j.core.message.DaCertified;
 import io.hotshot4j.core.message.DaVote;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.PayloadMessage;
 import io.hotshot4j.core.message.Proposal;
+import io.hotshot4j.core.message.RequestMessage;
+import io.hotshot4j.core.message.ResponseMessage;
 import io.hotshot4j.core.message.Timeout;
+import io.hotshot4j.core.message.ViewMessage;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessageCodec;
@@ -329,29 +335,39 @@ public final class Watch {
       throw new Violation(
           "wire", "node " + node + " sent a frame that cannot be decoded: " + e.getMessage());
     }
-    if (message instanceof Proposal proposal) {
-      EpochWatch epoch = boundary.of(proposal.block().leaf().epoch());
-      boundary.onProposed(proposal.block());
-      epoch.certificates.onBelieved(proposal.justify());
-      proposal.timeoutCertificate().ifPresent(epoch.certificates::onBelieved);
-      onSent(node, message, proposal.statement(epoch.membership.domain()), platter);
-    } else if (message instanceof Timeout timeout) {
-      EpochWatch epoch = boundary.of(timeout.epoch());
-      epoch.certificates.onBelieved(timeout.highQc());
-      timeout.timeoutCertificate().ifPresent(epoch.certificates::onBelieved);
-      if (timeout.signer() == epoch.seat(node)) {
-        onSent(node, message, timeout.statement(epoch.membership.domain()), platter);
+    switch (message) {
+      case Proposal proposal -> {
+        EpochWatch epoch = boundary.of(proposal.block().leaf().epoch());
+        boundary.onProposed(proposal.block());
+        epoch.certificates.onBelieved(proposal.justify());
+        proposal.timeoutCertificate().ifPresent(epoch.certificates::onBelieved);
+        onSent(node, message, proposal.statement(epoch.membership.domain()), platter);
       }
-    } else if (message instanceof Vote vote) {
-      EpochWatch epoch = boundary.of(vote.epoch());
-      if (vote.signer() == epoch.seat(node)) {
-        onSent(node, message, vote.statement(epoch.membership.domain()), platter);
+      case Timeout timeout -> {
+        EpochWatch epoch = boundary.of(timeout.epoch());
+        epoch.certificates.onBelieved(timeout.highQc());
+        timeout.timeoutCertificate().ifPresent(epoch.certificates::onBelieved);
+        if (timeout.signer() == epoch.seat(node)) {
+          onSent(node, message, timeout.statement(epoch.membership.domain()), platter);
+        }
       }
-    } else if (message instanceof DaVote vote) {
-      onSent(node, message, vote.statement(boundary.of(vote.epoch()).membership.domain()), platter);
-    } else if (message instanceof DaCertified certified) {
-      DaCertificate certificate = certified.certificate();
-      boundary.of(certificate.epoch()).certificates.onBelieved(certificate);
+      case Vote vote -> {
+        EpochWatch epoch = boundary.of(vote.epoch());
+        if (vote.signer() == epoch.seat(node)) {
+          onSent(node, message, vote.statement(epoch.membership.domain()), platter);
+        }
+      }
+      case DaVote vote ->
+          onSent(
+              node,
+              message,
+              vote.statement(boundary.of(vote.epoch()).membership.domain()),
+              platter);
+      case DaCertified certified -> {
+        DaCertificate certificate = certified.certificate();
+        boundary.of(certificate.epoch()).certificates.onBelieved(certificate);
+      }
+      case CommitVote _, Certificates _, PayloadMessage _, RequestMessage _, ResponseMessage _ -> {}
     }
   }
 
@@ -380,29 +396,29 @@ public final class Watch {
         () -> whose + " may lose the end of the previous epoch");
     SafetyRecord record = image.safety(whose);
     boolean said;
-    if (message instanceof Vote vote) {
-      said =
-          !vote.view().isAfter(record.lastVotedView())
-              && record
-                  .lastVote()
-                  .filter(choice -> choice.view().equals(vote.view()))
-                  .filter(choice -> !choice.leaf().equals(vote.leaf()))
-                  .isEmpty();
-      // A member repeats its last vote after a start, and may learn of decisions before it has
-      // signed. Its block is then decided too or never will be, and nobody asks for it any more.
-      Violation.unless(
-          image.holds(vote.leaf())
-              || vote.leaf().equals(membership.root().commitment())
-              || image.hasPassed(vote.epoch(), vote.view()),
-          DURABILITY,
-          () -> whose + " may lose the block");
-    } else if (message instanceof Timeout timeout) {
-      said = !timeout.view().isAfter(record.lastTimeoutView());
-    } else if (message instanceof DaVote vote) {
-      said = !vote.view().isAfter(record.lastDaVotedView());
-    } else {
-      Proposal proposal = (Proposal) message;
-      said = !proposal.view().isAfter(record.lastProposedView());
+    switch (message) {
+      case Vote vote -> {
+        said =
+            !vote.view().isAfter(record.lastVotedView())
+                && record
+                    .lastVote()
+                    .filter(choice -> choice.view().equals(vote.view()))
+                    .filter(choice -> !choice.leaf().equals(vote.leaf()))
+                    .isEmpty();
+        // A member repeats its last vote after a start, and may learn of decisions before it has
+        // signed. Its block is then decided too or never will be, and nobody asks for it any more.
+        Violation.unless(
+            image.holds(vote.leaf())
+                || vote.leaf().equals(membership.root().commitment())
+                || image.hasPassed(vote.epoch(), vote.view()),
+            DURABILITY,
+            () -> whose + " may lose the block");
+      }
+      case Timeout timeout -> said = !timeout.view().isAfter(record.lastTimeoutView());
+      case DaVote vote -> said = !vote.view().isAfter(record.lastDaVotedView());
+      case Proposal proposal -> said = !proposal.view().isAfter(record.lastProposedView());
+      case ViewMessage _, Certificates _, PayloadMessage _, RequestMessage _, ResponseMessage _ ->
+          throw new IllegalArgumentException("not a signed statement: " + message);
     }
     Violation.unless(
         said && record.epoch().equals(membership.epoch()),

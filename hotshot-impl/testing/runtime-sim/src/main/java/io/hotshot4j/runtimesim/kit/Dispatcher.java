@@ -50,12 +50,8 @@ final class Dispatcher {
 
   private final class Carrier {
     final Semaphore turn = new Semaphore(0);
-    final Thread thread = new Thread(this::work, "simulation");
+    final Thread thread = Thread.ofPlatform().name("simulation").daemon().unstarted(this::work);
     boolean isDismissed;
-
-    Carrier() {
-      thread.setDaemon(true);
-    }
 
     void takeOver() {
       running = this;

@@ -41,8 +41,7 @@ public final class Fibers {
     private boolean parked;
 
     private Fiber(String name, Runnable body) {
-      thread = new Thread(() -> run(body), "fiber-" + name);
-      thread.setDaemon(true);
+      thread = Thread.ofPlatform().name("fiber-" + name).daemon().unstarted(() -> run(body));
     }
 
     private void run(Runnable body) {

@@ -172,8 +172,7 @@ public final class SimScheduler implements Scheduler {
   }
 
   private long deadline(Duration delay) {
-    return universe.time.nowNanos()
-        + Math.max(0, Math.min(NEVER, TimeUnit.NANOSECONDS.convert(delay)));
+    return universe.time.nowNanos() + Math.clamp(TimeUnit.NANOSECONDS.convert(delay), 0, NEVER);
   }
 
   /** Schedules an event that a pause delays and a kill cancels. */

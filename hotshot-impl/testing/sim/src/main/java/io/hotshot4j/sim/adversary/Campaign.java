@@ -17,10 +17,14 @@ import io.hotshot4j.core.message.DaCertified;
 import io.hotshot4j.core.message.DaProposal;
 import io.hotshot4j.core.message.DaVote;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.PayloadMessage;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.ReportRequest;
+import io.hotshot4j.core.message.RequestMessage;
+import io.hotshot4j.core.message.ResponseMessage;
 import io.hotshot4j.core.message.Timeout;
+import io.hotshot4j.core.message.ViewMessage;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.sim.internal.pacing.TimeScale;
 import io.hotshot4j.sim.kit.Dice;
@@ -122,25 +126,34 @@ final class Campaign extends Attacker {
     } else {
       history.set(dice.below(HISTORY), message);
     }
-    if (message instanceof Proposal proposal) {
-      follow(proposal.view().value());
-      voteFor(proposal);
-    } else if (message instanceof Vote vote) {
-      leadAboveEnd(vote);
-      knockOut(
-          world.nodes.get(from),
-          vote.view(),
-          offer -> !offer.proposal().block().commitment().equals(vote.leaf()));
-    } else if (message instanceof DaVote vote) {
-      knockOut(
-          world.nodes.get(from),
-          vote.view(),
-          offer -> !offer.proposal().block().header().vidCommitment().equals(vote.vid()));
-    } else if (message instanceof Timeout timeout) {
-      if (givenUp.add(timeout.view().value())) {
-        members.forEach(member -> giveUp(member, timeout.view()));
+    switch (message) {
+      case Proposal proposal -> {
+        follow(proposal.view().value());
+        voteFor(proposal);
       }
-      takeOver(timeout.view());
+      case Vote vote -> {
+        leadAboveEnd(vote);
+        knockOut(
+            world.nodes.get(from),
+            vote.view(),
+            offer -> !offer.proposal().block().commitment().equals(vote.leaf()));
+      }
+      case DaVote vote ->
+          knockOut(
+              world.nodes.get(from),
+              vote.view(),
+              offer -> !offer.proposal().block().header().vidCommitment().equals(vote.vid()));
+      case Timeout timeout -> {
+        if (givenUp.add(timeout.view().value())) {
+          members.forEach(member -> giveUp(member, timeout.view()));
+        }
+        takeOver(timeout.view());
+      }
+      case ViewMessage _,
+          Certificates _,
+          PayloadMessage _,
+          RequestMessage _,
+          ResponseMessage _ -> {}
     }
   }
 
@@ -216,19 +229,23 @@ final class Campaign extends Attacker {
       return;
     }
     Optional<? extends Message> answer = Optional.empty();
-    if (message instanceof Timeout timeout) {
-      collect(world.nodes.get(member), timeout);
-    } else if (message instanceof BlockRequest request) {
-      answer = Optional.ofNullable(served.get(request.leaf()));
-    } else if (message instanceof RangeRequest request) {
-      answer = Optional.of(Library.range(dice.pick(victims).disk, request.from()));
-    } else if (message instanceof ReportRequest request) {
-      answer =
-          Optional.of(
-              forger.report(
-                  world.nodes.get(member),
-                  request.nonce(),
-                  world.seat(membership, world.nodes.get(from))));
+    switch (message) {
+      case Timeout timeout -> collect(world.nodes.get(member), timeout);
+      case BlockRequest request -> answer = Optional.ofNullable(served.get(request.leaf()));
+      case RangeRequest request ->
+          answer = Optional.of(Library.range(dice.pick(victims).disk, request.from()));
+      case ReportRequest request ->
+          answer =
+              Optional.of(
+                  forger.report(
+                      world.nodes.get(member),
+                      request.nonce(),
+                      world.seat(membership, world.nodes.get(from))));
+      case ViewMessage _,
+          Certificates _,
+          PayloadMessage _,
+          RequestMessage _,
+          ResponseMessage _ -> {}
     }
     if (answer.isEmpty() || strikes(FaultKind.UNANSWERED_REQUEST, 0.7)) {
       return;

@@ -15,8 +15,12 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.CommitVote;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.PayloadMessage;
 import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.RangeResponse;
+import io.hotshot4j.core.message.RequestMessage;
+import io.hotshot4j.core.message.ResponseMessage;
+import io.hotshot4j.core.message.ViewMessage;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.sim.disk.SimDisk;
 import io.hotshot4j.sim.kit.Dice;
@@ -75,28 +79,36 @@ final class CommitAttacks extends Attacker {
     if (members.isEmpty()) {
       return;
     }
-    if (message instanceof Vote vote) {
-      if (votedFor.add(vote.leaf())) {
-        // Scripted members do not wait for a certificate.
-        members.stream()
-            .filter(member -> world.isScripted(member.index))
-            .forEach(member -> cast(member, vote.view(), vote.leaf()));
+    switch (message) {
+      case Vote vote -> {
+        if (votedFor.add(vote.leaf())) {
+          // Scripted members do not wait for a certificate.
+          members.stream()
+              .filter(member -> world.isScripted(member.index))
+              .forEach(member -> cast(member, vote.view(), vote.leaf()));
+        }
+        if (strikes(FaultKind.FORGED_COMMIT_VOTE, 0.3)) {
+          Signature signature =
+              dice.chance(0.5)
+                  ? vote.signature()
+                  : sign(dice.pick(members), vote.view(), vote.leaf()).signature();
+          sendToAny(
+              new CommitVote(vote.view(), vote.epoch(), vote.leaf(), vote.signer(), signature));
+        }
       }
-      if (strikes(FaultKind.FORGED_COMMIT_VOTE, 0.3)) {
-        Signature signature =
-            dice.chance(0.5)
-                ? vote.signature()
-                : sign(dice.pick(members), vote.view(), vote.leaf()).signature();
-        sendToAny(new CommitVote(vote.view(), vote.epoch(), vote.leaf(), vote.signer(), signature));
+      case CommitVote vote -> {
+        collect(vote);
+        if (strikes(FaultKind.FORGED_COMMIT_VOTE, 0.1)) {
+          sendToAny(
+              new Vote(vote.view(), vote.epoch(), vote.leaf(), vote.signer(), vote.signature()));
+        }
       }
-    } else if (message instanceof CommitVote vote) {
-      collect(vote);
-      if (strikes(FaultKind.FORGED_COMMIT_VOTE, 0.1)) {
-        sendToAny(
-            new Vote(vote.view(), vote.epoch(), vote.leaf(), vote.signer(), vote.signature()));
-      }
-    } else if (message instanceof RangeRequest request) {
-      offerProofs(world.nodes.get(from), request.from().value());
+      case RangeRequest request -> offerProofs(world.nodes.get(from), request.from().value());
+      case ViewMessage _,
+          Certificates _,
+          PayloadMessage _,
+          RequestMessage _,
+          ResponseMessage _ -> {}
     }
   }
 

@@ -11,11 +11,16 @@ import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.DaCertified;
 import io.hotshot4j.core.message.DaProposal;
 import io.hotshot4j.core.message.DaVote;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.PayloadMessage;
+import io.hotshot4j.core.message.RequestMessage;
+import io.hotshot4j.core.message.ResponseMessage;
 import io.hotshot4j.core.message.VidShare;
+import io.hotshot4j.core.message.ViewMessage;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.plan.FaultKind;
 import io.hotshot4j.sim.world.SimNode;
@@ -43,12 +48,18 @@ final class Dispersal extends Attacker {
 
   /** Hears what members vouch for; tells of a certificate that can be made of it. */
   Optional<DaCertificate> learn(Message message) {
-    if (message instanceof DaCertified known) {
-      remember(known.certificate());
-    }
-    if (!(message instanceof DaVote vote) || !committee.contains(vote.signer())) {
-      return Optional.empty();
-    }
+    return switch (message) {
+      case DaCertified(var known) -> {
+        remember(known);
+        yield Optional.empty();
+      }
+      case DaVote vote when committee.contains(vote.signer()) -> collect(vote);
+      case ViewMessage _, Certificates _, PayloadMessage _, RequestMessage _, ResponseMessage _ ->
+          Optional.empty();
+    };
+  }
+
+  private Optional<DaCertificate> collect(DaVote vote) {
     SortedMap<Integer, Signature> same =
         votes
             .computeIfAbsent(vote.view(), view -> new TreeMap<>())

@@ -14,9 +14,14 @@ import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.DaProposal;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.PayloadMessage;
 import io.hotshot4j.core.message.Proposal;
+import io.hotshot4j.core.message.RequestMessage;
+import io.hotshot4j.core.message.ResponseMessage;
 import io.hotshot4j.core.message.Timeout;
+import io.hotshot4j.core.message.TransactionForward;
 import io.hotshot4j.core.message.VidShare;
+import io.hotshot4j.core.message.ViewMessage;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.sim.world.World;
 import java.util.ArrayList;
@@ -59,38 +64,43 @@ final class Knowledge {
   }
 
   void learn(Message message) {
-    if (message instanceof Proposal proposal) {
-      blocks.put(proposal.block().commitment(), proposal.block());
-      learn(proposal.justify());
-      proposal.timeoutCertificate().ifPresent(this::learn);
-    } else if (message instanceof Vote vote) {
-      learn(vote);
-    } else if (message instanceof Timeout timeout) {
-      timeouts
-          .computeIfAbsent(timeout.view().value(), view -> new TreeMap<>())
-          .put(timeout.signer(), timeout);
-      learn(timeout.highQc());
-      timeout.timeoutCertificate().ifPresent(this::learn);
-      timeout.vote().ifPresent(this::learn);
-    } else if (message instanceof Certificates pair) {
-      learn(pair.highQc());
-      pair.highTc().ifPresent(this::learn);
-    } else if (message instanceof BlockResponse response) {
-      blocks.put(response.block().commitment(), response.block());
+    switch (message) {
+      case Proposal proposal -> {
+        blocks.put(proposal.block().commitment(), proposal.block());
+        learn(proposal.justify());
+        proposal.timeoutCertificate().ifPresent(this::learn);
+      }
+      case Vote vote -> learn(vote);
+      case Timeout timeout -> {
+        timeouts
+            .computeIfAbsent(timeout.view().value(), view -> new TreeMap<>())
+            .put(timeout.signer(), timeout);
+        learn(timeout.highQc());
+        timeout.timeoutCertificate().ifPresent(this::learn);
+        timeout.vote().ifPresent(this::learn);
+      }
+      case Certificates pair -> {
+        learn(pair.highQc());
+        pair.highTc().ifPresent(this::learn);
+      }
+      case BlockResponse response -> blocks.put(response.block().commitment(), response.block());
+      case ViewMessage _, PayloadMessage _, RequestMessage _, ResponseMessage _ -> {}
     }
   }
 
   /** The view of a statement that only the leader of a view makes, or empty for other messages. */
   static OptionalLong leadersView(Message message) {
-    if (message instanceof Proposal proposal) {
-      return OptionalLong.of(proposal.view().value());
-    }
-    if (message instanceof VidShare part) {
-      return OptionalLong.of(part.view().value());
-    }
-    return message instanceof DaProposal part
-        ? OptionalLong.of(part.view().value())
-        : OptionalLong.empty();
+    return switch (message) {
+      case Proposal proposal -> OptionalLong.of(proposal.view().value());
+      case VidShare part -> OptionalLong.of(part.view().value());
+      case DaProposal part -> OptionalLong.of(part.view().value());
+      case ViewMessage _,
+          Certificates _,
+          TransactionForward _,
+          RequestMessage _,
+          ResponseMessage _ ->
+          OptionalLong.empty();
+    };
   }
 
   private void learn(QuorumCertificate qc) {

@@ -10,12 +10,17 @@ import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Certificates;
+import io.hotshot4j.core.message.CommitVote;
 import io.hotshot4j.core.message.DaCertified;
 import io.hotshot4j.core.message.DaVote;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.PayloadMessage;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.RangeResponse;
+import io.hotshot4j.core.message.RequestMessage;
+import io.hotshot4j.core.message.ResponseMessage;
 import io.hotshot4j.core.message.Timeout;
+import io.hotshot4j.core.message.ViewMessage;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.sim.kit.Dice;
 import java.util.ArrayList;
@@ -32,13 +37,16 @@ final class Poison {
 
   /** An answer with something wrong in it. */
   static Message answer(Message answer, Dice dice) {
-    if (answer instanceof BlockResponse response) {
-      return dice.chance(0.5)
-          ? new BlockResponse(response.block(), response.justify(), OTHER_PAYLOAD)
-          : new BlockResponse(
-              response.block(), flipped(response.justify(), dice), response.payload());
-    }
-    return answer instanceof RangeResponse response ? range(response, dice) : answer;
+    return switch (answer) {
+      case BlockResponse response ->
+          dice.chance(0.5)
+              ? new BlockResponse(response.block(), response.justify(), OTHER_PAYLOAD)
+              : new BlockResponse(
+                  response.block(), flipped(response.justify(), dice), response.payload());
+      case RangeResponse response -> range(response, dice);
+      case ViewMessage _, Certificates _, PayloadMessage _, RequestMessage _, ResponseMessage _ ->
+          answer;
+    };
   }
 
   private static RangeResponse range(RangeResponse response, Dice dice) {
@@ -67,56 +75,60 @@ final class Poison {
    */
   static Optional<Message> signature(Message message, Dice dice) {
     Message bad = null;
-    if (message instanceof Vote vote) {
-      bad =
-          new Vote(
-              vote.view(),
-              vote.epoch(),
-              vote.leaf(),
-              vote.signer(),
-              flipped(vote.signature(), dice));
-    } else if (message instanceof Proposal proposal) {
-      boolean own = dice.chance(0.5);
-      bad =
-          new Proposal(
-              proposal.view(),
-              proposal.block(),
-              own ? proposal.justify() : flipped(proposal.justify(), dice),
-              proposal.timeoutCertificate(),
-              own ? flipped(proposal.signature(), dice) : proposal.signature());
-    } else if (message instanceof Timeout timeout) {
-      boolean own = dice.chance(0.5);
-      bad =
-          new Timeout(
-              timeout.view(),
-              timeout.epoch(),
-              timeout.signer(),
-              own ? timeout.highQc() : flipped(timeout.highQc(), dice),
-              timeout.timeoutCertificate(),
-              timeout.vote(),
-              own ? flipped(timeout.signature(), dice) : timeout.signature());
-    } else if (message instanceof DaVote vote) {
-      bad =
-          new DaVote(
-              vote.view(),
-              vote.epoch(),
-              vote.payload(),
-              vote.vid(),
-              vote.signer(),
-              flipped(vote.signature(), dice));
-    } else if (message instanceof DaCertified certified) {
-      DaCertificate sound = certified.certificate();
-      bad =
-          new DaCertified(
-              new DaCertificate(
-                  sound.payload(),
-                  sound.vid(),
-                  sound.view(),
-                  sound.epoch(),
-                  sound.signers(),
-                  flipped(sound.proof(), dice)));
-    } else if (message instanceof Certificates pair) {
-      bad = new Certificates(flipped(pair.highQc(), dice), pair.highTc());
+    switch (message) {
+      case Vote vote ->
+          bad =
+              new Vote(
+                  vote.view(),
+                  vote.epoch(),
+                  vote.leaf(),
+                  vote.signer(),
+                  flipped(vote.signature(), dice));
+      case Proposal proposal -> {
+        boolean own = dice.chance(0.5);
+        bad =
+            new Proposal(
+                proposal.view(),
+                proposal.block(),
+                own ? proposal.justify() : flipped(proposal.justify(), dice),
+                proposal.timeoutCertificate(),
+                own ? flipped(proposal.signature(), dice) : proposal.signature());
+      }
+      case Timeout timeout -> {
+        boolean own = dice.chance(0.5);
+        bad =
+            new Timeout(
+                timeout.view(),
+                timeout.epoch(),
+                timeout.signer(),
+                own ? timeout.highQc() : flipped(timeout.highQc(), dice),
+                timeout.timeoutCertificate(),
+                timeout.vote(),
+                own ? flipped(timeout.signature(), dice) : timeout.signature());
+      }
+      case DaVote vote ->
+          bad =
+              new DaVote(
+                  vote.view(),
+                  vote.epoch(),
+                  vote.payload(),
+                  vote.vid(),
+                  vote.signer(),
+                  flipped(vote.signature(), dice));
+      case DaCertified certified -> {
+        DaCertificate sound = certified.certificate();
+        bad =
+            new DaCertified(
+                new DaCertificate(
+                    sound.payload(),
+                    sound.vid(),
+                    sound.view(),
+                    sound.epoch(),
+                    sound.signers(),
+                    flipped(sound.proof(), dice)));
+      }
+      case Certificates pair -> bad = new Certificates(flipped(pair.highQc(), dice), pair.highTc());
+      case CommitVote _, PayloadMessage _, RequestMessage _, ResponseMessage _ -> {}
     }
     return Optional.ofNullable(bad);
   }

@@ -9,11 +9,15 @@ import io.hotshot4j.core.message.DaCertified;
 import io.hotshot4j.core.message.DaProposal;
 import io.hotshot4j.core.message.DaVote;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.PayloadMessage;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.RangeResponse;
+import io.hotshot4j.core.message.RequestMessage;
+import io.hotshot4j.core.message.ResponseMessage;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.VidShare;
+import io.hotshot4j.core.message.ViewMessage;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.sim.internal.pacing.TimeScale;
 import io.hotshot4j.sim.kit.Dice;
@@ -140,6 +144,11 @@ final class Traitor extends Attacker implements Mouth {
     }
   }
 
+  private Words twistPart(Message message) {
+    Optional<Message> part = dispersal.twist(message);
+    return new Words(part, part, 0);
+  }
+
   private Words twist(Message message) {
     if (strikes(FaultKind.BAD_SIGNATURE, 0.15)) {
       Optional<Message> bad = Poison.signature(message, dice);
@@ -147,40 +156,30 @@ final class Traitor extends Attacker implements Mouth {
         return Words.two(bad.get(), dice.chance(0.5) ? message : bad.get());
       }
     }
-    if (message instanceof Proposal proposal) {
-      return twist(proposal);
-    }
-    if (message instanceof VidShare
-        || message instanceof DaProposal && world.dispersed() && dice.chance(0.5)) {
-      Optional<Message> part = dispersal.twist(message);
-      return new Words(part, part, 0);
-    }
-    if (message instanceof DaVote vote) {
-      return twist(vote);
-    }
-    if (message instanceof DaProposal payload) {
-      return strikes(FaultKind.PAYLOAD_EQUIVOCATION, 0.5)
-          ? Words.two(payload, new DaProposal(payload.view(), forger.payload().encoded()))
-          : Words.same(payload);
-    }
-    if (message instanceof Vote vote) {
-      return twist(vote);
-    }
-    if (message instanceof Timeout timeout) {
-      return twist(timeout);
-    }
-    if (message instanceof Certificates || message instanceof DaCertified) {
-      return strikes(FaultKind.WITHHELD_CERTIFICATE, 0.7) ? Words.nothing() : Words.same(message);
-    }
-    if (message instanceof BlockResponse || message instanceof RangeResponse) {
-      if (strikes(FaultKind.UNANSWERED_REQUEST, 0.4)) {
-        return Words.nothing();
+    return switch (message) {
+      case Proposal proposal -> twist(proposal);
+      case VidShare _ -> twistPart(message);
+      case DaProposal _ when world.dispersed() && dice.chance(0.5) -> twistPart(message);
+      case DaVote vote -> twist(vote);
+      case DaProposal payload ->
+          strikes(FaultKind.PAYLOAD_EQUIVOCATION, 0.5)
+              ? Words.two(payload, new DaProposal(payload.view(), forger.payload().encoded()))
+              : Words.same(payload);
+      case Vote vote -> twist(vote);
+      case Timeout timeout -> twist(timeout);
+      case Certificates _, DaCertified _ ->
+          strikes(FaultKind.WITHHELD_CERTIFICATE, 0.7) ? Words.nothing() : Words.same(message);
+      case BlockResponse _, RangeResponse _ -> {
+        if (strikes(FaultKind.UNANSWERED_REQUEST, 0.4)) {
+          yield Words.nothing();
+        }
+        yield strikes(FaultKind.POISONED_ANSWER, 0.5)
+            ? Words.same(Poison.answer(message, dice))
+            : Words.same(message);
       }
-      return strikes(FaultKind.POISONED_ANSWER, 0.5)
-          ? Words.same(Poison.answer(message, dice))
-          : Words.same(message);
-    }
-    return Words.same(message);
+      case ViewMessage _, PayloadMessage _, RequestMessage _, ResponseMessage _ ->
+          Words.same(message);
+    };
   }
 
   private Words twist(Proposal proposal) {

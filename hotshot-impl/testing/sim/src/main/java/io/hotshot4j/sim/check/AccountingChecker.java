@@ -1,9 +1,7 @@
 package io.hotshot4j.sim.check;
 
-import io.hotshot4j.core.message.DaProposal;
 import io.hotshot4j.core.message.Message;
-import io.hotshot4j.core.message.TransactionForward;
-import io.hotshot4j.core.message.VidShare;
+import io.hotshot4j.core.message.PayloadMessage;
 import io.hotshot4j.sim.kit.Violation;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -52,11 +50,7 @@ public final class AccountingChecker {
         NAME,
         () -> "a message from honest node " + from + " was rejected: " + message);
     Violation.unless(
-        outcome != Outcome.USELESS
-            || byzantine.get(from)
-            || message instanceof DaProposal
-            || message instanceof VidShare
-            || message instanceof TransactionForward,
+        outcome != Outcome.USELESS || byzantine.get(from) || message instanceof PayloadMessage,
         NAME,
         () -> "a message from honest node " + from + " was ignored: " + message);
   }

@@ -9,9 +9,12 @@ import io.hotshot4j.core.message.CommitVote;
 import io.hotshot4j.core.message.DaCertified;
 import io.hotshot4j.core.message.DaVote;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.PayloadMessage;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.message.Report;
+import io.hotshot4j.core.message.RequestMessage;
+import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.rules.LeaderSchedule;
@@ -46,38 +49,40 @@ final class AuthenticityChecker {
   }
 
   void onAccepted(int node, Message message) {
-    if (message instanceof Proposal proposal) {
-      checkSigned(node, leaders.leader(proposal.view()), proposal.statement(domain), proposal);
-      certificates.onBelieved(proposal.justify());
-      proposal.timeoutCertificate().ifPresent(certificates::onBelieved);
-    } else if (message instanceof Vote vote) {
-      checkSigned(node, vote.signer(), vote.statement(domain), vote);
-    } else if (message instanceof CommitVote vote) {
-      Violation.unless(
-          domain.hasCommitVotes(),
-          NAME,
-          () -> "node " + node + " accepted a commit vote in version 1");
-      checkSigned(node, vote.signer(), vote.statement(domain), vote);
-    } else if (message instanceof Timeout timeout) {
-      checkSigned(node, timeout.signer(), timeout.statement(domain), timeout);
-      certificates.onBelieved(timeout.highQc());
-      timeout.timeoutCertificate().ifPresent(certificates::onBelieved);
-      timeout.vote().ifPresent(vote -> onAccepted(node, vote));
-    } else if (message instanceof DaVote vote) {
-      checkSigned(node, vote.signer(), vote.statement(domain), vote);
-    } else if (message instanceof DaCertified certified) {
-      certificates.onBelieved(certified.certificate());
-    } else if (message instanceof Certificates pair) {
-      certificates.onBelieved(pair.highQc());
-      pair.highTc().ifPresent(certificates::onBelieved);
-    } else if (message instanceof Report report) {
-      checkSigned(node, report.signer(), report.statement(domain), report);
-      certificates.onBelieved(report.highQc());
-      report.highTc().ifPresent(certificates::onBelieved);
-    } else if (message instanceof BlockResponse response) {
-      certificates.onBelieved(response.justify());
-    } else if (message instanceof RangeResponse response) {
-      response.proof().ifPresent(certificates::onBelieved);
+    switch (message) {
+      case Proposal proposal -> {
+        checkSigned(node, leaders.leader(proposal.view()), proposal.statement(domain), proposal);
+        certificates.onBelieved(proposal.justify());
+        proposal.timeoutCertificate().ifPresent(certificates::onBelieved);
+      }
+      case Vote vote -> checkSigned(node, vote.signer(), vote.statement(domain), vote);
+      case CommitVote vote -> {
+        Violation.unless(
+            domain.hasCommitVotes(),
+            NAME,
+            () -> "node " + node + " accepted a commit vote in version 1");
+        checkSigned(node, vote.signer(), vote.statement(domain), vote);
+      }
+      case Timeout timeout -> {
+        checkSigned(node, timeout.signer(), timeout.statement(domain), timeout);
+        certificates.onBelieved(timeout.highQc());
+        timeout.timeoutCertificate().ifPresent(certificates::onBelieved);
+        timeout.vote().ifPresent(vote -> onAccepted(node, vote));
+      }
+      case DaVote vote -> checkSigned(node, vote.signer(), vote.statement(domain), vote);
+      case DaCertified certified -> certificates.onBelieved(certified.certificate());
+      case Certificates pair -> {
+        certificates.onBelieved(pair.highQc());
+        pair.highTc().ifPresent(certificates::onBelieved);
+      }
+      case Report report -> {
+        checkSigned(node, report.signer(), report.statement(domain), report);
+        certificates.onBelieved(report.highQc());
+        report.highTc().ifPresent(certificates::onBelieved);
+      }
+      case BlockResponse response -> certificates.onBelieved(response.justify());
+      case RangeResponse response -> response.proof().ifPresent(certificates::onBelieved);
+      case PayloadMessage _, RequestMessage _, SnapshotResponse _ -> {}
     }
   }
 

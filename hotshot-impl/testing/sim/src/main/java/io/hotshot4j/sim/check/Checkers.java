@@ -1,5 +1,6 @@
 package io.hotshot4j.sim.check;
 
+import io.hotshot4j.core.safety.Unsigned.UnsignedCommitVote;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochEnd;
@@ -19,6 +20,7 @@ import io.hotshot4j.core.safety.Unsigned;
 import io.hotshot4j.core.safety.Unsigned.UnsignedDaVote;
 import io.hotshot4j.core.safety.Unsigned.UnsignedProposal;
 import io.hotshot4j.core.safety.Unsigned.UnsignedReport;
+import io.hotshot4j.core.safety.Unsigned.UnsignedTimeout;
 import io.hotshot4j.core.safety.Unsigned.UnsignedVote;
 import io.hotshot4j.sim.kit.FakeCrypto;
 import io.hotshot4j.sim.kit.FakeVid;
@@ -166,15 +168,15 @@ public final class Checkers {
       durability.onSaid(node, disk, unsigned);
     }
     boundary.onSaid(node, epoch.membership, disk, unsigned);
-    if (unsigned instanceof UnsignedVote vote) {
-      epoch.committed.onVote(seat, vote.view(), vote.leaf());
-      epoch.availability.onVote(seat, disk, vote);
-    } else if (unsigned instanceof UnsignedDaVote vote) {
-      epoch.availability.onDaVote(seat, disk, vote);
-    } else if (unsigned instanceof UnsignedProposal) {
-      proposals++;
-    } else if (statement.type() == StatementType.COMMIT) {
-      epoch.committed.onCommitVote(seat, statement.view(), Hash.of(statement.body().toByteArray()));
+    switch (unsigned) {
+      case UnsignedVote vote -> {
+        epoch.committed.onVote(seat, vote.view(), vote.leaf());
+        epoch.availability.onVote(seat, disk, vote);
+      }
+      case UnsignedDaVote vote -> epoch.availability.onDaVote(seat, disk, vote);
+      case UnsignedProposal _ -> proposals++;
+      case UnsignedCommitVote vote -> epoch.committed.onCommitVote(seat, vote.view(), vote.leaf());
+case UnsignedReport _, UnsignedTimeout _ -> {}
     }
   }
 

@@ -1,5 +1,6 @@
 package io.hotshot4j.sim.check;
 
+import io.hotshot4j.core.safety.Unsigned.UnsignedCommitVote;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
@@ -39,22 +40,21 @@ public final class DurabilityChecker {
   public void onSaid(int node, DurableState disk, Unsigned statement) {
     SafetyRecord durable = disk.durableRecord();
     View recorded;
-    if (statement instanceof UnsignedVote vote) {
-      recorded = durable.lastVotedView();
-      Violation.unless(
-          disk.isDurable(vote.leaf()),
-          NAME,
-          () -> "node " + node + " voted in view " + vote.view() + " for a non-durable block");
-    } else if (statement instanceof UnsignedTimeout) {
-      recorded = durable.lastTimeoutView();
-    } else if (statement instanceof UnsignedDaVote) {
-      recorded = durable.lastDaVotedView();
-    } else if (statement instanceof UnsignedProposal) {
-      recorded = durable.lastProposedView();
-    } else if (statement instanceof UnsignedReport) {
-      throw new AssertionError(statement);
-    } else {
-      recorded = durable.highQc().view(); // The lock is the record of a commit vote (C2).
+    switch (statement) {
+      case UnsignedVote vote -> {
+        recorded = durable.lastVotedView();
+        Violation.unless(
+            disk.isDurable(vote.leaf()),
+            NAME,
+            () -> "node " + node + " voted in view " + vote.view() + " for a non-durable block");
+      }
+      case UnsignedTimeout _ -> recorded = durable.lastTimeoutView();
+      case UnsignedDaVote _ -> recorded = durable.lastDaVotedView();
+      case UnsignedProposal _ -> recorded = durable.lastProposedView();
+      case UnsignedReport _ -> throw new AssertionError(statement);
+      case UnsignedCommitVote _ -> {
+        recorded = durable.highQc().view(); // The lock is the record of a commit vote (C2).
+      }
     }
     Violation.unless(
         !statement.view().isAfter(recorded),

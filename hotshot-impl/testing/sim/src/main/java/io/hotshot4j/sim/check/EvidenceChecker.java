@@ -9,10 +9,15 @@ import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.core.Limits;
 import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.core.TraceEvent;
+import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.CommitVote;
+import io.hotshot4j.core.message.DaCertified;
 import io.hotshot4j.core.message.DaVote;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.PayloadMessage;
 import io.hotshot4j.core.message.Proposal;
+import io.hotshot4j.core.message.RequestMessage;
+import io.hotshot4j.core.message.ResponseMessage;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.ViewMessage;
 import io.hotshot4j.core.message.Vote;
@@ -108,12 +113,14 @@ final class EvidenceChecker {
   }
 
   private boolean isKeptVote(Message message, ReplicaStatus status) {
-    if (message instanceof CommitVote vote) {
-      return vote.view().isAfter(status.decided().view()) && isInWindow(vote, status);
-    }
-    return message instanceof Vote vote
-        && vote.view().isAfter(status.record().highQc().view())
-        && isInWindow(vote, status);
+    return switch (message) {
+      case CommitVote vote ->
+          vote.view().isAfter(status.decided().view()) && isInWindow(vote, status);
+      case Vote vote ->
+          vote.view().isAfter(status.record().highQc().view()) && isInWindow(vote, status);
+      case ViewMessage _, Certificates _, PayloadMessage _, RequestMessage _, ResponseMessage _ ->
+          false;
+    };
   }
 
   /** A replica that has decided the end of its epoch takes no more input. */
@@ -133,17 +140,17 @@ final class EvidenceChecker {
 
   private Signed signed(Message message) {
     SigningDomain domain = membership.domain();
-    if (message instanceof Vote vote) {
-      return new Signed(vote.signer(), vote.statement(domain), vote.signature());
-    } else if (message instanceof CommitVote vote) {
-      return new Signed(vote.signer(), vote.statement(domain), vote.signature());
-    } else if (message instanceof DaVote vote) {
-      return new Signed(vote.signer(), vote.statement(domain), vote.signature());
-    } else if (message instanceof Timeout timeout) {
-      return new Signed(timeout.signer(), timeout.statement(domain), timeout.signature());
-    }
-    Proposal proposal = (Proposal) message;
-    return new Signed(
-        leaders.leader(proposal.view()), proposal.statement(domain), proposal.signature());
+    return switch (message) {
+      case Vote vote -> new Signed(vote.signer(), vote.statement(domain), vote.signature());
+      case CommitVote vote -> new Signed(vote.signer(), vote.statement(domain), vote.signature());
+      case DaVote vote -> new Signed(vote.signer(), vote.statement(domain), vote.signature());
+      case Timeout timeout ->
+          new Signed(timeout.signer(), timeout.statement(domain), timeout.signature());
+      case Proposal proposal ->
+          new Signed(
+              leaders.leader(proposal.view()), proposal.statement(domain), proposal.signature());
+      case DaCertified _, Certificates _, PayloadMessage _, RequestMessage _, ResponseMessage _ ->
+          throw new IllegalArgumentException("not a signed statement: " + message);
+    };
   }
 }

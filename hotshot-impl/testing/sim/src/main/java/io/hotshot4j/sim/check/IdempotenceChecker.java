@@ -41,15 +41,38 @@ public final class IdempotenceChecker {
             "node " + node + " moves on by " + message + " once more: " + before + " -> " + after);
     for (Effect effect : effects) {
       Violation.unless(
-          !(effect instanceof Effect.Attest
-              || effect instanceof Effect.StoreBlock
-              || effect instanceof Effect.Decide
-              || effect instanceof Effect.Build
-              || effect instanceof Effect.Validate
-              || effect instanceof Effect.Disseminate),
+          isHarmless(effect),
           NAME,
           () -> "node " + node + " does it again for " + message + ": " + effect);
     }
+  }
+
+  private static boolean isHarmless(Effect effect) {
+    return switch (effect) {
+      case Effect.Attest _,
+          Effect.StoreBlock _,
+          Effect.Decide _,
+          Effect.Build _,
+          Effect.Validate _,
+          Effect.Disseminate _ ->
+          false;
+      case Effect.Return _,
+          Effect.Send _,
+          Effect.SeekSnapshot _,
+          Effect.Redeliver _,
+          Effect.SetTimer _,
+          Effect.CancelTimer _,
+          Effect.NextProposer _,
+          Effect.Trace _,
+          Effect.TrustQc _,
+          Effect.EnterView _,
+          Effect.StandBack _,
+          Effect.Overdue _,
+          Effect.Overrun _,
+          Effect.Halt _,
+          Effect.EndEpoch _ ->
+          true;
+    };
   }
 
   /**

@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.sim.check.DurableState;
+
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.VirtualTime;
 import java.util.ArrayDeque;
@@ -216,16 +217,17 @@ public final class SimDisk implements DurableState {
     for (int i = 0; i < lost; i++) {
       Write write = unsynced.removeLast();
       appended--;
-      if (write instanceof BlockWrite block) {
-        blocks.remove(block.leaf());
-        Stored before = without.remove(block.leaf());
-        if (before != null) {
-          blocks.put(block.leaf(), before);
+      switch (write) {
+        case BlockWrite block -> {
+          blocks.remove(block.leaf());
+          Stored before = without.remove(block.leaf());
+          if (before != null) {
+            blocks.put(block.leaf(), before);
+          }
         }
-      } else if (write instanceof DecidedWrite) {
-        decided.remove(decided.size() - 1);
-      } else if (write instanceof EndWrite) {
-        ends.remove(ends.size() - 1);
+        case DecidedWrite _ -> decided.remove(decided.size() - 1);
+        case EndWrite _ -> ends.remove(ends.size() - 1);
+        case RecordWrite _ -> {}
       }
     }
     settle(appended);

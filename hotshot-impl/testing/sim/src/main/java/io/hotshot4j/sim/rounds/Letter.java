@@ -3,7 +3,10 @@ package io.hotshot4j.sim.rounds;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.CommitVote;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.PayloadMessage;
 import io.hotshot4j.core.message.Proposal;
+import io.hotshot4j.core.message.RequestMessage;
+import io.hotshot4j.core.message.ResponseMessage;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.ViewMessage;
 import io.hotshot4j.core.message.Vote;
@@ -28,17 +31,14 @@ final class Letter {
 
   /** The first round in which it may arrive. */
   private static long viewOf(Message message) {
-    if (message instanceof Proposal
-        || message instanceof Vote
-        || message instanceof CommitVote
-        || message instanceof Timeout) {
-      return ((ViewMessage) message).view().value();
-    }
-    if (message instanceof Certificates pair) {
-      long tc = pair.highTc().map(highTc -> highTc.view().value()).orElse(0L);
-      return Math.max(pair.highQc().view().value(), tc);
-    }
-    return 0;
+    return switch (message) {
+      case Proposal _, Vote _, CommitVote _, Timeout _ -> ((ViewMessage) message).view().value();
+      case Certificates pair -> {
+        long tc = pair.highTc().map(highTc -> highTc.view().value()).orElse(0L);
+        yield Math.max(pair.highQc().view().value(), tc);
+      }
+      case ViewMessage _, PayloadMessage _, RequestMessage _, ResponseMessage _ -> 0;
+    };
   }
 
   /** What verification made of it; empty if nobody takes it. */

@@ -1,9 +1,14 @@
 package io.hotshot4j.sim.rounds;
 
 import io.hotshot4j.core.Recipients;
+import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.CommitVote;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.PayloadMessage;
+import io.hotshot4j.core.message.RequestMessage;
+import io.hotshot4j.core.message.ResponseMessage;
 import io.hotshot4j.core.message.Timeout;
+import io.hotshot4j.core.message.ViewMessage;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.sim.kit.Dice;
 import java.util.ArrayList;
@@ -76,8 +81,16 @@ final class Post {
   private boolean arrives(Parcel parcel) {
     Letter letter = parcel.letter();
     return round.connects(letter.from.index(), parcel.to().index())
-        && !(letter.message instanceof Vote && round.mutes(letter.from.index()))
-        && !(letter.message instanceof CommitVote && round.mutes(parcel.to().index()))
-        && !(letter.message instanceof Timeout && round.timeoutsLost());
+        && switch (letter.message) {
+          case Vote _ -> !round.mutes(letter.from.index());
+          case CommitVote _ -> !round.mutes(parcel.to().index());
+          case Timeout _ -> !round.timeoutsLost();
+          case ViewMessage _,
+              Certificates _,
+              PayloadMessage _,
+              RequestMessage _,
+              ResponseMessage _ ->
+              true;
+        };
   }
 }

@@ -17,10 +17,15 @@ import io.hotshot4j.core.Replica;
 import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.core.TimerKind;
 import io.hotshot4j.core.message.BlockRequest;
+import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.PayloadMessage;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.RangeResponse;
+import io.hotshot4j.core.message.RequestMessage;
+import io.hotshot4j.core.message.ResponseMessage;
+import io.hotshot4j.core.message.ViewMessage;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.core.safety.Unsigned;
@@ -226,22 +231,25 @@ public final class Seat {
     }
     Message message = letter.message;
     Recipients sender = Recipients.only(letter.from.peer);
-    if (message instanceof BlockRequest request) {
-      Library.block(disk, request.leaf()).ifPresent(block -> run.post().send(this, sender, block));
-    } else if (message instanceof RangeRequest request) {
-      run.post().send(this, sender, Library.range(disk, request.from(), RangeResponse.MAX_BLOCKS));
-    } else if (message instanceof Vote vote
-        && !vote.view().isAfter(status.record().highQc().view())) {
-      step(new Input.Stale(letter.from.peer, vote.view()));
-    } else {
-      if (message instanceof Proposal proposal) {
-        run.watch().onProposal(this, proposal);
+    switch (message) {
+      case BlockRequest request ->
+          Library.block(disk, request.leaf())
+              .ifPresent(block -> run.post().send(this, sender, block));
+      case RangeRequest request ->
+          run.post()
+              .send(this, sender, Library.range(disk, request.from(), RangeResponse.MAX_BLOCKS));
+      case Vote vote when !vote.view().isAfter(status.record().highQc().view()) ->
+          step(new Input.Stale(letter.from.peer, vote.view()));
+      case ViewMessage _, Certificates _, PayloadMessage _, RequestMessage _, ResponseMessage _ -> {
+        if (message instanceof Proposal proposal) {
+          run.watch().onProposal(this, proposal);
+        }
+        letter
+            .verified(run.verifier())
+            .ifPresentOrElse(
+                verified -> step(new Input.Received(verified)),
+                () -> run.watch().onRejected(letter.from, message));
       }
-      letter
-          .verified(run.verifier())
-          .ifPresentOrElse(
-              verified -> step(new Input.Received(verified)),
-              () -> run.watch().onRejected(letter.from, message));
     }
   }
 

@@ -8,8 +8,11 @@ import io.hotshot4j.core.message.CommitVote;
 import io.hotshot4j.core.message.DaCertified;
 import io.hotshot4j.core.message.DaVote;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.PayloadMessage;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.RangeRequest;
+import io.hotshot4j.core.message.RequestMessage;
+import io.hotshot4j.core.message.ResponseMessage;
 import io.hotshot4j.core.message.ShareRequest;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.Vote;
@@ -87,28 +90,23 @@ public final class Fingerprint {
   }
 
   private static long of(Message message) {
-    long key = 0;
-    if (message instanceof Proposal proposal) {
-      key = proposal.block().commitment().prefix() + proposal.justify().view().value();
-    } else if (message instanceof Vote vote) {
-      key = vote.view().value() * 64 + vote.signer() + vote.leaf().prefix();
-    } else if (message instanceof CommitVote vote) {
-      key = vote.view().value() * 64 + vote.signer() + vote.leaf().prefix();
-    } else if (message instanceof Timeout timeout) {
-      key = timeout.view().value() * 64 + timeout.signer() + timeout.highQc().view().value() << 8;
-    } else if (message instanceof Certificates certificates) {
-      key = certificates.highQc().leaf().prefix();
-    } else if (message instanceof BlockRequest request) {
-      key = request.leaf().prefix();
-    } else if (message instanceof DaVote vote) {
-      key = vote.view().value() * 64 + vote.signer() + vote.vid().prefix();
-    } else if (message instanceof DaCertified certified) {
-      key = certified.certificate().view().value() + certified.certificate().vid().prefix();
-    } else if (message instanceof ShareRequest request) {
-      key = request.leaf().prefix() + request.member();
-    } else if (message instanceof RangeRequest request) {
-      key = request.from().value();
-    }
+    long key =
+        switch (message) {
+          case Proposal proposal ->
+              proposal.block().commitment().prefix() + proposal.justify().view().value();
+          case Vote vote -> vote.view().value() * 64 + vote.signer() + vote.leaf().prefix();
+          case CommitVote vote -> vote.view().value() * 64 + vote.signer() + vote.leaf().prefix();
+          case Timeout timeout ->
+              timeout.view().value() * 64 + timeout.signer() + timeout.highQc().view().value() << 8;
+          case Certificates certificates -> certificates.highQc().leaf().prefix();
+          case BlockRequest request -> request.leaf().prefix();
+          case DaVote vote -> vote.view().value() * 64 + vote.signer() + vote.vid().prefix();
+          case DaCertified certified ->
+              certified.certificate().view().value() + certified.certificate().vid().prefix();
+          case ShareRequest request -> request.leaf().prefix() + request.member();
+          case RangeRequest request -> request.from().value();
+          case PayloadMessage _, RequestMessage _, ResponseMessage _ -> 0;
+        };
     return kind(message) + FakeCrypto.mix(key);
   }
 

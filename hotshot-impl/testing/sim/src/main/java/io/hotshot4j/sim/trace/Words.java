@@ -1,5 +1,6 @@
 package io.hotshot4j.sim.trace;
 
+import io.hotshot4j.core.safety.Unsigned.UnsignedCommitVote;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.core.message.BlockRequest;
@@ -9,8 +10,11 @@ import io.hotshot4j.core.message.CommitVote;
 import io.hotshot4j.core.message.DaCertified;
 import io.hotshot4j.core.message.DaVote;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.PayloadMessage;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.RangeResponse;
+import io.hotshot4j.core.message.RequestMessage;
+import io.hotshot4j.core.message.ResponseMessage;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.safety.Unsigned;
@@ -25,94 +29,106 @@ public final class Words {
   private Words() {}
 
   public static String of(Input input) {
-    if (input instanceof Input.Received received) {
-      return "received " + of(received.message().message());
-    }
-    if (input instanceof Input.Attested attested) {
-      return "attested " + of(attested.message());
-    }
-    return input.toString();
+    return switch (input) {
+      case Input.Received received -> "received " + of(received.message().message());
+      case Input.Attested attested -> "attested " + of(attested.message());
+      case Input.Started _,
+          Input.SnapshotRestored _,
+          Input.Stale _,
+          Input.Returned _,
+          Input.TimerFired _,
+          Input.PayloadAvailable _,
+          Input.ShareAvailable _,
+          Input.PayloadDropped _,
+          Input.PayloadLost _,
+          Input.Built _,
+          Input.Validated _,
+          Input.PoolChanged _,
+          Input.PeerChanged _,
+          Input.EndReceived _,
+          Input.MembersNamed _,
+          Input.EpochBegun _,
+          Input.Held _,
+          Input.HoldReleased _,
+          Input.RoundTrip _,
+          Input.OwnDelay _,
+          Input.RecordAdopted _,
+          Input.SkippedTo _ ->
+          input.toString();
+    };
   }
 
   public static String of(Effect effect) {
-    if (effect instanceof Effect.Attest attest) {
-      return "attest " + of(attest.statement());
-    }
-    if (effect instanceof Effect.Send send) {
-      return "send " + of(send.message()) + " to " + send.to();
-    }
-    if (effect instanceof Effect.StoreBlock store) {
-      return "store " + store.block();
-    }
-    if (effect instanceof Effect.Build build) {
-      return "build for view " + build.view() + " on " + build.parent();
-    }
-    if (effect instanceof Effect.Validate validate) {
-      return "validate " + validate.block();
-    }
-    if (effect instanceof Effect.Decide decide) {
-      return "decide " + decide.blocks().stream().map(Effect.Decided::block).toList();
-    }
-    return effect.toString();
+    return switch (effect) {
+      case Effect.Attest attest -> "attest " + of(attest.statement());
+      case Effect.Send send -> "send " + of(send.message()) + " to " + send.to();
+      case Effect.StoreBlock store -> "store " + store.block();
+      case Effect.Build build -> "build for view " + build.view() + " on " + build.parent();
+      case Effect.Validate validate -> "validate " + validate.block();
+      case Effect.Decide decide ->
+          "decide " + decide.blocks().stream().map(Effect.Decided::block).toList();
+      case Effect.Return _,
+          Effect.Disseminate _,
+          Effect.SeekSnapshot _,
+          Effect.Redeliver _,
+          Effect.SetTimer _,
+          Effect.CancelTimer _,
+          Effect.NextProposer _,
+          Effect.Trace _,
+          Effect.TrustQc _,
+          Effect.EnterView _,
+          Effect.StandBack _,
+          Effect.Overdue _,
+          Effect.Overrun _,
+          Effect.Halt _,
+          Effect.EndEpoch _ ->
+          effect.toString();
+    };
   }
 
   private static String of(Unsigned statement) {
-    if (statement instanceof UnsignedVote vote) {
-      return "vote in view " + vote.view() + " for " + vote.leaf().abbreviated();
-    }
-    if (statement instanceof UnsignedTimeout timeout) {
-      return "timeout of view " + timeout.view() + " with " + timeout.highQc();
-    }
-    if (statement instanceof UnsignedDaVote vote) {
-      return "DA vote in view " + vote.view() + " for " + vote.payload().abbreviated();
-    }
-    if (statement instanceof UnsignedReport report) {
-      return "report " + report.draft();
-    }
-    if (statement instanceof UnsignedProposal proposal) {
-      return "proposal of " + proposal.block() + " on " + proposal.justify();
-    }
-    return "commit vote in view " + statement.view();
+    return switch (statement) {
+      case UnsignedVote vote -> "vote in view " + vote.view() + " for " + vote.leaf().abbreviated();
+      case UnsignedTimeout timeout ->
+          "timeout of view " + timeout.view() + " with " + timeout.highQc();
+      case UnsignedDaVote vote ->
+          "DA vote in view " + vote.view() + " for " + vote.payload().abbreviated();
+      case UnsignedReport report -> "report " + report.draft();
+      case UnsignedProposal proposal ->
+          "proposal of " + proposal.block() + " on " + proposal.justify();
+      case UnsignedCommitVote _ -> "commit vote in view " + statement.view();
+    };
   }
 
   private static String of(Message message) {
-    if (message instanceof Proposal proposal) {
-      return "proposal in view %s of %s with %s %s"
-          .formatted(
-              proposal.view(), proposal.block(), proposal.justify(), proposal.timeoutCertificate());
-    }
-    if (message instanceof Vote vote) {
-      return "vote of %s in view %s for %s"
-          .formatted(vote.signer(), vote.view(), vote.leaf().abbreviated());
-    }
-    if (message instanceof CommitVote vote) {
-      return "commit vote of %d in view %s for %s"
-          .formatted(vote.signer(), vote.view(), vote.leaf().abbreviated());
-    }
-    if (message instanceof Timeout timeout) {
-      return "timeout of %s of view %s with %s %s"
-          .formatted(
-              timeout.signer(), timeout.view(), timeout.highQc(), timeout.timeoutCertificate());
-    }
-    if (message instanceof Certificates pair) {
-      return "certificates " + pair.highQc() + " " + pair.highTc();
-    }
-    if (message instanceof DaVote vote) {
-      return "DA vote of %s in view %s for %s"
-          .formatted(vote.signer(), vote.view(), vote.payload().abbreviated());
-    }
-    if (message instanceof DaCertified certified) {
-      return certified.certificate().toString();
-    }
-    if (message instanceof BlockRequest request) {
-      return "request of " + request.leaf().abbreviated();
-    }
-    if (message instanceof BlockResponse response) {
-      return "response with " + response.block();
-    }
-    if (message instanceof RangeResponse response) {
-      return "range of " + response.blocks().size() + " of " + response.decided();
-    }
-    return message.toString();
+    return switch (message) {
+      case Proposal proposal ->
+          "proposal in view %s of %s with %s %s"
+              .formatted(
+                  proposal.view(),
+                  proposal.block(),
+                  proposal.justify(),
+                  proposal.timeoutCertificate());
+      case Vote vote ->
+          "vote of %s in view %s for %s"
+              .formatted(vote.signer(), vote.view(), vote.leaf().abbreviated());
+      case CommitVote vote ->
+          "commit vote of %d in view %s for %s"
+              .formatted(vote.signer(), vote.view(), vote.leaf().abbreviated());
+      case Timeout timeout ->
+          "timeout of %s of view %s with %s %s"
+              .formatted(
+                  timeout.signer(), timeout.view(), timeout.highQc(), timeout.timeoutCertificate());
+      case Certificates pair -> "certificates " + pair.highQc() + " " + pair.highTc();
+      case DaVote vote ->
+          "DA vote of %s in view %s for %s"
+              .formatted(vote.signer(), vote.view(), vote.payload().abbreviated());
+      case DaCertified certified -> certified.certificate().toString();
+      case BlockRequest request -> "request of " + request.leaf().abbreviated();
+      case BlockResponse response -> "response with " + response.block();
+      case RangeResponse response ->
+          "range of " + response.blocks().size() + " of " + response.decided();
+      case PayloadMessage _, RequestMessage _, ResponseMessage _ -> message.toString();
+    };
   }
 }

@@ -1,5 +1,6 @@
 package io.hotshot4j.sim.twins;
 
+import io.hotshot4j.core.safety.Unsigned.UnsignedCommitVote;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.View;
@@ -8,7 +9,10 @@ import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.core.TraceEvent;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.safety.Unsigned;
+import io.hotshot4j.core.safety.Unsigned.UnsignedDaVote;
 import io.hotshot4j.core.safety.Unsigned.UnsignedProposal;
+import io.hotshot4j.core.safety.Unsigned.UnsignedReport;
+import io.hotshot4j.core.safety.Unsigned.UnsignedTimeout;
 import io.hotshot4j.core.safety.Unsigned.UnsignedVote;
 import io.hotshot4j.sim.rounds.Onlooker;
 import io.hotshot4j.sim.rounds.RoundRun;
@@ -39,19 +43,27 @@ final class TwinsWatch extends Onlooker {
 
   @Override
   public void onSaid(Seat seat, Unsigned unsigned, Statement statement) {
-    if (unsigned instanceof UnsignedProposal proposal && !seat.isHonest()) {
-      Hash leaf = proposal.block().commitment();
-      Hash before = proposed.putIfAbsent(new Choice(seat.member(), proposal.view()), leaf);
-      if (before != null && !before.equals(leaf)) {
-        see(Sight.EQUIVOCATING_LEADER);
+    switch (unsigned) {
+      case UnsignedProposal proposal when !seat.isHonest() -> {
+        Hash leaf = proposal.block().commitment();
+        Hash before = proposed.putIfAbsent(new Choice(seat.member(), proposal.view()), leaf);
+        if (before != null && !before.equals(leaf)) {
+          see(Sight.EQUIVOCATING_LEADER);
+        }
       }
-    } else if (unsigned instanceof UnsignedVote vote) {
-      Map<Hash, Long> leaves = voters.computeIfAbsent(vote.view(), view -> new HashMap<>());
-      long sum = leaves.merge(vote.leaf(), 1L << seat.member(), (a, b) -> a | b);
-      if (Long.bitCount(sum) == 2
-          && leaves.values().stream().filter(set -> Long.bitCount(set) >= 2).count() == 2) {
-        see(Sight.TWO_CERTIFICATES_ATTEMPTED);
+      case UnsignedVote vote -> {
+        Map<Hash, Long> leaves = voters.computeIfAbsent(vote.view(), view -> new HashMap<>());
+        long sum = leaves.merge(vote.leaf(), 1L << seat.member(), (a, b) -> a | b);
+        if (Long.bitCount(sum) == 2
+            && leaves.values().stream().filter(set -> Long.bitCount(set) >= 2).count() == 2) {
+          see(Sight.TWO_CERTIFICATES_ATTEMPTED);
+        }
       }
+      case UnsignedProposal _,
+          UnsignedDaVote _,
+          UnsignedReport _,
+          UnsignedTimeout _,
+          UnsignedCommitVote _ -> {}
     }
     super.onSaid(seat, unsigned, statement);
   }

@@ -189,16 +189,43 @@ public final class Incarnation {
   /** An input is void once its replica is replaced, unless it is about the peers or the pool. */
   private void step(Replica target, Input input) {
     whenAwake(() -> {
-      if (input instanceof Input.PeerChanged changed) {
-        handover.onPeer(changed);
-        stepNow(input);
-      } else if (input instanceof Input.Started) {
-        handover.passEnd();
-        stepNow(input);
-        handover.name();
-        handover.announce();
-      } else if (target.equals(replica) || input instanceof Input.PoolChanged) {
-        stepNow(input);
+      switch (input) {
+        case Input.PeerChanged changed -> {
+          handover.onPeer(changed);
+          stepNow(input);
+        }
+        case Input.Started _ -> {
+          handover.passEnd();
+          stepNow(input);
+          handover.name();
+          handover.announce();
+        }
+        case Input.PoolChanged _ -> stepNow(input);
+        case Input.Received _,
+            Input.SnapshotRestored _,
+            Input.Stale _,
+            Input.Attested _,
+            Input.Returned _,
+            Input.TimerFired _,
+            Input.PayloadAvailable _,
+            Input.ShareAvailable _,
+            Input.PayloadDropped _,
+            Input.PayloadLost _,
+            Input.Built _,
+            Input.Validated _,
+            Input.EndReceived _,
+            Input.MembersNamed _,
+            Input.EpochBegun _,
+            Input.Held _,
+            Input.HoldReleased _,
+            Input.RoundTrip _,
+            Input.OwnDelay _,
+            Input.RecordAdopted _,
+            Input.SkippedTo _ -> {
+          if (target.equals(replica)) {
+            stepNow(input);
+          }
+        }
       }
     });
   }

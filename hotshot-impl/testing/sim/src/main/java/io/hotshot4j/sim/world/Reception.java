@@ -10,15 +10,20 @@ import io.hotshot4j.core.Input;
 import io.hotshot4j.core.internal.MessageEpochLookup;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.BlockResponse;
+import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.DaProposal;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.PayloadMessage;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.RangeResponse;
+import io.hotshot4j.core.message.RequestMessage;
+import io.hotshot4j.core.message.ResponseMessage;
 import io.hotshot4j.core.message.ShareRequest;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.TransactionForward;
 import io.hotshot4j.core.message.VidShare;
+import io.hotshot4j.core.message.ViewMessage;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.rules.LeaderSchedule;
 import io.hotshot4j.core.verify.MessageVerifier;
@@ -107,50 +112,52 @@ final class Reception {
       handover.onOtherEpoch(world.nodes.get(from), claimed);
       return Outcome.STALE;
     }
-    if (message instanceof BlockRequest request) {
-      serve(from, request);
-      return Outcome.SERVED;
-    }
-    if (message instanceof RangeRequest request) {
-      mouth.send(from, Library.range(disk, request.from()));
-      return Outcome.SERVED;
-    }
-    if (message instanceof ShareRequest request) {
-      payloadCache.serve(from, request);
-      return Outcome.SERVED;
-    }
-    if (message instanceof VidShare share) {
-      return payloadCache.onShare(from, share, incarnation.status().view());
-    }
-    if (message instanceof TransactionForward forward) {
-      Optional<Payload> payload = decode(forward.transactions());
-      payload.ifPresent(incarnation::onForwarded);
-      return payload.isPresent() ? Outcome.KEPT : Outcome.REJECTED;
-    }
-    if (message instanceof DaProposal proposal) {
-      Optional<Payload> payload = decode(proposal.payload());
-      if (payload.isEmpty()) {
-        return Outcome.REJECTED;
+    return switch (message) {
+      case BlockRequest request -> {
+        serve(from, request);
+        yield Outcome.SERVED;
       }
-      return payloadCache.onPayload(from, proposal, payload.get(), incarnation.status().view());
-    }
-    if (message instanceof Vote vote
-        && !vote.view().isAfter(incarnation.status().record().highQc().view())) {
-      incarnation.step(new Input.Stale(world.nodes.get(from).peer, vote.view()));
-      return Outcome.STALE;
-    }
-    if (world.config.mutant() == Mutant.FIRST_COME_BEFORE_VERIFYING && !isFirst(message)) {
-      return Outcome.USELESS;
-    }
-    return verify(from, message);
+      case RangeRequest request -> {
+        mouth.send(from, Library.range(disk, request.from()));
+        yield Outcome.SERVED;
+      }
+      case ShareRequest request -> {
+        payloadCache.serve(from, request);
+        yield Outcome.SERVED;
+      }
+      case VidShare share -> payloadCache.onShare(from, share, incarnation.status().view());
+      case TransactionForward forward -> {
+        Optional<Payload> payload = decode(forward.transactions());
+        payload.ifPresent(incarnation::onForwarded);
+        yield payload.isPresent() ? Outcome.KEPT : Outcome.REJECTED;
+      }
+      case DaProposal proposal -> {
+        Optional<Payload> payload = decode(proposal.payload());
+        if (payload.isEmpty()) {
+          yield Outcome.REJECTED;
+        }
+        yield payloadCache.onPayload(from, proposal, payload.get(), incarnation.status().view());
+      }
+      case Vote vote when !vote.view().isAfter(incarnation.status().record().highQc().view()) -> {
+        incarnation.step(new Input.Stale(world.nodes.get(from).peer, vote.view()));
+        yield Outcome.STALE;
+      }
+      case ViewMessage _, Certificates _, RequestMessage _, ResponseMessage _ -> {
+        if (world.config.mutant() == Mutant.FIRST_COME_BEFORE_VERIFYING && !isFirst(message)) {
+          yield Outcome.USELESS;
+        }
+        yield verify(from, message);
+      }
+    };
   }
 
   private boolean isFirst(Message message) {
-    if (message instanceof Vote vote) {
-      return firstComers.add("vote " + vote.signer() + " " + vote.view());
-    }
-    return !(message instanceof Timeout timeout)
-        || firstComers.add("timeout " + timeout.signer() + " " + timeout.view());
+    return switch (message) {
+      case Vote vote -> firstComers.add("vote " + vote.signer() + " " + vote.view());
+      case Timeout timeout -> firstComers.add("timeout " + timeout.signer() + " " + timeout.view());
+      case ViewMessage _, Certificates _, PayloadMessage _, RequestMessage _, ResponseMessage _ ->
+          true;
+    };
   }
 
   private Outcome verify(int from, Message message) {
@@ -159,13 +166,17 @@ final class Reception {
       return Outcome.REJECTED;
     }
     Message checked = passed.message().message();
-    if (checked instanceof BlockResponse response) {
-      decode(response.payload()).ifPresent(payloadCache::hold);
-    } else if (checked instanceof RangeResponse response) {
-      response.blocks().forEach(entry -> decode(entry.payload()).ifPresent(payloadCache::hold));
-    }
-    if (checked instanceof Proposal proposal && world.config.mutant() == Mutant.VID_UNCHECKED) {
-      payloadCache.believe(proposal);
+    switch (checked) {
+      case BlockResponse response -> decode(response.payload()).ifPresent(payloadCache::hold);
+      case Proposal proposal when world.config.mutant() == Mutant.VID_UNCHECKED ->
+          payloadCache.believe(proposal);
+      case RangeResponse response ->
+          response.blocks().forEach(entry -> decode(entry.payload()).ifPresent(payloadCache::hold));
+      case ViewMessage _,
+          Certificates _,
+          PayloadMessage _,
+          RequestMessage _,
+          ResponseMessage _ -> {}
     }
     incarnation.take(passed.message());
     return Outcome.TAKEN;

@@ -110,7 +110,7 @@ final class CdnStartupGate implements CdnClientListener {
       // the next start. Use a new thread, not the client's, because the node writes a file.
       signal.thenAcceptAsync(
           late -> node.suggestTiming(late.timing()),
-          task -> new Thread(task, "hotshot-cdn-signal").start());
+          Thread.ofPlatform().name("hotshot-cdn-signal")::start);
     }
     if (startup.hasMesh() || network.isEmpty()) {
       awaitIndependence();

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Queue;
+import java.util.SequencedMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +29,7 @@ final class InboundDeliveryQueue {
 
   // Guarded by this.
   private final Queue<Inbound> frames = new ArrayDeque<>();
-  private final Map<PeerId, Boolean> notices = new LinkedHashMap<>();
+  private final SequencedMap<PeerId, Boolean> notices = new LinkedHashMap<>();
   private final Set<PeerId> muted = new HashSet<>();
   private long queuedBytes;
   private boolean hasReportedPeers;
@@ -38,8 +39,8 @@ final class InboundDeliveryQueue {
   InboundDeliveryQueue(PeerId self, Set<Topic> topics, InboundHandler handler) {
     this.topics = topics;
     this.handler = handler;
-    this.thread = new Thread(this::deliverAll, "hotshot-memory-" + self);
-    thread.setDaemon(true);
+    this.thread =
+        Thread.ofPlatform().name("hotshot-memory-" + self).daemon().unstarted(this::deliverAll);
   }
 
   void start() {
@@ -136,7 +137,7 @@ final class InboundDeliveryQueue {
       return null;
     }
     if (!notices.isEmpty()) {
-      Map.Entry<PeerId, Boolean> notice = notices.entrySet().iterator().next();
+      Map.Entry<PeerId, Boolean> notice = notices.firstEntry();
       PeerId peer = notice.getKey();
       boolean present = notice.getValue();
       notices.remove(peer);

@@ -43,10 +43,8 @@ final class StackOverflowRetry {
 
   private static <T> T onNewThread(Execution<T> execution) throws DecodeException {
     FutureTask<T> task = new FutureTask<>(execution::run);
-    Thread thread =
-        new Thread(null, task, Thread.currentThread().getName() + "-large-stack", BYTES);
-    thread.setDaemon(true);
-    thread.start();
+    String name = Thread.currentThread().getName() + "-large-stack";
+    Thread.ofPlatform().name(name).daemon().stackSize(BYTES).start(task);
     try {
       return task.get();
     } catch (InterruptedException e) {

@@ -29,7 +29,7 @@ public final class SystemFrontendEnvironment implements FrontendEnvironment, Aut
       Math.max(2, Runtime.getRuntime().availableProcessors() / 2);
   private static final long IDLE_SECONDS = 60;
   private static final int CHECKING_THREADS =
-      Math.max(2, Math.min(8, Runtime.getRuntime().availableProcessors()));
+      Math.clamp(Runtime.getRuntime().availableProcessors(), 2, 8);
   private static final long CLOSE_SECONDS = 5;
 
   private final LongSupplier wallMillis;

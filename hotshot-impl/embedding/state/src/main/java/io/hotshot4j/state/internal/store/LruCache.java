@@ -23,7 +23,7 @@ public final class LruCache<K, V> {
     release(values.put(key, value));
     free -= weigher.applyAsInt(value);
     while (free < 0) {
-      remove(values.keySet().iterator().next());
+      remove(values.firstEntry().getKey());
     }
   }
 

@@ -219,9 +219,10 @@ public final class ApplicationDivergenceCheck implements BlockExecutionStrategy 
   /** Returns the reason to stop, unless a correct application could have given this verdict. */
   private Optional<DivergenceException> disagree(Block block, Block parent, Verdict verdict) {
     Optional<Hash> actual =
-        verdict instanceof Verdict.Accepted accepted
-            ? Optional.of(accepted.state().commitment())
-            : Optional.empty();
+        switch (verdict) {
+          case Verdict.Accepted(var state) -> Optional.of(state.commitment());
+          case Verdict.Rejected _ -> Optional.empty();
+        };
     // A non-member can follow the chain without validating, so its application's validate may be a
     // stub, whose disagreement proves nothing.
     boolean mayBeStub = !setting.isMember() && !setting.appliedRange().verified() && !inStep;

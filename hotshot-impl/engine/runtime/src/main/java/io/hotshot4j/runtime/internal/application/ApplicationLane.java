@@ -282,27 +282,32 @@ public final class ApplicationLane {
    * block whose state commitment differs from the application's is rejected.
    */
   private boolean onVerdict(Block block, Payload payload, Verdict verdict) {
-    if (verdict instanceof Verdict.Accepted accepted) {
-      if (!accepted.state().commitment().equals(block.header().stateCommitment())) {
-        reject(
-            block,
-            ("its state commitment does not match the resulting state:"
-                    + " the header has %s, the application computes %s")
-                .formatted(block.header().stateCommitment(), accepted.state().commitment()));
-        return false;
+    return switch (verdict) {
+      case Verdict.Accepted accepted -> {
+        if (!accepted.state().commitment().equals(block.header().stateCommitment())) {
+          reject(
+              block,
+              ("its state commitment does not match the resulting state:"
+                      + " the header has %s, the application computes %s")
+                  .formatted(block.header().stateCommitment(), accepted.state().commitment()));
+          yield false;
+        }
+        Payload held = dispersed ? held(block, payload) : payload;
+        Payload counted = held == null ? null : effective.apply(held);
+        pool.onAccepted(block, counted);
+        if (counted != null) {
+          unapplied.add(block, counted);
+        }
+        replica.accept(new Input.Validated(block.commitment(), true));
+        states.accepted(
+            block, accepted.state()); // Last: it runs the calls that wait for the state.
+        yield true;
       }
-      Payload held = dispersed ? held(block, payload) : payload;
-      Payload counted = held == null ? null : effective.apply(held);
-      pool.onAccepted(block, counted);
-      if (counted != null) {
-        unapplied.add(block, counted);
+      case Verdict.Rejected rejected -> {
+        reject(block, rejected.reason());
+        yield false;
       }
-      replica.accept(new Input.Validated(block.commitment(), true));
-      states.accepted(block, accepted.state()); // Last: it runs the calls that wait for the state.
-      return true;
-    }
-    reject(block, ((Verdict.Rejected) verdict).reason());
-    return false;
+    };
   }
 
   /** Returns the payload of a dispersed block, which may have arrived during the validation. */

@@ -36,15 +36,15 @@ sealed interface BlockBuildOutcome {
      */
     static Optional<Failed> of(
         Hash claimed, Hash parentState, @Nullable Verdict verdict, @Nullable Throwable thrown) {
-      if (verdict instanceof Verdict.Accepted accepted) {
-        return Optional.of(new Failed(Cause.REJECTED, "validate", "computes another state"))
-            .filter(any ->
-                !claimed.equals(parentState) && !claimed.equals(accepted.state().commitment()));
-      }
-      return Optional.of(
-          verdict instanceof Verdict.Rejected rejected
-              ? new Failed(Cause.REJECTED, "validate", "rejects the block: " + rejected.reason())
-              : thrown("validate", thrown));
+      return switch (verdict) {
+        case Verdict.Accepted(var state) ->
+            Optional.of(new Failed(Cause.REJECTED, "validate", "computes another state"))
+                .filter(_ -> !claimed.equals(parentState) && !claimed.equals(state.commitment()));
+        case Verdict.Rejected rejected ->
+            Optional.of(
+                new Failed(Cause.REJECTED, "validate", "rejects the block: " + rejected.reason()));
+        case null -> Optional.of(thrown("validate", thrown));
+      };
     }
 
     /**

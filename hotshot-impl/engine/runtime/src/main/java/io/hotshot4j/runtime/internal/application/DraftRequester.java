@@ -253,18 +253,21 @@ final class DraftRequester {
       }
       hasTriedFresh |= tried == Group.FRESH;
       boolean goesOn = !added.isEmpty();
-      if (draft instanceof Built built) {
-        goesOn &= onBuilt(offer, built, culprits);
-      } else if (offer.all().isEmpty()) {
-        onEmptyDraft(draft);
-      } else if (draft instanceof Failed failure && goesOn && culprits.isEmpty()) {
-        // A transaction that merely does not fit behind the others is not the cause.
-        goesOn = failure.cause() != Cause.TOO_LARGE || added.size() > 1 || passed.isEmpty();
-        if (goesOn) {
-          onFailed(added, tried, failure, nanos, false);
+      switch (draft) {
+        case Built built -> goesOn &= onBuilt(offer, built, culprits);
+        case Failed _ when offer.all().isEmpty() -> onEmptyDraft(draft);
+        case Failed failure -> {
+          if (goesOn && culprits.isEmpty()) {
+            // A transaction that merely does not fit behind the others is not the cause.
+            goesOn = failure.cause() != Cause.TOO_LARGE || added.size() > 1 || passed.isEmpty();
+            if (goesOn) {
+              onFailed(added, tried, failure, nanos, false);
+            }
+            goesOn &=
+                !outage.isFailing()
+                    && (best == null || added.size() > 1 || !offer.waiting().isEmpty());
+          }
         }
-        goesOn &=
-            !outage.isFailing() && (best == null || added.size() > 1 || !offer.waiting().isEmpty());
       }
       boolean hasFailed = draft instanceof Failed && !added.isEmpty();
       pool.setHeldBack(

@@ -10,15 +10,15 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 
 /** The payloads of the accepted blocks that the application has not applied. On its lane. */
 final class UnappliedPayloads {
   private final long maxBytes;
 
   /** The accepted blocks that are not applied yet, oldest first. */
-  private final Map<Hash, Accepted> blocks = new LinkedHashMap<>();
+  private final SequencedMap<Hash, Accepted> blocks = new LinkedHashMap<>();
 
   private record Accepted(Leaf leaf, Payload payload) {}
 
@@ -29,7 +29,7 @@ final class UnappliedPayloads {
   void add(Block block, Payload payload) {
     blocks.put(block.commitment(), new Accepted(block.leaf(), payload));
     while (blocks.size() > ApplicationStatesByBlock.MAX_UNAPPLIED || bytes() > maxBytes) {
-      blocks.remove(blocks.keySet().iterator().next());
+      blocks.pollFirstEntry();
     }
   }
 

@@ -1,8 +1,8 @@
 package io.hotshot4j.runtime.internal.blocklog;
 
 import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 
 /**
  * Counts the blocks that the storage has not written yet. They would pile up on a node that catches
@@ -21,7 +21,7 @@ final class WriteBacklog {
 
   private long bytes;
   private int batches;
-  private final Map<Object, Runnable> deferred = new LinkedHashMap<>();
+  private final SequencedMap<Object, Runnable> deferred = new LinkedHashMap<>();
 
   /** A batch is handed to the storage. */
   void begin(long length) {
@@ -34,7 +34,7 @@ final class WriteBacklog {
     bytes -= length;
     batches--;
     while (isSmall() && !deferred.isEmpty()) {
-      Object first = deferred.keySet().iterator().next();
+      Object first = deferred.firstEntry().getKey();
       Objects.requireNonNull(deferred.remove(first)).run();
     }
   }

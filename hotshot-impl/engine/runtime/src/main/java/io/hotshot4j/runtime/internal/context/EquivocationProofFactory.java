@@ -8,10 +8,15 @@ import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.core.TraceEvent;
+import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.CommitVote;
+import io.hotshot4j.core.message.DaCertified;
 import io.hotshot4j.core.message.DaVote;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.PayloadMessage;
 import io.hotshot4j.core.message.Proposal;
+import io.hotshot4j.core.message.RequestMessage;
+import io.hotshot4j.core.message.ResponseMessage;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.Vote;
 
@@ -26,17 +31,15 @@ final class EquivocationProofFactory {
   }
 
   private static Claim claim(PublicKey key, Message message, SigningDomain domain) {
-    if (message instanceof Vote vote) {
-      return claim(key, vote.statement(domain), vote.signature());
-    } else if (message instanceof CommitVote vote) {
-      return claim(key, vote.statement(domain), vote.signature());
-    } else if (message instanceof DaVote vote) {
-      return claim(key, vote.statement(domain), vote.signature());
-    } else if (message instanceof Timeout timeout) {
-      return claim(key, timeout.statement(domain), timeout.signature());
-    }
-    Proposal proposal = (Proposal) message;
-    return claim(key, proposal.statement(domain), proposal.signature());
+    return switch (message) {
+      case Vote vote -> claim(key, vote.statement(domain), vote.signature());
+      case CommitVote vote -> claim(key, vote.statement(domain), vote.signature());
+      case DaVote vote -> claim(key, vote.statement(domain), vote.signature());
+      case Timeout timeout -> claim(key, timeout.statement(domain), timeout.signature());
+      case Proposal proposal -> claim(key, proposal.statement(domain), proposal.signature());
+      case DaCertified _, Certificates _, PayloadMessage _, RequestMessage _, ResponseMessage _ ->
+          throw new IllegalArgumentException("not a signed statement: " + message);
+    };
   }
 
   /**

@@ -74,33 +74,39 @@ public final class NodeEventReporter {
 
   /** Reports an event of the replica, on its thread. */
   public void trace(TraceEvent event, SigningDomain domain) {
-    if (event instanceof TraceEvent.ViewEntered entered) {
-      LOG.get().debug("{} entered view {} ({})", node, entered.view(), entered.reason());
-      String reason = entered.reason().name().toLowerCase(Locale.ROOT);
-      events.publish(number ->
-          new NodeEvent.ViewEntered(
-              number, entered.view(), committee.member(entered.leader()).key(), reason));
-    } else if (event instanceof TraceEvent.ViewTimedOut timedOut) {
-      viewsTimedOut.incrementAndGet();
-      LOG.get().debug("{} timed out in view {}", node, timedOut.view());
-      events.publish(number -> new NodeEvent.ViewTimedOut(number, timedOut.view()));
-    } else if (event instanceof TraceEvent.Equivocation equivocation) {
-      reportEquivocation(equivocation, domain);
-    } else if (event instanceof TraceEvent.NotVoted notVoted) {
-      LOG.get().debug("{} did not vote in view {}: {}", node, notVoted.view(), notVoted.why());
-    } else if (event instanceof TraceEvent.ReportsAwaited awaited) {
-      reportRejoin(awaited.progress());
-    } else if (event instanceof TraceEvent.Returned returned) {
-      // The floor is the view up to which the member must not sign. It is the first view in a new
-      // network, and higher if the member has rejoined a running one.
-      boolean isNew = returned.floor().equals(FIRST);
-      LOG.get()
-          .info(
-              isNew
-                  ? "{} joined a new network and signs in views above {}"
-                  : "{} rejoined and signs again in views above {}",
-              node,
-              returned.floor());
+    switch (event) {
+      case TraceEvent.ViewEntered entered -> {
+        LOG.get().debug("{} entered view {} ({})", node, entered.view(), entered.reason());
+        String reason = entered.reason().name().toLowerCase(Locale.ROOT);
+        events.publish(number ->
+            new NodeEvent.ViewEntered(
+                number, entered.view(), committee.member(entered.leader()).key(), reason));
+      }
+      case TraceEvent.ViewTimedOut timedOut -> {
+        viewsTimedOut.incrementAndGet();
+        LOG.get().debug("{} timed out in view {}", node, timedOut.view());
+        events.publish(number -> new NodeEvent.ViewTimedOut(number, timedOut.view()));
+      }
+      case TraceEvent.Equivocation equivocation -> reportEquivocation(equivocation, domain);
+      case TraceEvent.NotVoted notVoted ->
+          LOG.get().debug("{} did not vote in view {}: {}", node, notVoted.view(), notVoted.why());
+      case TraceEvent.ReportsAwaited awaited -> reportRejoin(awaited.progress());
+      case TraceEvent.Returned returned -> {
+        // The floor is the view up to which the member must not sign. It is the first view in a new
+        // network, and higher if the member has rejoined a running one.
+        boolean isNew = returned.floor().equals(FIRST);
+        LOG.get()
+            .info(
+                isNew
+                    ? "{} joined a new network and signs in views above {}"
+                    : "{} rejoined and signs again in views above {}",
+                node,
+                returned.floor());
+      }
+      case TraceEvent.QcFormed _,
+          TraceEvent.DaCertificateFormed _,
+          TraceEvent.TcFormed _,
+          TraceEvent.Forgotten _ -> {}
     }
   }
 

@@ -10,8 +10,11 @@ import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.PayloadMessage;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.Report;
+import io.hotshot4j.core.message.RequestMessage;
+import io.hotshot4j.core.message.ResponseMessage;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.ViewMessage;
 import io.hotshot4j.core.safety.SafetyRecord;
@@ -101,20 +104,18 @@ public record ViewsAbandonedByRecovery(View block, View floor) {
    * block or a quorum certificate of one.
    */
   public boolean appearIn(Message message) {
-    if (message instanceof ViewMessage own && contain(own.view())) {
-      return true;
-    } else if (message instanceof Proposal proposal) {
-      return appearIn(proposal.justify(), proposal.timeoutCertificate());
-    } else if (message instanceof Timeout timeout) {
-      return appearIn(timeout.highQc(), timeout.timeoutCertificate())
-          || timeout.vote().filter(this::appearIn).isPresent();
-    } else if (message instanceof Certificates pair) {
-      return appearIn(pair.highQc(), pair.highTc());
-    } else if (message instanceof Report report) {
-      return appearIn(report.highQc(), report.highTc());
-    }
-    return message instanceof BlockResponse response
-        && (contain(response.block().view()) || contain(response.justify().view()));
+    return switch (message) {
+      case ViewMessage own when contain(own.view()) -> true;
+      case Proposal proposal -> appearIn(proposal.justify(), proposal.timeoutCertificate());
+      case Timeout timeout ->
+          appearIn(timeout.highQc(), timeout.timeoutCertificate())
+              || timeout.vote().filter(this::appearIn).isPresent();
+      case Certificates pair -> appearIn(pair.highQc(), pair.highTc());
+      case Report report -> appearIn(report.highQc(), report.highTc());
+      case BlockResponse response ->
+          contain(response.block().view()) || contain(response.justify().view());
+      case ViewMessage _, PayloadMessage _, RequestMessage _, ResponseMessage _ -> false;
+    };
   }
 
   private boolean appearIn(QuorumCertificate qc, Optional<TimeoutCertificate> tc) {

@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -70,7 +71,7 @@ public final class EpochChangeReadiness {
   // Guarded by this.
   private final Map<PublicKey, Map<Hash, TimedAnnouncement>> heard = new LinkedHashMap<>();
   private final Map<PublicKey, LatestAnnouncement> latestAnnouncement = new HashMap<>();
-  private final Map<Hash, Integer> recentSizes = new LinkedHashMap<>();
+  private final SequencedMap<Hash, Integer> recentSizes = new LinkedHashMap<>();
   private final Map<PublicKey, Boolean> doneWaiting = new HashMap<>();
   private Map<PublicKey, Long> namedSince = Map.of();
   private @Nullable Due due;
@@ -142,7 +143,7 @@ public final class EpochChangeReadiness {
     recentSizes.remove(committee);
     recentSizes.put(committee, size);
     if (recentSizes.size() > RECENT_COMMITTEES) {
-      recentSizes.remove(recentSizes.keySet().iterator().next());
+      recentSizes.pollFirstEntry();
     }
     for (Map<Hash, TimedAnnouncement> ofSigner : heard.values()) {
       Optional.ofNullable(ofSigner.get(committee)).ifPresent(this::stand);

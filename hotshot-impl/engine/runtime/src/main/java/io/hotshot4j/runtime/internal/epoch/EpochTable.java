@@ -27,8 +27,8 @@ import io.hotshot4j.runtime.internal.verify.KnownEpochs;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -54,7 +54,7 @@ public final class EpochTable implements KnownEpochs {
   private final List<Consumer<EpochEnd>> listeners = new CopyOnWriteArrayList<>();
 
   // Guarded by itself.
-  private final Map<Epoch, EpochContext> cache = new LinkedHashMap<>(16, 0.75f, true);
+  private final SequencedMap<Epoch, EpochContext> cache = new LinkedHashMap<>(16, 0.75f, true);
 
   private volatile EpochContext current;
   private volatile boolean switching;
@@ -281,7 +281,7 @@ public final class EpochTable implements KnownEpochs {
       EpochContext parts =
           cache.computeIfAbsent(epoch, key -> newParts(epochs.membership(key).orElseThrow()));
       if (cache.size() > CACHED) {
-        cache.remove(cache.keySet().iterator().next());
+        cache.pollFirstEntry();
       }
       return parts;
     }

@@ -277,21 +277,23 @@ public final class EpochSwitch implements EpochChangeMessageSink {
 
   @Override
   public void onEpochMessage(PeerId from, EpochChangeMessage message) {
-    if (message instanceof EpochChangeMessage.Ends ends) {
-      bootstrapDetector.compareFirstEnds(from, ends);
-      freshness.onEnds(from, ends);
-      if (ends.pieces().isEmpty()) {
-        node.net().roundTrips().onPeer(from);
+    switch (message) {
+      case EpochChangeMessage.Ends ends -> {
+        bootstrapDetector.compareFirstEnds(from, ends);
+        freshness.onEnds(from, ends);
+        if (ends.pieces().isEmpty()) {
+          node.net().roundTrips().onPeer(from);
+        }
+        node.net().ends().onEnds(from, ends);
       }
-      node.net().ends().onEnds(from, ends);
-    } else if (message instanceof EpochChangeMessage.EndsRequest request) {
-      node.net().ends().answer(from, request).ifPresent(answer -> send(from, request, answer));
-    } else if (message instanceof EpochChangeMessage.Ready ready
-        && PayloadStorageReceipt.isIn(ready)) {
-      PayloadStorageReceipt.of(ready).ifPresent(receipt -> onReceipt(from, receipt));
-    } else if (message instanceof EpochChangeMessage.Ready ready) {
-      onEpochSeen(from, new Epoch(Math.max(0, ready.next().value() - 1)));
-      change.onReady(from, ready);
+      case EpochChangeMessage.EndsRequest request ->
+          node.net().ends().answer(from, request).ifPresent(answer -> send(from, request, answer));
+      case EpochChangeMessage.Ready ready when PayloadStorageReceipt.isIn(ready) ->
+          PayloadStorageReceipt.of(ready).ifPresent(receipt -> onReceipt(from, receipt));
+      case EpochChangeMessage.Ready ready -> {
+        onEpochSeen(from, new Epoch(Math.max(0, ready.next().value() - 1)));
+        change.onReady(from, ready);
+      }
     }
   }
 

@@ -125,7 +125,7 @@ public final class ForwardedTransactionLimiter {
     View current = currentView.get();
     long now = nanoTime.getAsLong();
     if (!current.equals(view) || now - begun >= MAX_NANOS) {
-      turn += Math.max(1, Math.min(current.value() - view.value(), MAX_TURNS));
+      turn += Math.clamp(current.value() - view.value(), 1, MAX_TURNS);
       view = current;
       begun = now;
       withinPortions = 0;

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 
 /**
  * Takes over the retained blocks and payloads of past epochs for former members that want to leave,
@@ -57,7 +58,7 @@ public final class PastPayloadTakeover {
   private final AttestationSender attestationSender;
 
   /** The latest request of each former member, in the order in which they are served. */
-  private final Map<PeerId, PayloadStorageReceipt> requests = new LinkedHashMap<>();
+  private final SequencedMap<PeerId, PayloadStorageReceipt> requests = new LinkedHashMap<>();
 
   private final Map<PeerId, Throttle> throttles = new HashMap<>();
   private boolean busy;
@@ -158,7 +159,7 @@ public final class PastPayloadTakeover {
   private void serveNext() {
     busy = !requests.isEmpty();
     if (busy) {
-      PeerId peer = requests.keySet().iterator().next();
+      PeerId peer = requests.firstEntry().getKey();
       PayloadStorageReceipt request = Objects.requireNonNull(requests.remove(peer));
       long lowest = log.keeps(new BlockHeight(request.from())) ? 0 : history.offer(peer).orElse(0);
       if (lowest > request.from()) {

@@ -9,8 +9,11 @@ import io.hotshot4j.core.Limits;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.CommitVote;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.PayloadMessage;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.message.Report;
+import io.hotshot4j.core.message.RequestMessage;
+import io.hotshot4j.core.message.ResponseMessage;
 import io.hotshot4j.core.message.ViewMessage;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.transport.PeerId;
@@ -65,21 +68,22 @@ public final class PeerProgressClaims {
     if (!isOpen || !stakes.containsKey(from)) {
       return;
     }
-    if (message instanceof CommitVote vote) {
-      positions.put(from, new Position(vote.view().value() + 1, 0));
-    } else if (message instanceof ViewMessage current) {
-      positions.put(from, new Position(current.view().value(), 0));
-    } else if (message instanceof Certificates certificates) {
-      QuorumCertificate qc = certificates.highQc();
-      // In a large committee, ignore the epoch's initial certificate, which has no signers. Members
-      // send it in place of their highest one, so it does not show their progress.
-      if (isSmall || qc.signers().size() > 0) {
-        positions.put(from, new Position(qc.view().value() + 1, 0));
+    switch (message) {
+      case CommitVote vote -> positions.put(from, new Position(vote.view().value() + 1, 0));
+      case ViewMessage current -> positions.put(from, new Position(current.view().value(), 0));
+      case Certificates certificates -> {
+        QuorumCertificate qc = certificates.highQc();
+        // In a large committee, ignore the epoch's initial certificate, which has no signers.
+        // Members
+        // send it in place of their highest one, so it does not show their progress.
+        if (isSmall || qc.signers().size() > 0) {
+          positions.put(from, new Position(qc.view().value() + 1, 0));
+        }
       }
-    } else if (message instanceof Report report) {
-      positions.put(from, new Position(report.highQc().view().value() + 1, 0));
-    } else if (message instanceof RangeResponse range) {
-      positions.put(from, new Position(0, range.decided().value()));
+      case Report report ->
+          positions.put(from, new Position(report.highQc().view().value() + 1, 0));
+      case RangeResponse range -> positions.put(from, new Position(0, range.decided().value()));
+      case PayloadMessage _, RequestMessage _, ResponseMessage _ -> {}
     }
   }
 

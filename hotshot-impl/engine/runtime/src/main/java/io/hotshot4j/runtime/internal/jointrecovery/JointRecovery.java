@@ -229,15 +229,18 @@ public final class JointRecovery implements EpochChangeMessageSink {
     previous = round;
     round = new TreeMap<>();
     nonce = node.scheduling().nonce();
-    if (step instanceof RecoveryRule.Refuse refusal) {
-      return "refused: " + refusal.reason();
-    } else if (step instanceof RecoveryRule.Store store) {
-      loop.step(new Input.RecordAdopted(store.record()));
-      attestationSender.lane().recover(store.record());
-      node.reporter()
-          .info("joint recovery: signs only in views above " + store.record().silentUpTo());
-    } else if (step instanceof RecoveryRule.Skip skip) {
-      loop.step(new Input.SkippedTo(skip.view()));
+    switch (step) {
+      case RecoveryRule.Refuse refusal -> {
+        return "refused: " + refusal.reason();
+      }
+      case RecoveryRule.Store store -> {
+        loop.step(new Input.RecordAdopted(store.record()));
+        attestationSender.lane().recover(store.record());
+        node.reporter()
+            .info("joint recovery: signs only in views above " + store.record().silentUpTo());
+      }
+      case RecoveryRule.Skip skip -> loop.step(new Input.SkippedTo(skip.view()));
+      case RecoveryRule.Wait _ -> {}
     }
     change.requestBlocks(1);
     return step instanceof RecoveryRule.Wait wait && !wait.members().isEmpty()

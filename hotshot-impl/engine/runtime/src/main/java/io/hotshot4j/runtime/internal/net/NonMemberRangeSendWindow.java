@@ -5,7 +5,7 @@ import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.transport.PeerId;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.LongSupplier;
 
@@ -50,7 +50,7 @@ public final class NonMemberRangeSendWindow {
 
   // Guarded by this.
   private final Set<PeerId> acknowledging = new LinkedHashSet<>();
-  private final Map<PeerId, Sent> inTransit = new LinkedHashMap<>();
+  private final SequencedMap<PeerId, Sent> inTransit = new LinkedHashMap<>();
   private long limit = MIN_BYTES;
   private long acknowledgedBytes;
 
@@ -100,6 +100,6 @@ public final class NonMemberRangeSendWindow {
     }
     return inTransit.values().stream().mapToLong(Sent::bytes).sum() < limit
         ? 0
-        : inTransit.values().iterator().next().nanos() + EXPIRY_NANOS - now;
+        : inTransit.firstEntry().getValue().nanos() + EXPIRY_NANOS - now;
   }
 }

@@ -12,13 +12,18 @@ import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.BlockResponse;
+import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.PayloadMessage;
 import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.RangeResponse;
+import io.hotshot4j.core.message.ReportRequest;
+import io.hotshot4j.core.message.ResponseMessage;
 import io.hotshot4j.core.message.ShareRequest;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.core.message.VidShare;
+import io.hotshot4j.core.message.ViewMessage;
 import io.hotshot4j.runtime.internal.payload.PayloadAssignment;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
@@ -80,20 +85,17 @@ public final class ResponseBuilder {
    * @throws java.io.UncheckedIOException if the log cannot be read
    */
   Optional<Answer> answer(Message request, int rangeBytes) {
-    if (request instanceof BlockRequest block) {
-      return block(block);
-    }
-    if (request instanceof ShareRequest share) {
-      return share(share);
-    }
-    if (request instanceof RangeRequest range) {
-      return Optional.of(range(range, rangeBytes));
-    }
-    if (request instanceof SnapshotRequest wanted) {
-      SnapshotResponse response = snapshots.answer(wanted, log);
-      return Optional.of(new Answer(response, response.bytes().length(), 0));
-    }
-    return Optional.empty();
+    return switch (request) {
+      case BlockRequest block -> block(block);
+      case ShareRequest share -> share(share);
+      case RangeRequest range -> Optional.of(range(range, rangeBytes));
+      case SnapshotRequest wanted -> {
+        SnapshotResponse response = snapshots.answer(wanted, log);
+        yield Optional.of(new Answer(response, response.bytes().length(), 0));
+      }
+      case ViewMessage _, Certificates _, PayloadMessage _, ReportRequest _, ResponseMessage _ ->
+          Optional.empty();
+    };
   }
 
   /** Whether a request is for a streamed snapshot of more than this length. Any thread. */

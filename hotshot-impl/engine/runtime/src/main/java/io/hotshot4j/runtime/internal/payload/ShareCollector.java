@@ -89,13 +89,13 @@ public final class ShareCollector {
       return Optional.empty();
     }
     Recovery recovery = scheme.recover(header.vidCommitment(), known, shares.values());
-    if (recovery instanceof Recovery.TooFew few) {
-      throw new IllegalStateException("Too few verified shares were accepted: " + few);
-    }
-    return recovery instanceof Recovery.Recovered recovered
-            && check.matches(header, recovered.bytes())
-        ? Optional.of(Payload.parse(recovered.bytes()))
-        : Optional.of(Payload.EMPTY);
+    return switch (recovery) {
+      case Recovery.TooFew few ->
+          throw new IllegalStateException("Too few verified shares were accepted: " + few);
+      case Recovery.Recovered recovered when check.matches(header, recovered.bytes()) ->
+          Optional.of(Payload.parse(recovered.bytes()));
+      case Recovery.Recovered _, Recovery.Inconsistent _ -> Optional.of(Payload.EMPTY);
+    };
   }
 
   /** Returns the collected shares in the form in which a {@code BlockRecord} stores them. */

@@ -6,7 +6,7 @@ import io.hotshot4j.api.types.Transaction;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +76,7 @@ public final class SuspectTransactions {
   }
 
   private final LongSupplier nanoTime;
-  private final Map<Hash, Entry> entries = new LinkedHashMap<>();
+  private final SequencedMap<Hash, Entry> entries = new LinkedHashMap<>();
   private volatile boolean isEmpty = true;
 
   /** How often transactions have succeeded. Each success ends the rest of the unblamed ones. */
@@ -239,7 +239,7 @@ public final class SuspectTransactions {
 
   private Entry entry(Hash hash) {
     if (entries.size() == CAPACITY && !entries.containsKey(hash)) {
-      entries.remove(entries.keySet().iterator().next());
+      entries.pollFirstEntry();
     }
     isEmpty = false;
     return entries.computeIfAbsent(hash, any -> new Entry());

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.SequencedMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
@@ -68,7 +69,7 @@ public final class RangeFetcher {
    * The replica's open requests, each with the time it was last sent. Their answers are accepted
    * however late they arrive.
    */
-  private final Map<SentRequest, Long> ofReplica = new LinkedHashMap<>();
+  private final SequencedMap<SentRequest, Long> ofReplica = new LinkedHashMap<>();
 
   private long heldBytes;
 
@@ -184,7 +185,7 @@ public final class RangeFetcher {
     ofReplica.remove(asked);
     ofReplica.put(asked, nanoTime.getAsLong());
     if (ofReplica.size() > MAX_OF_REPLICA) {
-      ofReplica.remove(ofReplica.keySet().iterator().next());
+      ofReplica.pollFirstEntry();
     }
     send(asked.peer(), asked.from());
   }

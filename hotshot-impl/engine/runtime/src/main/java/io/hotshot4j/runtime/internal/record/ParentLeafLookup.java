@@ -7,8 +7,8 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
 import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.stream.Stream;
 
 /** Finds the parent of a block, among the latest leaves or else in the log. Any thread. */
@@ -22,7 +22,7 @@ public final class ParentLeafLookup {
   private final BlockLogReader log;
 
   /** The cached leaves by commitment, least recently used first. Guarded by this. */
-  private final Map<Hash, Leaf> recent = new LinkedHashMap<>(16, 0.75f, true);
+  private final SequencedMap<Hash, Leaf> recent = new LinkedHashMap<>(16, 0.75f, true);
 
   public ParentLeafLookup(ConsensusStorage storage, Genesis genesis) {
     log = new BlockLogReader(storage, genesis.block());
@@ -31,7 +31,7 @@ public final class ParentLeafLookup {
   public synchronized void add(Leaf leaf) {
     recent.put(leaf.commitment(), leaf);
     if (recent.size() > CACHED) {
-      recent.remove(recent.keySet().iterator().next());
+      recent.pollFirstEntry();
     }
   }
 

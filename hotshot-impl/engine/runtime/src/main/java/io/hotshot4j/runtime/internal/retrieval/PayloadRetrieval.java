@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -91,7 +92,7 @@ public final class PayloadRetrieval implements RetrievalSink {
    * The heights of payloads that no peer has supplied, each with the number of times that its next
    * attempt may ask the whole committee.
    */
-  private final Map<BlockHeight, Long> postponed = new LinkedHashMap<>();
+  private final SequencedMap<BlockHeight, Long> postponed = new LinkedHashMap<>();
 
   private final Map<BlockHeight, RetrievalAttempt> active = new TreeMap<>();
   private final UrgentRetrieval urgent = new UrgentRetrieval();
@@ -508,7 +509,7 @@ public final class PayloadRetrieval implements RetrievalSink {
     return postponed.keySet().stream()
         .filter(follower::awaits)
         .findFirst()
-        .orElseGet(() -> postponed.keySet().iterator().next());
+        .orElseGet(() -> postponed.firstEntry().getKey());
   }
 
   private void begin(BlockHeight height, long passes) {

@@ -9,7 +9,7 @@ import io.hotshot4j.runtime.internal.verify.KnownEpochs;
 import io.hotshot4j.transport.PeerId;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -43,7 +43,8 @@ final class RetrievalRequestSender {
   private final Set<PeerId> formerMembers = new LinkedHashSet<>();
 
   /** The cached holders of each epoch, least recently used first. */
-  private final Map<Epoch, CandidatePayloadHolders> holders = new LinkedHashMap<>(EPOCHS, 1, true);
+  private final SequencedMap<Epoch, CandidatePayloadHolders> holders =
+      new LinkedHashMap<>(EPOCHS, 1, true);
 
   private final TransferTimeEstimator transfers = new TransferTimeEstimator();
   private long timeoutNanos = MIN_TIMEOUT_NANOS;
@@ -81,7 +82,7 @@ final class RetrievalRequestSender {
   CandidatePayloadHolders holders(Block block) {
     Epoch latest = epochs.latest();
     if (holders.size() > EPOCHS) {
-      holders.remove(holders.keySet().iterator().next());
+      holders.pollFirstEntry();
     }
     return holders.compute(
         block.leaf().epoch(),

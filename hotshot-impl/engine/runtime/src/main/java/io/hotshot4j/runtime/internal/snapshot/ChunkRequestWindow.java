@@ -64,7 +64,7 @@ final class ChunkRequestWindow {
   }
 
   private static long timeout(long roundTripNanos) {
-    return Math.min(MAX_TIMEOUT_NANOS, Math.max(MIN_TIMEOUT_NANOS, 2 * roundTripNanos));
+    return Math.clamp(2 * roundTripNanos, MIN_TIMEOUT_NANOS, MAX_TIMEOUT_NANOS);
   }
 
   /**

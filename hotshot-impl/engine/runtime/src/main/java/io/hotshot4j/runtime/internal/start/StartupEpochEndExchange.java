@@ -121,16 +121,19 @@ sealed class StartupEpochEndExchange implements StartupLoop.Task
         }
       } else {
         EpochChangeMessage message = EpochChangeMessageCodec.decode(frame);
-        if (message instanceof EpochChangeMessage.EndsRequest request) {
-          node.net()
-              .ends()
-              .answer(from, request)
-              .map(EpochChangeMessage.Ends::unconfirmed)
-              .ifPresent(ends -> node.net().outbound().send(Recipients.only(from), ends));
-        } else if (message instanceof EpochChangeMessage.Ends ends) {
-          epoch = ends.latest();
-          node.net().ends().onEnds(from, ends);
-          onAnswer(from, epoch);
+        switch (message) {
+          case EpochChangeMessage.EndsRequest request ->
+              node.net()
+                  .ends()
+                  .answer(from, request)
+                  .map(EpochChangeMessage.Ends::unconfirmed)
+                  .ifPresent(ends -> node.net().outbound().send(Recipients.only(from), ends));
+          case EpochChangeMessage.Ends ends -> {
+            epoch = ends.latest();
+            node.net().ends().onEnds(from, ends);
+            onAnswer(from, epoch);
+          }
+          case EpochChangeMessage.Ready _ -> {}
         }
       }
       claimed = epoch.compareTo(claimed) > 0 ? epoch : claimed;

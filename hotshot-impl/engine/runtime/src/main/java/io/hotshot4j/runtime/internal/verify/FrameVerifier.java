@@ -19,10 +19,14 @@ import io.hotshot4j.core.message.DaCertified;
 import io.hotshot4j.core.message.DaProposal;
 import io.hotshot4j.core.message.DaVote;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.PayloadMessage;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.RangeResponse;
+import io.hotshot4j.core.message.Report;
 import io.hotshot4j.core.message.ReportRequest;
+import io.hotshot4j.core.message.RequestMessage;
+import io.hotshot4j.core.message.ResponseMessage;
 import io.hotshot4j.core.message.ShareRequest;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
@@ -173,39 +177,39 @@ public final class FrameVerifier {
 
   private Optional<ReplicaWorkItem> read(PeerId from, Message message) throws DecodeException {
     shared.requests().onMessage(from, message);
-    if (message instanceof DaProposal ahead) {
-      return readPayload(from, ahead);
-    }
-    if (message instanceof TransactionForward forward) {
-      if (!shared.requests().admitsForward(from, forward.transactions())) {
-        throw new DecodeException("forwarded transactions exceed the limit per view");
-      }
-      Payload payload = Payload.decode(forward.transactions(), TransactionPool.MAX_FORWARDED);
-      shared.requests().onForward(from, new ReceivedForward(payload, forward.checkedHeight()));
-      return Optional.empty();
-    }
     if (isAboutAvailability(message) && !assignment.isDispersed()) {
       throw new DecodeException(
           "unexpected %s: payloads are not dispersed"
               .formatted(message.getClass().getSimpleName()));
     }
-    if (message instanceof SnapshotResponse) {
-      // Drops the snapshot response: one gets here only after the search for a snapshot has ended.
-      return Optional.empty();
-    }
-    if (message instanceof VidShare share) {
-      return readShare(from, share);
-    }
-    if (message instanceof BlockRequest
-        || message instanceof ShareRequest
-        || message instanceof RangeRequest
-        || message instanceof SnapshotRequest) {
-      shared.requests().onRequest(from, message);
-      return Optional.empty();
-    }
-    if (message instanceof ReportRequest) {
-      shared.boundary().onReportRequest(from);
-    }
+    return switch (message) {
+      case DaProposal ahead -> readPayload(from, ahead);
+      case VidShare share -> readShare(from, share);
+      case TransactionForward forward -> {
+        if (!shared.requests().admitsForward(from, forward.transactions())) {
+          throw new DecodeException("forwarded transactions exceed the limit per view");
+        }
+        Payload payload = Payload.decode(forward.transactions(), TransactionPool.MAX_FORWARDED);
+        shared.requests().onForward(from, new ReceivedForward(payload, forward.checkedHeight()));
+        yield Optional.empty();
+      }
+      // One gets here only after the search for a snapshot has ended.
+      case SnapshotResponse _ -> Optional.empty();
+      case BlockRequest _, ShareRequest _, RangeRequest _, SnapshotRequest _ -> {
+        shared.requests().onRequest(from, message);
+        yield Optional.empty();
+      }
+      case ReportRequest _ -> {
+        shared.boundary().onReportRequest(from);
+        yield readForReplica(from, message);
+      }
+      case ViewMessage _, Certificates _, BlockResponse _, RangeResponse _, Report _ ->
+          readForReplica(from, message);
+    };
+  }
+
+  private Optional<ReplicaWorkItem> readForReplica(PeerId from, Message message)
+      throws DecodeException {
     Epoch epoch = MessageEpochLookup.of(message, parts.epoch());
     boolean isAnswer = message instanceof BlockResponse || message instanceof RangeResponse;
     if (isAnswer && epoch.compareTo(parts.epoch()) < 0 && epoch.compareTo(Epoch.FIRST) >= 0) {
@@ -286,21 +290,25 @@ public final class FrameVerifier {
       return Optional.empty();
     }
     Verification verification = by.check(from, message);
-    if (verification instanceof Verification.Failed failed) {
-      shared.rejections().add(from, failed.rejection().reason());
-      return Optional.empty();
-    }
-    Verified passed = ((Verification.Passed) verification).message();
-    if (passed.message() instanceof BlockResponse response) {
-      shared.pendingRequests().answered(from, response);
-      if (shared.retrieval().takes(response.block().commitment())) {
-        shared
-            .retrieval()
-            .onBlock(from, response.block().commitment(), check.payload(response.block().header()));
-        return Optional.empty();
+    return switch (verification) {
+      case Verification.Failed failed -> {
+        shared.rejections().add(from, failed.rejection().reason());
+        yield Optional.empty();
       }
-    }
-    return Optional.of(passed);
+      case Verification.Passed(var passed) -> {
+        if (passed.message() instanceof BlockResponse response) {
+          shared.pendingRequests().answered(from, response);
+          if (shared.retrieval().takes(response.block().commitment())) {
+            shared
+                .retrieval()
+                .onBlock(
+                    from, response.block().commitment(), check.payload(response.block().header()));
+            yield Optional.empty();
+          }
+        }
+        yield Optional.of(passed);
+      }
+    };
   }
 
   /**
@@ -337,10 +345,13 @@ public final class FrameVerifier {
 
   /** The blocks that a response has brought. */
   private static List<RangeResponse.Entry> blocks(Message message) {
-    if (message instanceof BlockResponse response) {
-      return List.of(new RangeResponse.Entry(response.block(), response.payload()));
-    }
-    return message instanceof RangeResponse range ? range.blocks() : List.of();
+    return switch (message) {
+      case BlockResponse response ->
+          List.of(new RangeResponse.Entry(response.block(), response.payload()));
+      case RangeResponse range -> range.blocks();
+      case ViewMessage _, Certificates _, PayloadMessage _, RequestMessage _, ResponseMessage _ ->
+          List.of();
+    };
   }
 
   private Optional<ReplicaWorkItem> readPayload(PeerId from, DaProposal ahead)
@@ -434,9 +445,10 @@ public final class FrameVerifier {
   }
 
   private static boolean isAboutAvailability(Message message) {
-    return message instanceof DaVote
-        || message instanceof DaCertified
-        || message instanceof VidShare
-        || message instanceof ShareRequest;
+    return switch (message) {
+      case DaVote _, DaCertified _, VidShare _, ShareRequest _ -> true;
+      case ViewMessage _, Certificates _, PayloadMessage _, RequestMessage _, ResponseMessage _ ->
+          false;
+    };
   }
 }

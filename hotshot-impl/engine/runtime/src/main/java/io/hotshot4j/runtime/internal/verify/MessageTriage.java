@@ -4,11 +4,15 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Limits;
+import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.CommitVote;
 import io.hotshot4j.core.message.DaCertified;
 import io.hotshot4j.core.message.DaVote;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.PayloadMessage;
 import io.hotshot4j.core.message.Proposal;
+import io.hotshot4j.core.message.RequestMessage;
+import io.hotshot4j.core.message.ResponseMessage;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.Vote;
 import java.util.Optional;
@@ -28,37 +32,36 @@ enum MessageTriage {
   SURPLUS;
 
   static MessageTriage of(Message message, ReplicaConsensusPosition progress, Committee committee) {
-    if (message instanceof Vote vote) {
-      return of(vote.view(), vote.view().isAfter(progress.highQc()), false, progress);
-    }
-    if (message instanceof CommitVote vote) {
-      boolean counts =
-          vote.view().isAfter(progress.decided())
-              && progress.view().value() - vote.view().value() < Limits.VIEW_MEMORY;
-      return counts ? of(vote.view(), true, false, progress) : SURPLUS;
-    }
-    if (message instanceof Timeout timeout) {
-      boolean news =
-          timeout.highQc().view().isAfter(progress.highQc())
-              || bringsNews(timeout.timeoutCertificate(), progress)
-              || isForCollector(timeout, progress, committee)
-              || timeout.view().isAfter(progress.view()) && isFollowed(timeout.signer(), committee);
-      return of(timeout.view(), !progress.view().isAfter(timeout.view()), news, progress);
-    }
-    if (message instanceof DaVote vote) {
-      return of(vote.view(), !progress.view().isAfter(vote.view()), false, progress);
-    }
-    if (message instanceof DaCertified certified) {
-      View view = certified.certificate().view();
-      return of(view, !progress.view().isAfter(view), false, progress);
-    }
-    if (message instanceof Proposal proposal) {
-      boolean news =
-          proposal.justify().view().isAfter(progress.highQc())
-              || bringsNews(proposal.timeoutCertificate(), progress);
-      return of(proposal.view(), proposal.view().isAfter(progress.decided()), news, progress);
-    }
-    return VERIFY;
+    return switch (message) {
+      case Vote vote -> of(vote.view(), vote.view().isAfter(progress.highQc()), false, progress);
+      case CommitVote vote -> {
+        boolean counts =
+            vote.view().isAfter(progress.decided())
+                && progress.view().value() - vote.view().value() < Limits.VIEW_MEMORY;
+        yield counts ? of(vote.view(), true, false, progress) : SURPLUS;
+      }
+      case Timeout timeout -> {
+        boolean news =
+            timeout.highQc().view().isAfter(progress.highQc())
+                || bringsNews(timeout.timeoutCertificate(), progress)
+                || isForCollector(timeout, progress, committee)
+                || timeout.view().isAfter(progress.view())
+                    && isFollowed(timeout.signer(), committee);
+        yield of(timeout.view(), !progress.view().isAfter(timeout.view()), news, progress);
+      }
+      case DaVote vote -> of(vote.view(), !progress.view().isAfter(vote.view()), false, progress);
+      case DaCertified certified -> {
+        View view = certified.certificate().view();
+        yield of(view, !progress.view().isAfter(view), false, progress);
+      }
+      case Proposal proposal -> {
+        boolean news =
+            proposal.justify().view().isAfter(progress.highQc())
+                || bringsNews(proposal.timeoutCertificate(), progress);
+        yield of(proposal.view(), proposal.view().isAfter(progress.decided()), news, progress);
+      }
+      case Certificates _, PayloadMessage _, RequestMessage _, ResponseMessage _ -> VERIFY;
+    };
   }
 
   private static MessageTriage of(

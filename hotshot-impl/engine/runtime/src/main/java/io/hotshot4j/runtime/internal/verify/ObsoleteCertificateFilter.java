@@ -7,8 +7,12 @@ import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.PayloadMessage;
 import io.hotshot4j.core.message.Proposal;
+import io.hotshot4j.core.message.RequestMessage;
+import io.hotshot4j.core.message.ResponseMessage;
 import io.hotshot4j.core.message.Timeout;
+import io.hotshot4j.core.message.ViewMessage;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -49,26 +53,27 @@ final class ObsoleteCertificateFilter {
 
   /** Returns the message without its obsolete certificates, or empty if nothing useful remains. */
   Optional<Message> leaveOut(Message message, ReplicaConsensusPosition progress) {
-    if (message instanceof Certificates pair) {
-      Optional<TimeoutCertificate> tc = notOld(pair.highTc(), pair.highQc(), progress);
-      return tc.isEmpty() && isOld(pair.highQc(), progress)
-          ? Optional.empty()
-          : Optional.of(new Certificates(pair.highQc(), tc));
-    }
-    if (message instanceof Timeout timeout) {
-      return Optional.of(
-          new Timeout(
-              timeout.view(),
-              timeout.epoch(),
-              timeout.signer(),
-              timeout.highQc(),
-              notOld(timeout.timeoutCertificate(), timeout.highQc(), progress),
-              timeout.vote(),
-              timeout.signature()));
-    }
-    return message instanceof Proposal proposal
-        ? leaveOut(proposal, progress)
-        : Optional.of(message);
+    return switch (message) {
+      case Certificates pair -> {
+        Optional<TimeoutCertificate> tc = notOld(pair.highTc(), pair.highQc(), progress);
+        yield tc.isEmpty() && isOld(pair.highQc(), progress)
+            ? Optional.empty()
+            : Optional.of(new Certificates(pair.highQc(), tc));
+      }
+      case Timeout timeout ->
+          Optional.of(
+              new Timeout(
+                  timeout.view(),
+                  timeout.epoch(),
+                  timeout.signer(),
+                  timeout.highQc(),
+                  notOld(timeout.timeoutCertificate(), timeout.highQc(), progress),
+                  timeout.vote(),
+                  timeout.signature()));
+      case Proposal proposal -> leaveOut(proposal, progress);
+      case ViewMessage _, PayloadMessage _, RequestMessage _, ResponseMessage _ ->
+          Optional.of(message);
+    };
   }
 
   /**
@@ -90,12 +95,11 @@ final class ObsoleteCertificateFilter {
 
   /** Records the certificates of a verified message that goes to the replica. */
   void onTold(Message message) {
-    if (message instanceof Certificates pair) {
-      told(pair.highQc(), pair.highTc());
-    } else if (message instanceof Timeout timeout) {
-      told(timeout.highQc(), timeout.timeoutCertificate());
-    } else if (message instanceof Proposal proposal) {
-      told(proposal.justify(), proposal.timeoutCertificate());
+    switch (message) {
+      case Certificates pair -> told(pair.highQc(), pair.highTc());
+      case Timeout timeout -> told(timeout.highQc(), timeout.timeoutCertificate());
+      case Proposal proposal -> told(proposal.justify(), proposal.timeoutCertificate());
+      case ViewMessage _, PayloadMessage _, RequestMessage _, ResponseMessage _ -> {}
     }
   }
 

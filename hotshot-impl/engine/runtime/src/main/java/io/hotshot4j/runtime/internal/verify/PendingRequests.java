@@ -3,10 +3,15 @@ package io.hotshot4j.runtime.internal.verify;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.BlockResponse;
+import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.PayloadMessage;
 import io.hotshot4j.core.message.Report;
 import io.hotshot4j.core.message.ReportRequest;
+import io.hotshot4j.core.message.RequestMessage;
+import io.hotshot4j.core.message.ResponseMessage;
 import io.hotshot4j.core.message.ShareRequest;
+import io.hotshot4j.core.message.ViewMessage;
 import io.hotshot4j.transport.PeerId;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -33,10 +38,15 @@ public final class PendingRequests {
 
   /** Records an outgoing request. */
   public synchronized void onRequest(PeerId to, Message request) {
-    if (request instanceof BlockRequest block) {
-      blocks.put(new SentRequest(to, block.leaf(), block.withPayload()), true);
-    } else if (request instanceof ShareRequest) {
-      shares.merge(to, 1, Integer::sum);
+    switch (request) {
+      case BlockRequest block ->
+          blocks.put(new SentRequest(to, block.leaf(), block.withPayload()), true);
+      case ShareRequest _ -> shares.merge(to, 1, Integer::sum);
+      case ViewMessage _,
+          Certificates _,
+          PayloadMessage _,
+          RequestMessage _,
+          ResponseMessage _ -> {}
     }
   }
 
@@ -60,15 +70,16 @@ public final class PendingRequests {
    * must match an outstanding request, and any other message is admitted.
    */
   synchronized boolean admits(PeerId from, Message message) {
-    if (message instanceof BlockResponse response) {
-      Hash leaf = response.block().commitment();
-      return blocks.containsKey(new SentRequest(from, leaf, false))
-          || blocks.containsKey(new SentRequest(from, leaf, true));
-    }
-    if (message instanceof Report report) {
-      return nonce.equals(Optional.of(report.nonce()));
-    }
-    return true;
+    return switch (message) {
+      case BlockResponse response -> {
+        Hash leaf = response.block().commitment();
+        yield blocks.containsKey(new SentRequest(from, leaf, false))
+            || blocks.containsKey(new SentRequest(from, leaf, true));
+      }
+      case Report report -> nonce.equals(Optional.of(report.nonce()));
+      case ViewMessage _, Certificates _, PayloadMessage _, RequestMessage _, ResponseMessage _ ->
+          true;
+    };
   }
 
   /** Ends a request at its first verified answer, so that copies cannot fill the memory. */

@@ -11,8 +11,13 @@ import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.CommitVote;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.PayloadMessage;
+import io.hotshot4j.core.message.RequestMessage;
+import io.hotshot4j.core.message.ResponseMessage;
+import io.hotshot4j.core.message.ViewMessage;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import java.util.BitSet;
@@ -112,12 +117,13 @@ final class VoteBatchVerifier implements Verifier {
   }
 
   private Optional<Claim> claim(Message message) {
-    if (message instanceof Vote vote) {
-      return claim(vote.signer(), vote.statement(domain), vote.signature());
-    }
-    return message instanceof CommitVote vote && domain.hasCommitVotes()
-        ? claim(vote.signer(), vote.statement(domain), vote.signature())
-        : Optional.empty();
+    return switch (message) {
+      case Vote vote -> claim(vote.signer(), vote.statement(domain), vote.signature());
+      case CommitVote vote when domain.hasCommitVotes() ->
+          claim(vote.signer(), vote.statement(domain), vote.signature());
+      case ViewMessage _, Certificates _, PayloadMessage _, RequestMessage _, ResponseMessage _ ->
+          Optional.empty();
+    };
   }
 
   private Optional<Claim> claim(int signer, Statement statement, Signature signature) {

@@ -41,17 +41,20 @@ public final class EpochChangeMessageCodec {
   /** Returns the frame of a message. */
   public static Bytes encode(EpochChangeMessage message) {
     CanonicalWriter writer = new CanonicalWriter(1024).u8(WireCodec.VERSION);
-    if (message instanceof Ready ready) {
-      writer.u8(READY).i64(ready.next().value()).i32(ready.announcements().size());
-      for (Announcement each : ready.announcements()) {
-        writer.bytes(each.signer().encoded()).hash(each.committee());
-        writer.i32(each.protocolVersion()).bytes(each.signature().encoded());
+    switch (message) {
+      case Ready ready -> {
+        writer.u8(READY).i64(ready.next().value()).i32(ready.announcements().size());
+        for (Announcement each : ready.announcements()) {
+          writer.bytes(each.signer().encoded()).hash(each.committee());
+          writer.i32(each.protocolVersion()).bytes(each.signature().encoded());
+        }
       }
-    } else if (message instanceof EndsRequest request) {
-      writer.u8(ENDS_REQUEST).i64(request.from().value()).i64(request.below().value());
-    } else if (message instanceof Ends ends) {
-      writer.u8(ENDS).i64(ends.latest().value()).i32(ends.pieces().size());
-      ends.pieces().forEach(piece -> writer.bytes(encode(piece)));
+      case EndsRequest request ->
+          writer.u8(ENDS_REQUEST).i64(request.from().value()).i64(request.below().value());
+      case Ends ends -> {
+        writer.u8(ENDS).i64(ends.latest().value()).i32(ends.pieces().size());
+        ends.pieces().forEach(piece -> writer.bytes(encode(piece)));
+      }
     }
     return writer.toBytes();
   }

@@ -55,103 +55,98 @@ final class FrameEncoder {
   private FrameEncoder() {}
 
   static byte[] encode(Message message) {
-    if (message instanceof Proposal proposal) {
-      return frame(FrameKind.PROPOSAL, envelope(proposal));
-    } else if (message instanceof DaProposal da) {
-      DaProposalEnvelope envelope =
-          DaProposalEnvelope.newBuilder().setView(da.view().value()).build();
-      return frame(FrameKind.DA_PROPOSAL, envelope, da.payload());
-    } else if (message instanceof Vote vote) {
-      return frame(FrameKind.VOTE, envelope(vote));
-    } else if (message instanceof CommitVote vote) {
-      Vote same = new Vote(vote.view(), vote.epoch(), vote.leaf(), vote.signer(), vote.signature());
-      return frame(FrameKind.COMMIT_VOTE, envelope(same));
-    } else if (message instanceof Timeout timeout) {
-      return frame(FrameKind.TIMEOUT, envelope(timeout));
-    } else if (message instanceof Certificates certificates) {
-      return frame(FrameKind.CERTIFICATES, envelope(certificates));
-    } else if (message instanceof BlockRequest request) {
-      return frame(
-          FrameKind.BLOCK_REQUEST,
-          BlockRequestEnvelope.newBuilder()
-              .setLeaf(bytes(request.leaf()))
-              .setHeaderOnly(!request.withPayload())
-              .build());
-    } else if (message instanceof BlockResponse response) {
-      return frame(FrameKind.BLOCK_RESPONSE, envelope(response), response.payload());
-    } else if (message instanceof RangeRequest request) {
-      return frame(
-          FrameKind.RANGE_REQUEST,
-          RangeRequestEnvelope.newBuilder().setFrom(request.from().value()).build());
-    } else if (message instanceof RangeResponse response) {
-      if (response.proof().isEmpty() && !response.blocks().isEmpty()) {
-        return frame(FrameKind.RANGE_RESPONSE, unproven(response));
+    return switch (message) {
+      case Proposal proposal -> frame(FrameKind.PROPOSAL, envelope(proposal));
+      case DaProposal da -> {
+        DaProposalEnvelope envelope =
+            DaProposalEnvelope.newBuilder().setView(da.view().value()).build();
+        yield frame(FrameKind.DA_PROPOSAL, envelope, da.payload());
       }
-      Bytes[] payloads =
-          response.blocks().stream().map(RangeResponse.Entry::payload).toArray(Bytes[]::new);
-      return frame(FrameKind.RANGE_RESPONSE, envelope(response), payloads);
-    }
-    if (message instanceof ReportRequest request) {
-      return frame(
-          FrameKind.REPORT_REQUEST,
-          ReportRequestEnvelope.newBuilder().setNonce(bytes(request.nonce())).build());
-    } else if (message instanceof Report report) {
-      return frame(report.blank() ? FrameKind.BLANK_REPORT : FrameKind.REPORT, envelope(report));
-    } else if (message instanceof SnapshotRequest request) {
-      return frame(
-          FrameKind.SNAPSHOT_REQUEST,
-          SnapshotRequestEnvelope.newBuilder()
-              .setSnapshot(bytes(request.snapshot()))
-              .setChunk(request.chunk())
-              .build());
-    } else if (message instanceof SnapshotResponse response) {
-      return frame(FrameKind.SNAPSHOT_RESPONSE, envelope(response), response.bytes());
-    }
-    if (message instanceof TransactionForward forward) {
-      var envelope = TransactionForwardEnvelope.newBuilder();
-      forward.checkedHeight().ifPresent(height -> envelope.setCheckedHeight(height.value()));
-      return frame(FrameKind.TRANSACTION_FORWARD, envelope.build(), forward.transactions());
-    }
-    return encodeAvailability(message);
-  }
-
-  private static byte[] encodeAvailability(Message message) {
-    if (message instanceof DaVote vote) {
-      return frame(
-          FrameKind.DA_VOTE,
-          DaVoteEnvelope.newBuilder()
-              .setView(vote.view().value())
-              .setEpoch(vote.epoch().value())
-              .setPayload(bytes(vote.payload()))
-              .setVid(bytes(vote.vid()))
-              .setSigner(vote.signer())
-              .setSignature(bytes(vote.signature().encoded()))
-              .build());
-    } else if (message instanceof DaCertified news) {
-      return frame(
-          FrameKind.DA_CERTIFIED,
-          DaCertifiedEnvelope.newBuilder()
-              .setCertificate(canonical(news.certificate()::write))
-              .build());
-    } else if (message instanceof VidShare share) {
-      return frame(
-          FrameKind.VID_SHARE,
-          VidShareEnvelope.newBuilder()
-              .setView(share.view().value())
-              .setVid(bytes(share.vid()))
-              .setMember(share.member())
-              .setCommonLength(share.common().length())
-              .build(),
-          share.common(),
-          share.share());
-    }
-    ShareRequest request = (ShareRequest) message;
-    return frame(
-        FrameKind.SHARE_REQUEST,
-        ShareRequestEnvelope.newBuilder()
-            .setLeaf(bytes(request.leaf()))
-            .setMember(request.member())
-            .build());
+      case Vote vote -> frame(FrameKind.VOTE, envelope(vote));
+      case CommitVote vote -> {
+        Vote same =
+            new Vote(vote.view(), vote.epoch(), vote.leaf(), vote.signer(), vote.signature());
+        yield frame(FrameKind.COMMIT_VOTE, envelope(same));
+      }
+      case Timeout timeout -> frame(FrameKind.TIMEOUT, envelope(timeout));
+      case Certificates certificates -> frame(FrameKind.CERTIFICATES, envelope(certificates));
+      case BlockRequest request ->
+          frame(
+              FrameKind.BLOCK_REQUEST,
+              BlockRequestEnvelope.newBuilder()
+                  .setLeaf(bytes(request.leaf()))
+                  .setHeaderOnly(!request.withPayload())
+                  .build());
+      case BlockResponse response ->
+          frame(FrameKind.BLOCK_RESPONSE, envelope(response), response.payload());
+      case RangeRequest request ->
+          frame(
+              FrameKind.RANGE_REQUEST,
+              RangeRequestEnvelope.newBuilder().setFrom(request.from().value()).build());
+      case RangeResponse response -> {
+        if (response.proof().isEmpty() && !response.blocks().isEmpty()) {
+          yield frame(FrameKind.RANGE_RESPONSE, unproven(response));
+        }
+        Bytes[] payloads =
+            response.blocks().stream().map(RangeResponse.Entry::payload).toArray(Bytes[]::new);
+        yield frame(FrameKind.RANGE_RESPONSE, envelope(response), payloads);
+      }
+      case ReportRequest request ->
+          frame(
+              FrameKind.REPORT_REQUEST,
+              ReportRequestEnvelope.newBuilder().setNonce(bytes(request.nonce())).build());
+      case Report report ->
+          frame(report.blank() ? FrameKind.BLANK_REPORT : FrameKind.REPORT, envelope(report));
+      case SnapshotRequest request ->
+          frame(
+              FrameKind.SNAPSHOT_REQUEST,
+              SnapshotRequestEnvelope.newBuilder()
+                  .setSnapshot(bytes(request.snapshot()))
+                  .setChunk(request.chunk())
+                  .build());
+      case SnapshotResponse response ->
+          frame(FrameKind.SNAPSHOT_RESPONSE, envelope(response), response.bytes());
+      case TransactionForward forward -> {
+        var envelope = TransactionForwardEnvelope.newBuilder();
+        forward.checkedHeight().ifPresent(height -> envelope.setCheckedHeight(height.value()));
+        yield frame(FrameKind.TRANSACTION_FORWARD, envelope.build(), forward.transactions());
+      }
+      case DaVote vote ->
+          frame(
+              FrameKind.DA_VOTE,
+              DaVoteEnvelope.newBuilder()
+                  .setView(vote.view().value())
+                  .setEpoch(vote.epoch().value())
+                  .setPayload(bytes(vote.payload()))
+                  .setVid(bytes(vote.vid()))
+                  .setSigner(vote.signer())
+                  .setSignature(bytes(vote.signature().encoded()))
+                  .build());
+      case DaCertified news ->
+          frame(
+              FrameKind.DA_CERTIFIED,
+              DaCertifiedEnvelope.newBuilder()
+                  .setCertificate(canonical(news.certificate()::write))
+                  .build());
+      case VidShare share ->
+          frame(
+              FrameKind.VID_SHARE,
+              VidShareEnvelope.newBuilder()
+                  .setView(share.view().value())
+                  .setVid(bytes(share.vid()))
+                  .setMember(share.member())
+                  .setCommonLength(share.common().length())
+                  .build(),
+              share.common(),
+              share.share());
+      case ShareRequest request ->
+          frame(
+              FrameKind.SHARE_REQUEST,
+              ShareRequestEnvelope.newBuilder()
+                  .setLeaf(bytes(request.leaf()))
+                  .setMember(request.member())
+                  .build());
+    };
   }
 
   private static MessageLite envelope(Proposal proposal) {

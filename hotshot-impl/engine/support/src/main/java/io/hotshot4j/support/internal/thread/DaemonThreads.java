@@ -65,11 +65,7 @@ public final class DaemonThreads {
    * Returns a factory of daemon threads that no {@code DaemonThreads} instance tracks or waits for.
    */
   public static ThreadFactory named(String name) {
-    return task -> {
-      Thread thread = new Thread(task, name);
-      thread.setDaemon(true);
-      return thread;
-    };
+    return Thread.ofPlatform().name(name).daemon().factory();
   }
 
   /**

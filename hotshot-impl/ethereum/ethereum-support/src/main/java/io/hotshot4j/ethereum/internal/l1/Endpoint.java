@@ -120,8 +120,7 @@ final class Endpoint {
                       * ZonedDateTime.parse(header, DateTimeFormatter.RFC_1123_DATE_TIME)
                           .toEpochSecond()
                   - time.currentTimeMillis();
-      return Duration.ofMillis(
-          Math.max(0, Math.min((long) millis, LONGEST_RETRY_AFTER.toMillis())));
+      return Duration.ofMillis(Math.clamp((long) millis, 0, LONGEST_RETRY_AFTER.toMillis()));
     } catch (DateTimeException e) {
       return Duration.ZERO;
     }

@@ -215,7 +215,7 @@ final class WriterStandby {
     L1Header head = L1Header.read(l1, "latest");
     long seconds =
         head.timeSeconds() - L1Header.read(l1, Math.max(0, head.number() - 1)).timeSeconds();
-    long block = 1000 * Math.max(1, Math.min(seconds, MAX_BLOCK_SECONDS));
+    long block = 1000 * Math.clamp(seconds, 1, MAX_BLOCK_SECONDS);
     return interval
         .get()
         .plus(MARGIN)

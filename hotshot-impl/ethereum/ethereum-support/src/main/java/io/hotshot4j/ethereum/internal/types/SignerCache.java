@@ -3,8 +3,8 @@ package io.hotshot4j.ethereum.internal.types;
 import io.hotshot4j.api.types.Hash;
 import java.math.BigInteger;
 import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.bouncycastle.math.ec.ECPoint;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +38,7 @@ public final class SignerCache {
   private final int capacity;
 
   /** The cached accounts, least recently used first. Guarded by this. */
-  private final Map<BigInteger, Entry> accounts = new LinkedHashMap<>(16, 0.75f, true);
+  private final SequencedMap<BigInteger, Entry> accounts = new LinkedHashMap<>(16, 0.75f, true);
 
   /** Creates a cache that holds at most {@code capacity} accounts. */
   public SignerCache(int capacity) {
@@ -85,7 +85,7 @@ public final class SignerCache {
   private synchronized Entry add(EthereumAddress account) {
     Entry entry = accounts.computeIfAbsent(keyOf(account), any -> new Entry());
     if (accounts.size() > capacity) {
-      accounts.remove(accounts.keySet().iterator().next());
+      accounts.pollFirstEntry();
     }
     return entry;
   }

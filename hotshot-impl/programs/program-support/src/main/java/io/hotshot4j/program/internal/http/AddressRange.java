@@ -1,5 +1,6 @@
 package io.hotshot4j.program.internal.http;
 
+import com.google.common.net.InetAddresses;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
@@ -52,14 +53,11 @@ public record AddressRange(InetAddress first, int bits) {
    * @throws IllegalArgumentException if the text is something else
    */
   public static InetAddress address(String text) {
-    if (text.matches("[0-9]{1,3}([.][0-9]{1,3}){3}|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*")) {
-      try {
-        return InetAddress.getByName(text);
-      } catch (UnknownHostException e) {
-        // Reported below.
-      }
+    // Guava also accepts the digits of other scripts, and zones, whose interface it looks up.
+    if (!text.matches("[0-9a-fA-F:.]+") || !InetAddresses.isInetAddress(text)) {
+      throw new IllegalArgumentException("'" + text + "' is not an IP address");
     }
-    throw new IllegalArgumentException("'" + text + "' is not an IP address");
+    return InetAddresses.forString(text);
   }
 
   public boolean contains(InetAddress address) {

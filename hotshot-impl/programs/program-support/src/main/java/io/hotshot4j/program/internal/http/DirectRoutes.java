@@ -21,7 +21,7 @@ public final class DirectRoutes extends Handler.Wrapper {
   private static final int REQUESTS_PER_TURN = 64;
 
   private static final long MEMORY_BYTES =
-      Math.max(16L << 20, Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 8));
+      Math.clamp(Runtime.getRuntime().maxMemory() / 8, 16L << 20, 64L << 20);
 
   private record Route(Consumer<Exchange> handler, boolean isQuick) {}
 

@@ -14,6 +14,6 @@ import java.time.Duration;
 public record TableSettings(EthereumAddress table, Reach reach, Duration interval) {
   /** Clamps the polling interval to between a second and a minute. */
   public TableSettings {
-    interval = Duration.ofMillis(Math.max(1_000, Math.min(60_000, interval.toMillis())));
+    interval = Duration.ofMillis(Math.clamp(interval.toMillis(), 1_000, 60_000));
   }
 }

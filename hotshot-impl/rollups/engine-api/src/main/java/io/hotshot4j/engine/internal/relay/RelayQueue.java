@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -26,7 +27,7 @@ final class RelayQueue {
   private final LongSupplier nanoTime;
   private final long retryNanos;
   private final long lifetimeNanos;
-  private final Map<Hash, Seen> seen = new LinkedHashMap<>();
+  private final SequencedMap<Hash, Seen> seen = new LinkedHashMap<>();
   private final Map<Hash, Bytes> queued = new LinkedHashMap<>();
   private final Map<Hash, Bytes> preferred = new LinkedHashMap<>();
   private CompletableFuture<Void> preferredSent = CompletableFuture.completedFuture(null);
@@ -153,7 +154,7 @@ final class RelayQueue {
     seen.put(
         hash, new Seen(before == null ? nanoTime.getAsLong() : before.firstNanos(), retryAtNanos));
     if (seen.size() > MAX_REMEMBERED) {
-      seen.remove(seen.keySet().iterator().next());
+      seen.pollFirstEntry();
     }
   }
 }

@@ -98,7 +98,7 @@ final class PageSums implements AutoCloseable {
    * the checksums that were unknown.
    */
   List<Long> mismatches(long first) throws IOException {
-    int count = (int) Math.max(0, Math.min(STEP, blocks() - first));
+    int count = Math.clamp(blocks() - first, 0, STEP);
     ByteBuffer stored = read(sums, HEADER_BYTES + first * Integer.BYTES, count * Integer.BYTES);
     ByteBuffer actual = compute(first, count);
     long present = present();

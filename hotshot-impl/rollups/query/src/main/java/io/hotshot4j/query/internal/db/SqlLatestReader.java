@@ -125,10 +125,18 @@ public final class SqlLatestReader implements LatestReader {
    * Returns the heights of the blocks with transactions that match the filter, the latest first.
    */
   private List<Long> heights(Which which, long from, int max) {
-    if (which instanceof OfNamespace one) {
-      return chain.all(WITH_NAMESPACE, row -> row.getLong(1), one.namespace(), from, max);
-    }
-    long only = which instanceof OfBlock one ? one.height() : -1;
+    return switch (which) {
+      case OfNamespace(var namespace) ->
+          chain.all(WITH_NAMESPACE, row -> row.getLong(1), namespace, from, max);
+      case OfBlock(var height) -> heights(height, from, max);
+      case All _ -> heights(-1, from, max);
+    };
+  }
+
+  /**
+   * Returns the heights of blocks with transactions; no other than {@code only}, unless that is -1.
+   */
+  private List<Long> heights(long only, long from, int max) {
     long highest = only < 0 ? from : Math.min(only, from);
     long lowest = Math.max(only, chain.oldest());
     return chain.all(WITH_TRANSACTIONS, row -> row.getLong(1), highest, lowest, max);

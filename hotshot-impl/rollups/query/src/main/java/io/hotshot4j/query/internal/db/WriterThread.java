@@ -33,7 +33,8 @@ final class WriterThread implements AutoCloseable {
   private final Runnable preparation;
   private final RetryPolicy retries = new RetryPolicy(PAUSE_MILLIS, System::nanoTime);
   private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "query-writer"));
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().name("query-writer").factory());
 
   /**
    * Whether {@link #preparation}, which opens the database, has succeeded with no transient failure

@@ -3,6 +3,7 @@ package io.hotshot4j.query.internal.index;
 import io.hotshot4j.api.types.Bytes;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.LongBuffer;
@@ -59,13 +60,17 @@ final class Run {
   private final long seal;
   private final LongBuffer lines;
 
+  /** Holds the mapping of {@link #lines}, which keeps the space of a deleted file in use. */
+  private final Arena arena;
+
   /**
    * The file, for reading entries. It is not a channel, which the interrupt of one reader would
    * close for all. Guarded by itself.
    */
   private final RandomAccessFile file;
 
-  private Run(Path path, long id, ByteBuffer header, LongBuffer lines) throws IOException {
+  private Run(Path path, long id, ByteBuffer header, LongBuffer lines, Arena arena)
+      throws IOException {
     this.path = path;
     this.id = id;
     this.buckets = (int) header.getLong(8);
@@ -73,19 +78,24 @@ final class Run {
     this.highest = header.getLong(24);
     this.seal = header.getLong(32);
     this.lines = lines;
-    this.file = new RandomAccessFile(path.toFile(), "rw");
+    this.arena = arena;
+    this.file = new RandomAccessFile(path.toFile(), "r");
   }
 
   static Run open(Path path, long id, Bytes key) throws IOException {
     if (Files.notExists(path)) {
       throw new DamagedIndexException(path.toString());
     }
+    Arena arena = Arena.ofShared();
     try (FileChannel channel = FileChannel.open(path)) {
       ByteBuffer header = readHeader(path, channel, key);
+      long bytes = (header.getLong(8) + 1) * LINE_BYTES;
       ByteBuffer lines =
-          channel.map(
-              FileChannel.MapMode.READ_ONLY, LINE_BYTES, (header.getLong(8) + 1) * LINE_BYTES);
-      return new Run(path, id, header, lines.order(ByteOrder.LITTLE_ENDIAN).asLongBuffer());
+          channel.map(FileChannel.MapMode.READ_ONLY, LINE_BYTES, bytes, arena).asByteBuffer();
+      return new Run(path, id, header, lines.order(ByteOrder.LITTLE_ENDIAN).asLongBuffer(), arena);
+    } catch (IOException | RuntimeException e) {
+      arena.close();
+      throw e;
     }
   }
 
@@ -295,18 +305,18 @@ final class Run {
     return (int) (start(until) - start(from)) * Cursor.ENTRY_BYTES;
   }
 
-  /**
-   * Deletes the file; nothing may read it any more. It is truncated, because its memory mapping
-   * would keep its space in use until some garbage collection.
-   */
+  /** Closes and deletes the file. */
   void delete() throws IOException {
-    try (file) {
-      Files.deleteIfExists(path);
-      file.setLength(0);
-    }
+    close();
+    Files.deleteIfExists(path);
   }
 
+  /** Closes and unmaps the file, which nothing may read any more. */
   void close() throws IOException {
-    file.close();
+    try (file) {
+      if (arena.scope().isAlive()) {
+        arena.close();
+      }
+    }
   }
 }

@@ -8,7 +8,7 @@ import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.node.members.Change;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -22,7 +22,7 @@ final class Approvals {
   /**
    * The changes of members that this node has offered, with their approvals, by hash, oldest first.
    */
-  private final Map<Hash, Change> offered = new LinkedHashMap<>();
+  private final SequencedMap<Hash, Change> offered = new LinkedHashMap<>();
 
   private record Received(PublicKey publicKey, Signature signature) implements Signer {
     @Override
@@ -53,7 +53,7 @@ final class Approvals {
                 || !old.expires().equals(change.expires()));
     offered.put(change.hash(), known == null ? change : known);
     if (offered.size() > Readiness.SPREAD_ROUNDS) {
-      offered.remove(offered.keySet().iterator().next());
+      offered.pollFirstEntry();
     }
   }
 

@@ -49,12 +49,11 @@ final class SeatMailbox {
   }
 
   private synchronized void keep(PublicKey from, boolean isMember, Frame frame) {
-    if (frame instanceof Frame.Ready own && own.key().equals(from)) {
-      ready.put(from, own);
-    } else if (isMember && frame instanceof Frame.Offer offer) {
-      offers.put(from, offer);
-    } else if (isMember && frame instanceof Frame.Consent consent) {
-      consents.put(from, consent);
+    switch (frame) {
+      case Frame.Ready own when own.key().equals(from) -> ready.put(from, own);
+      case Frame.Offer offer when isMember -> offers.put(from, offer);
+      case Frame.Consent consent when isMember -> consents.put(from, consent);
+      case Frame.Ready _, Frame.Offer _, Frame.Consent _ -> {}
     }
   }
 

@@ -11,10 +11,15 @@ import io.hotshot4j.ethereum.internal.types.EthereumKey;
 import io.hotshot4j.ethereum.internal.types.EthereumSignature;
 import io.hotshot4j.settlement.internal.signing.Message.Fetch;
 import io.hotshot4j.settlement.internal.signing.Message.FetchState;
+import io.hotshot4j.settlement.internal.signing.Message.Lacking;
 import io.hotshot4j.settlement.internal.signing.Message.Poll;
+import io.hotshot4j.settlement.internal.signing.Message.Pruned;
 import io.hotshot4j.settlement.internal.signing.Message.Receipt;
+import io.hotshot4j.settlement.internal.signing.Message.Sign;
 import io.hotshot4j.settlement.internal.signing.Message.Signatures;
+import io.hotshot4j.settlement.internal.signing.Message.Signed;
 import io.hotshot4j.settlement.internal.signing.Message.SignedState;
+import io.hotshot4j.settlement.internal.signing.Message.WrongKey;
 import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.transport.PeerId;
@@ -203,7 +208,7 @@ final class EndCollector {
     status = new Status(current, missingSignatures().or(this::missingReceipts), isCollecting);
     if (--ticksLeft <= 0) {
       ask();
-      delay = Math.min(MAX_DELAY, Math.max(1, 2 * delay));
+      delay = Math.clamp(2 * delay, 1, MAX_DELAY);
       ticksLeft = delay;
     }
   }
@@ -397,29 +402,39 @@ final class EndCollector {
     Message message = received.message();
     Epoch end = message.epoch();
     Optional<Receipts> forEnd = receipts.filter(all -> all.end().equals(end));
-    if (message instanceof Fetch) {
-      signatures(end).ifPresent(it -> answer(received.from(), new Signatures(end, it.verified())));
-    } else if (message instanceof FetchState) {
-      signatures(end)
-          .map(it -> new SignedState(end, it.state().blocks(), vouchers.after(end, it.verified())))
-          .ifPresent(it -> answer(received.from(), it));
-    } else if (message instanceof Poll) {
-      forEnd.flatMap(Receipts::own).ifPresent(own -> answer(received.from(), own));
-    } else if (received.isMember() && message instanceof Receipt receipt) {
-      forEnd.ifPresent(all -> all.add(receipt));
-    } else if (received.isMember() && message instanceof Signatures some) {
-      collect(end, some.signatures());
-    } else if (received.isMember()
-        && message instanceof SignedState some
-        && lacking.contains(end)
-        && some.signatures().size() <= membership(end).committee().size()) {
-      // Require a quorum unless this node can never compute the root. If a node that merely lags
-      // signed a peer's root, less than a quorum could forge an end.
-      Predicate<StateCertificate> enough =
-          isOutOfReach(end) ? this::isCredible : StateCertificate::isComplete;
-      adopt(end, some.root(), some.signatures(), enough);
-      adopt(end, some.root(), state -> isOutOfReach(end) && vouchers.add(state, some.signatures()));
-      collect(end, some.signatures());
+    switch (message) {
+      case Fetch _ ->
+          signatures(end)
+              .ifPresent(it -> answer(received.from(), new Signatures(end, it.verified())));
+      case FetchState _ ->
+          signatures(end)
+              .map(it ->
+                  new SignedState(end, it.state().blocks(), vouchers.after(end, it.verified())))
+              .ifPresent(it -> answer(received.from(), it));
+      case Poll _ -> forEnd.flatMap(Receipts::own).ifPresent(own -> answer(received.from(), own));
+      case Receipt receipt when received.isMember() -> forEnd.ifPresent(all -> all.add(receipt));
+      case Signatures some when received.isMember() -> collect(end, some.signatures());
+      case SignedState some
+          when received.isMember()
+              && lacking.contains(end)
+              && some.signatures().size() <= membership(end).committee().size() -> {
+        // Require a quorum unless this node can never compute the root. If a node that merely lags
+        // signed a peer's root, less than a quorum could forge an end.
+        Predicate<StateCertificate> enough =
+            isOutOfReach(end) ? this::isCredible : StateCertificate::isComplete;
+        adopt(end, some.root(), some.signatures(), enough);
+        adopt(
+            end, some.root(), state -> isOutOfReach(end) && vouchers.add(state, some.signatures()));
+        collect(end, some.signatures());
+      }
+      case Signatures _,
+          Receipt _,
+          Sign _,
+          Signed _,
+          SignedState _,
+          WrongKey _,
+          Lacking _,
+          Pruned _ -> {}
     }
   }
 

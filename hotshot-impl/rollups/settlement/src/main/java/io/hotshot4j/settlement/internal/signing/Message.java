@@ -101,29 +101,28 @@ sealed interface Message {
 
   default Bytes encoded() {
     CanonicalWriter writer = new CanonicalWriter(128).u8(MARK);
-    if (this instanceof Signatures message) {
-      EthereumSignature.writeAll(writer.u8(1).i64(epoch().value()), message.signatures());
-    } else if (this instanceof Receipt receipt) {
-      writer.u8(3).i64(epoch().value()).i64(receipt.from().value());
-      writer.raw(receipt.signature().encoded());
-    } else if (this instanceof Sign request) {
-      writer.u8(5).i64(epoch().value()).i64(request.height());
-    } else if (this instanceof Signed answer) {
-      writer.u8(6).i64(epoch().value()).i64(answer.height()).raw(answer.signature().encoded());
-    } else if (this instanceof FetchState) {
-      writer.u8(7).i64(epoch().value());
-    } else if (this instanceof SignedState end) {
-      EthereumSignature.writeAll(
-          writer.u8(8).i64(epoch().value()).hash(end.root()), end.signatures());
-    } else if (this instanceof WrongKey report) {
-      writer.u8(9).i64(epoch().value()).raw(report.address().bytes());
-    } else if (this instanceof Lacking request) {
-      writer.u8(10).i64(epoch().value()).i64(request.height());
-    } else if (this instanceof Pruned answer) {
-      writer.u8(11).i64(epoch().value()).i64(answer.height());
-      answer.tree().map(CertifiedSettlementTree::encoded).ifPresent(writer::raw);
-    } else {
-      writer.u8(this instanceof Fetch ? 2 : 4).i64(epoch().value());
+    switch (this) {
+      case Signatures message ->
+          EthereumSignature.writeAll(writer.u8(1).i64(epoch().value()), message.signatures());
+      case Receipt receipt -> {
+        writer.u8(3).i64(epoch().value()).i64(receipt.from().value());
+        writer.raw(receipt.signature().encoded());
+      }
+      case Sign request -> writer.u8(5).i64(epoch().value()).i64(request.height());
+      case Signed answer ->
+          writer.u8(6).i64(epoch().value()).i64(answer.height()).raw(answer.signature().encoded());
+      case FetchState _ -> writer.u8(7).i64(epoch().value());
+      case SignedState end ->
+          EthereumSignature.writeAll(
+              writer.u8(8).i64(epoch().value()).hash(end.root()), end.signatures());
+      case WrongKey report -> writer.u8(9).i64(epoch().value()).raw(report.address().bytes());
+      case Lacking request -> writer.u8(10).i64(epoch().value()).i64(request.height());
+      case Pruned answer -> {
+        writer.u8(11).i64(epoch().value()).i64(answer.height());
+        answer.tree().map(CertifiedSettlementTree::encoded).ifPresent(writer::raw);
+      }
+      case Fetch _ -> writer.u8(2).i64(epoch().value());
+      case Poll _ -> writer.u8(4).i64(epoch().value());
     }
     return writer.toBytes();
   }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.SequencedMap;
 import java.util.stream.Stream;
 
 /**
@@ -36,7 +37,7 @@ final class StateSigner {
    * The recent signatures, by request. They are cached because with a data availability committee,
    * all nodes that serve clients ask for the same few states.
    */
-  private final Map<Sign, Signed> recent = new LinkedHashMap<>();
+  private final SequencedMap<Sign, Signed> recent = new LinkedHashMap<>();
 
   StateSigner(OwnChain chain, EthereumKey key, Peers peers, Random random) {
     this.chain = chain;
@@ -65,7 +66,7 @@ final class StateSigner {
           .ifPresent(answer -> peers.send(received.from(), answer));
     }
     while (recent.size() > MAX_RECENT) {
-      recent.remove(recent.keySet().iterator().next());
+      recent.pollFirstEntry();
     }
   }
 

@@ -97,7 +97,7 @@ public final class ModelProvider implements Rpc {
     synchronized (l1) {
       long head = Math.max(0, l1.head() - lag);
       long states =
-          has(Fault.NO_OLD_STATE) ? Math.max(1, Math.min(MAX_STATES, l1.finalityBlocks - 1)) : head;
+          has(Fault.NO_OLD_STATE) ? Math.clamp(l1.finalityBlocks - 1, 1, MAX_STATES) : head;
       try {
         List<Json> given = Json.of("a parameter", Arrays.asList(parameters)).items();
         return Json.of("the response", new BackEnd(l1, head, head - states).answer(method, given));

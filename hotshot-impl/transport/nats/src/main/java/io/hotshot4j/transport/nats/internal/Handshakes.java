@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.SequencedMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +43,7 @@ final class Handshakes {
    * The members' messages that await certificate verification, served round-robin in the map's
    * order.
    */
-  private final Map<PeerId, Queue<Arrival>> fromMembers = new LinkedHashMap<>();
+  private final SequencedMap<PeerId, Queue<Arrival>> fromMembers = new LinkedHashMap<>();
 
   private final Queue<Arrival> fromObservers = new ArrayDeque<>();
 
@@ -129,7 +130,7 @@ final class Handshakes {
 
   private synchronized @Nullable Arrival next() {
     if (!fromMembers.isEmpty()) {
-      PeerId member = fromMembers.keySet().iterator().next();
+      PeerId member = fromMembers.firstEntry().getKey();
       Queue<Arrival> queue = Objects.requireNonNull(fromMembers.remove(member));
       if (queue.size() > 1) {
         fromMembers.put(member, queue);

@@ -43,7 +43,7 @@ public final class PartialFrameLimiter {
   public boolean hold(Holder holder, int bytes, long now) {
     Holder leaving = null;
     synchronized (this) {
-      Holder eldest = held.isEmpty() ? holder : held.keySet().iterator().next();
+      Holder eldest = held.isEmpty() ? holder : held.firstEntry().getKey();
       if (total + bytes > limit && !eldest.equals(holder)) {
         if (!eldest.equals(waitedFor)) {
           waitedFor = eldest;

@@ -26,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +62,7 @@ final class PeerLinkManager implements MeshLink.Owner, MeshRelayAdapter.Owner {
   private final InboundFrameAllocatorAndLimits observerRoom;
   private final long observersBytes;
   private final LogBudget logBudget = new LogBudget(System::nanoTime);
-  private final Map<PeerId, Long> bannedUntil = new LinkedHashMap<>();
+  private final SequencedMap<PeerId, Long> bannedUntil = new LinkedHashMap<>();
 
   /** The peers that the engine was told are present, directly or through a relay. */
   private final Set<PeerId> reported = new HashSet<>();
@@ -576,7 +577,7 @@ final class PeerLinkManager implements MeshLink.Owner, MeshRelayAdapter.Owner {
     bannedUntil.remove(key);
     bannedUntil.put(key, System.nanoTime() + BAN_NANOS);
     if (bannedUntil.size() > MAX_BANNED) {
-      bannedUntil.remove(bannedUntil.keySet().iterator().next());
+      bannedUntil.pollFirstEntry();
     }
     Peer peer = peers.get(key);
     if (peer != null) {

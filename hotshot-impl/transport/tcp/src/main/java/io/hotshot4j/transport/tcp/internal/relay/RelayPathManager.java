@@ -101,10 +101,9 @@ public final class RelayPathManager {
     }
     try {
       RelayEnvelope envelope = RelayEnvelope.decode(encoded);
-      if (envelope instanceof Greeting greeting) {
-        onGreeting(relay, member, greeting);
-      } else if (envelope instanceof Sealed sealed) {
-        detour(member).onSealed(relay, sealed, now);
+      switch (envelope) {
+        case Greeting greeting -> onGreeting(relay, member, greeting);
+        case Sealed sealed -> detour(member).onSealed(relay, sealed, now);
       }
     } catch (DecodeException e) {
       // Drop the malformed message without penalty: either the relay or the member may have
