@@ -6,16 +6,13 @@ import io.hotshot4j.state.LocalCluster;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 
-class Counter {
-  public static void main(String[] args) {
-    StateMachine<Long> counter =
-        (state, tx, block) -> Outcome.done(state.add("n", Long.parseLong(tx.utf8())));
-    try (var cluster = LocalCluster.start(4, counter)) {
-      System.out.println(cluster.node(0).execute(Transaction.ofUtf8("+100")).join().result());
-      System.out.println(cluster.node(1).execute(Transaction.ofUtf8("-58")).join().result());
-      System.out.println(
-          cluster.node(2).read(Consistency.LINEARIZABLE, state -> state.getLong("n")).join());
-    }
+void main() {
+  StateMachine<Long> counter =
+      (state, tx, block) -> Outcome.done(state.add("n", Long.parseLong(tx.utf8())));
+  try (var cluster = LocalCluster.start(4, counter)) {
+    IO.println(cluster.node(0).execute(Transaction.ofUtf8("+100")).join().result());
+    IO.println(cluster.node(1).execute(Transaction.ofUtf8("-58")).join().result());
+    IO.println(cluster.node(2).read(Consistency.LINEARIZABLE, state -> state.getLong("n")).join());
   }
 }
 // end:counter

@@ -22,6 +22,7 @@ import io.hotshot4j.transport.tcp.FallbackTransport;
 import io.hotshot4j.transport.tcp.MeshTransport;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -43,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 class NodeGuideTest {
   private final Path directory;
   private final Path genesis;
+  private final MemberProgram program;
   private final List<Timing> timings = new CopyOnWriteArrayList<>();
 
   NodeGuideTest(@TempDir Path directory) throws Exception {
@@ -50,7 +53,13 @@ class NodeGuideTest {
     genesis = directory.resolve("genesis.json");
     List<String> command = new ArrayList<>(List.of("genesis", genesis.toString()));
     IntStream.range(0, 4).forEach(i -> command.add(NodeHome.of(home(i)).publicKey().toString()));
-    Member.main(command.toArray(String[]::new));
+    program = new MemberProgram(Files.createDirectory(directory.resolve("classes")));
+    program.run(command.toArray(String[]::new));
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    program.close();
   }
 
   private Path home(int index) {
@@ -58,7 +67,8 @@ class NodeGuideTest {
   }
 
   private Node.Builder member(int index, int port, String peers) {
-    return Member.builder("run", home(index) + "", genesis + "", "")
+    return program
+        .builder("run", home(index) + "", genesis + "", "")
         .transport(run -> MeshTransport.open(run, port, peers.split(",")));
   }
 
@@ -93,7 +103,7 @@ class NodeGuideTest {
         Program.java(
             "-cp",
             System.getProperty("java.class.path"),
-            Member.class.getName(),
+            MemberProgram.SOURCE,
             "cdn",
             genesis + "",
             port);
@@ -101,7 +111,7 @@ class NodeGuideTest {
         new Program("cdn", directory.resolve("log"), directory.resolve("out"), () -> command)) {
       server.start();
       decideOnce(
-          i -> Member.builder("run", home(i) + "", genesis + "", "tcp://127.0.0.1:" + port),
+          i -> program.builder("run", home(i) + "", genesis + "", "tcp://127.0.0.1:" + port),
           "first");
     }
   }
