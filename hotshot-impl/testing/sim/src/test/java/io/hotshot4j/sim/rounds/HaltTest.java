@@ -17,12 +17,15 @@ class HaltTest {
     Outages script = new Outages(4, RoundRobin.set(3), 12);
     List<SimDisk.Image> old = new ArrayList<>();
     script.on(1, Phase.OVER, run -> old.add(run.seats().getFirst().disk().image()));
-    script.on(6, Phase.OVER, run -> {
-      Seat seat = run.seats().getFirst();
-      seat.crash(0);
-      seat.disk().restore(old.getFirst());
-      seat.start();
-    });
+    script.on(
+        6,
+        Phase.OVER,
+        run -> {
+          Seat seat = run.seats().getFirst();
+          seat.crash(0);
+          seat.disk().restore(old.getFirst());
+          seat.start();
+        });
     RoundRun run = new RoundRun(Members.of(4), 0, Mutant.NONE, script, new Watch() {});
     assertEquals("I-4 halt", assertThrows(Violation.class, run::play).checker());
   }
