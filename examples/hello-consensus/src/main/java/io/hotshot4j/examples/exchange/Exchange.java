@@ -106,17 +106,17 @@ public record Exchange(Account bank, int machineVersion)
         yield own.isPresent() ? Outcome.done("cancelled") : Outcome.never("not your open order");
       }
       case Place place -> {
-    if (state.machineVersion() >= 2 && place.price % 5 != 0) {
-      yield Outcome.never("the price must be a multiple of 5");
-    }
-    boolean buys = place.side == Side.BUY;
-    (buys ? CASH : GOLD).take(state, caller, place.quantity * (buys ? place.price : 1L));
-    // Bids are scanned backward, so their ranks count down to put the oldest first.
-    var id = new OrderId(place.side, place.price, state.add("placed", 1) * (buys ? -1 : 1));
-    ORDERS.put(state, id, new Order(caller, place.quantity));
-    yield Outcome.done(ORDERS.keys().encode(id).utf8());
-}
-};
+        if (state.machineVersion() >= 2 && place.price % 5 != 0) {
+          yield Outcome.never("the price must be a multiple of 5");
+        }
+        boolean buys = place.side == Side.BUY;
+        (buys ? CASH : GOLD).take(state, caller, place.quantity * (buys ? place.price : 1L));
+        // Bids are scanned backward, so their ranks count down to put the oldest first.
+        var id = new OrderId(place.side, place.price, state.add("placed", 1) * (buys ? -1 : 1));
+        ORDERS.put(state, id, new Order(caller, place.quantity));
+        yield Outcome.done(ORDERS.keys().encode(id).utf8());
+      }
+    };
   }
 
   /** Matches the best orders at the seller's price, up to 1,000 times in a block. */

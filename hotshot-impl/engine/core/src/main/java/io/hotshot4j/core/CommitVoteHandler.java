@@ -1,6 +1,5 @@
 package io.hotshot4j.core;
 
-import io.hotshot4j.core.safety.Unsigned.UnsignedCommitVote;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitCertificate;
@@ -8,7 +7,7 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.MisbehaviourReporter.Kind;
 import io.hotshot4j.core.internal.VoteTally;
 import io.hotshot4j.core.message.CommitVote;
-import io.hotshot4j.core.safety.Unsigned;
+import io.hotshot4j.core.safety.Unsigned.UnsignedCommitVote;
 import io.hotshot4j.core.tree.Entry;
 import java.util.Collection;
 import java.util.List;
@@ -65,7 +64,8 @@ final class CommitVoteHandler {
     state.lastCommitView = View.max(state.lastCommitView, lastCast);
     state.attest(
         state.record,
-        new UnsignedCommitVote(block.view(), state.epoch(), block.commitment(), state.self.getAsInt()),
+        new UnsignedCommitVote(
+            block.view(), state.epoch(), block.commitment(), state.self.getAsInt()),
         Recipients.EVERYONE);
   }
 

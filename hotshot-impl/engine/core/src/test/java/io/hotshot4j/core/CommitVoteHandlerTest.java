@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.core.safety.Unsigned.UnsignedCommitVote;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Epoch;
@@ -15,6 +14,7 @@ import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.CommitVote;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.core.safety.Unsigned;
+import io.hotshot4j.core.safety.Unsigned.UnsignedCommitVote;
 import io.hotshot4j.core.verify.Verification;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.hotshot4j.explore;
 
-import io.hotshot4j.core.safety.Unsigned.UnsignedCommitVote;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitCertificate;
 import io.hotshot4j.api.types.CommitProof;
@@ -26,7 +25,7 @@ import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.rules.Ruleset;
 import io.hotshot4j.core.safety.SafetyRecord;
-import io.hotshot4j.core.safety.Unsigned;
+import io.hotshot4j.core.safety.Unsigned.UnsignedCommitVote;
 import io.hotshot4j.core.verify.CertificateCheck;
 import io.hotshot4j.core.verify.CertificateVerifier;
 import io.hotshot4j.core.verify.CommitProofVerifier;

@@ -17,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -97,7 +96,7 @@ public final class KnownContract {
                 .formatted(answers.values().stream().map(Rpc::server).toList(), address));
       }
       if (answers.size() == 1) {
-        return answers.firstEntry().getKey();
+        return answers.keySet().iterator().next();
       }
     }
     throw new IllegalArgumentException(
@@ -107,7 +106,7 @@ public final class KnownContract {
 
   private static Map<Identity, Rpc> ask(
       List<? extends Rpc> providers, EthereumAddress address, List<String> problems) {
-    SequencedMap<Identity, Rpc> answers = new LinkedHashMap<>();
+    Map<Identity, Rpc> answers = new LinkedHashMap<>();
     for (Rpc provider : providers) {
       try {
         answers.putIfAbsent(Deployment.identify(provider, address), provider);

@@ -1,6 +1,5 @@
 package io.hotshot4j.core.safety;
 
-import io.hotshot4j.core.safety.Unsigned.UnsignedCommitVote;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Membership;
@@ -10,6 +9,7 @@ import io.hotshot4j.core.message.Report;
 import io.hotshot4j.core.safety.SafetyRecord.DaChoice;
 import io.hotshot4j.core.safety.SafetyRecord.LeafChoice;
 import io.hotshot4j.core.safety.SafetyRecord.TimeoutChoice;
+import io.hotshot4j.core.safety.Unsigned.UnsignedCommitVote;
 import io.hotshot4j.core.safety.Unsigned.UnsignedDaVote;
 import io.hotshot4j.core.safety.Unsigned.UnsignedProposal;
 import io.hotshot4j.core.safety.Unsigned.UnsignedReport;

@@ -1,6 +1,5 @@
 package io.hotshot4j.core.safety;
 
-import io.hotshot4j.core.message.CommitVote;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
@@ -11,6 +10,7 @@ import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.message.CommitVote;
 import io.hotshot4j.core.message.DaVote;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
@@ -20,8 +20,7 @@ import io.hotshot4j.core.message.Vote;
 import java.util.Optional;
 
 /** A statement that this member intends to sign. */
-public sealed interface Unsigned
-    {
+public sealed interface Unsigned {
 
   /** Returns the statement's view. */
   View view();
@@ -64,19 +63,19 @@ public sealed interface Unsigned
   }
 
   /** A commit vote; parameters as in {@link CommitVote}. */
-record UnsignedCommitVote(View view, Epoch epoch, Hash leaf, int signer) implements Unsigned {
-  @Override
-  public Statement statement(SigningDomain domain) {
-    return Statement.commit(domain, epoch, view, leaf);
+  record UnsignedCommitVote(View view, Epoch epoch, Hash leaf, int signer) implements Unsigned {
+    @Override
+    public Statement statement(SigningDomain domain) {
+      return Statement.commit(domain, epoch, view, leaf);
+    }
+
+    @Override
+    public CommitVote signed(Signature signature) {
+      return new CommitVote(view, epoch, leaf, signer, signature);
+    }
   }
 
-  @Override
-  public CommitVote signed(Signature signature) {
-    return new CommitVote(view, epoch, leaf, signer, signature);
-  }
-}
-
-/** A DA vote; parameters as in {@link DaVote}. */
+  /** A DA vote; parameters as in {@link DaVote}. */
   record UnsignedDaVote(View view, Epoch epoch, Hash payload, Hash vid, int signer)
       implements Unsigned {
     @Override

@@ -1,14 +1,11 @@
 package io.hotshot4j.sim.check;
 
-import io.hotshot4j.core.safety.Unsigned.UnsignedCommitVote;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Statement;
-import io.hotshot4j.api.types.StatementType;
 import io.hotshot4j.core.Effect.Decided;
 import io.hotshot4j.core.Footprint;
 import io.hotshot4j.core.ReplicaStatus;
@@ -17,6 +14,7 @@ import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.rules.LeaderSchedule;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.core.safety.Unsigned;
+import io.hotshot4j.core.safety.Unsigned.UnsignedCommitVote;
 import io.hotshot4j.core.safety.Unsigned.UnsignedDaVote;
 import io.hotshot4j.core.safety.Unsigned.UnsignedProposal;
 import io.hotshot4j.core.safety.Unsigned.UnsignedReport;
@@ -176,7 +174,7 @@ public final class Checkers {
       case UnsignedDaVote vote -> epoch.availability.onDaVote(seat, disk, vote);
       case UnsignedProposal _ -> proposals++;
       case UnsignedCommitVote vote -> epoch.committed.onCommitVote(seat, vote.view(), vote.leaf());
-case UnsignedReport _, UnsignedTimeout _ -> {}
+      case UnsignedReport _, UnsignedTimeout _ -> {}
     }
   }
 

@@ -9,7 +9,6 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.sim.check.DurableState;
-
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.VirtualTime;
 import java.util.ArrayDeque;

@@ -1,6 +1,5 @@
 package io.hotshot4j.sim.twins;
 
-import io.hotshot4j.core.safety.Unsigned.UnsignedCommitVote;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.View;
@@ -9,6 +8,7 @@ import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.core.TraceEvent;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.safety.Unsigned;
+import io.hotshot4j.core.safety.Unsigned.UnsignedCommitVote;
 import io.hotshot4j.core.safety.Unsigned.UnsignedDaVote;
 import io.hotshot4j.core.safety.Unsigned.UnsignedProposal;
 import io.hotshot4j.core.safety.Unsigned.UnsignedReport;
