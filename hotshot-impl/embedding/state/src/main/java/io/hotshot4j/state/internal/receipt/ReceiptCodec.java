@@ -35,10 +35,11 @@ import java.util.Optional;
  */
 final class ReceiptCodec {
   /**
-   * The maximum size of a stored receipt. A larger one is dropped, because a decided block must be
-   * applied however many events it has emitted.
+   * The maximum size of a stored receipt, which must fit in an array. A larger one is dropped,
+   * because a decided block must be applied however many events it has emitted. The default work
+   * limits allow less than a twentieth of this.
    */
-  static final int MAX_BYTES = 64 << 20;
+  static final int MAX_BYTES = 2_000 << 20;
 
   private static final int MAX_REASON_CHARS = 1024;
   private static final int END_OF_OUTCOMES = -1;

@@ -83,7 +83,7 @@ final class ReceiptReader {
       }
       Bytes encoded = assemble(log);
       if (encoded.isEmpty()) {
-        throw lost(log, "was not stored, because it exceeds " + ReceiptCodec.MAX_BYTES + " bytes");
+        throw lost(log, "was not stored, because it was too large");
       }
       BlockReceipt receipt = ReceiptCodec.decode(new BlockHeight(next), encoded);
       lastBytes = ReceiptLogEntry.cost(encoded);

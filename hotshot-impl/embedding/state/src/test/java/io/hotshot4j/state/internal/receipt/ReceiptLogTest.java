@@ -306,13 +306,12 @@ class ReceiptLogTest {
   }
 
   @Test
-  void aBlockWithTooManyEventsIsAppliedWithoutItsReceipt() throws IOException {
+  void aBlockKeepsAllItsEventsEvenBeyondTheLimitOfTheLog() throws IOException {
     start(LARGE);
     node.next(node.request(Collections.nCopies(68, "flood").toArray(String[]::new)));
     grow(0);
-    requireUnavailable(from(1), 2, "exceeds 67108864 bytes");
+    assertEquals(68, from(1).poll(log()).orElseThrow().events().size());
     requireRest(from(2));
-    assertEquals(2, stored().size());
   }
 
   @Test

@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -96,13 +97,53 @@ public final class Json {
     } catch (JacksonIOException e) {
       throw new JsonException(name + " is not valid JSON text");
     } catch (JacksonException e) {
-      TokenStreamLocation at = e instanceof StreamConstraintsException ? null : e.getLocation();
-      throw new JsonException(
-          at == null
-              ? name + " is too large or too deeply nested"
-              : name + " is not valid JSON at line " + at.getLineNr());
+      throw invalid(name, e);
     }
     throw new JsonException(name + " must be exactly one JSON value");
+  }
+
+  /** Receives the items of an array. */
+  public interface ItemHandler {
+    void handle(Json item) throws IOException;
+  }
+
+  /**
+   * Reads an object of any length, and passes on each item of the array in one of its fields as it
+   * arrives. Returns whether the object has such an array. The caller limits the length of an item.
+   */
+  public static boolean forEachItem(String name, InputStream in, String field, ItemHandler handler)
+      throws IOException {
+    try (JsonParser parser = FACTORY.createParser(READ, in)) {
+      boolean isFound = false;
+      boolean isObject = parser.nextToken() == JsonToken.START_OBJECT;
+      while (isObject && parser.nextName() != null) {
+        if (parser.nextToken() == JsonToken.START_ARRAY && field.equals(parser.currentName())) {
+          isFound = true;
+          while (parser.nextToken() != JsonToken.END_ARRAY) {
+            handler.handle(of(name + "." + field, new Reader(parser, MAX_VALUES).read(_ -> true)));
+          }
+        } else {
+          parser.skipChildren();
+        }
+      }
+      if (!isObject || parser.nextToken() != null) {
+        throw new JsonException(name + " must be exactly one JSON object");
+      }
+      return isFound;
+    } catch (JacksonIOException e) {
+      throw e.getCause();
+    } catch (JacksonException e) {
+      throw invalid(name, e);
+    }
+  }
+
+  private static JsonException invalid(String name, JacksonException failure) {
+    TokenStreamLocation at =
+        failure instanceof StreamConstraintsException ? null : failure.getLocation();
+    return new JsonException(
+        at == null
+            ? name + " is too large or too deeply nested"
+            : name + " is not valid JSON at line " + at.getLineNr());
   }
 
   /**

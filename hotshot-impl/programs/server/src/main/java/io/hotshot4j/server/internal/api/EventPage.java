@@ -1,5 +1,7 @@
 package io.hotshot4j.server.internal.api;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
@@ -9,11 +11,11 @@ import io.hotshot4j.program.internal.http.Json;
 import io.hotshot4j.state.ReplicatedState;
 import io.hotshot4j.state.machine.Event;
 import io.hotshot4j.state.receipt.BlockReceipt;
+import io.hotshot4j.state.receipt.MessageReceipt;
 import io.hotshot4j.state.receipt.ReceiptUnavailableException;
 import io.hotshot4j.state.receipt.Subscription;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -22,14 +24,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes the state machine's events from a run of consecutive blocks (a page) as server-sent
- * events, with at most one message per block.
+ * events, with at most one message per block. A long message continues over several pages.
  */
 final class EventPage {
   /**
-   * The size limit of the server-sent event for one block. It is below the memory that a client can
-   * always reserve on an otherwise idle server.
+   * A page ends inside a message once it has this size. With one more event, it is below the memory
+   * that a client can always reserve on an otherwise idle server.
    */
-  private static final int MAX_MESSAGE_BYTES = 6 << 20;
+  private static final int MAX_BYTES = 3 << 20;
 
   // A page ends with the block that reaches one of these, so that other readers get their turn.
   private static final int BYTES = 64 * 1024;
@@ -37,45 +39,57 @@ final class EventPage {
 
   private static final long WAIT_SECONDS = 30;
 
-  record Delivered(String index, @Nullable String failure) {}
+  record Delivered(String index, @Nullable String failure) {
+    static Delivered of(MessageReceipt receipt) {
+      return new Delivered(
+          Long.toString(receipt.message().index()), receipt.failure().orElse(null));
+    }
+  }
 
-  record Message(String height, List<Responses.Emitted> events, List<Delivered> l1Messages) {}
+  /** A place in the stream: a block, and the number of its events that have been sent. */
+  record Position(long height, int events) {
+    static Position before(long height) {
+      return new Position(height, 0);
+    }
 
-  /**
-   * The encoded server-sent events of consecutive blocks, and the height after the last of them.
-   */
-  record Text(Bytes bytes, long next) {}
+    boolean isInsideMessage() {
+      return events > 0;
+    }
+  }
+
+  /** The encoded server-sent events of consecutive blocks, and the position after them. */
+  record Text(Bytes bytes, Position next) {}
 
   // The following fields are guarded by this.
   private final CanonicalWriter text = new CanonicalWriter(1024);
   private final CompletableFuture<Text> whole = new CompletableFuture<>();
-  private long next;
+  private Position next;
   private long work;
   private int length;
 
-  private EventPage(long from) {
+  private EventPage(Position from) {
     next = from;
   }
 
   /**
-   * Encodes the events of one or more consecutive blocks, from height {@code from} up to at most
+   * Encodes the events of one or more consecutive blocks, from a position up to at most height
    * {@code last}, which the node must have applied.
    *
    * @throws ApiError if the first block cannot be served
    */
-  static Text read(ReplicatedState<?> node, long from, long last) throws InterruptedException {
+  static Text read(ReplicatedState<?> node, Position from, long last) throws InterruptedException {
     EventPage page = new EventPage(from);
     try (Subscription receipts =
-        node.subscribe(new BlockHeight(from), block -> page.add(block, last))) {
+        node.subscribe(new BlockHeight(from.height()), block -> page.add(block, last))) {
       var unused =
           receipts
               .ended()
               .whenComplete((any, failure) -> page.end(failure == null ? unavailable() : failure));
       return page.whole.get(WAIT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
-      throw refusal(Objects.requireNonNull(e.getCause()), from);
+      throw refusal(Objects.requireNonNull(e.getCause()), from.height());
     } catch (HotShotException | TimeoutException e) {
-      throw refusal(e, from);
+      throw refusal(e, from.height());
     } catch (IllegalStateException e) {
       throw ApiError.notFound("no_receipts", "this node keeps no receipts; ask another node");
     }
@@ -85,23 +99,47 @@ final class EventPage {
     if (whole.isDone()) {
       return;
     }
-    Optional<Bytes> message = message(block).filter(it -> it.length() <= MAX_MESSAGE_BYTES);
-    if (message.isEmpty()) {
-      end(
-          ApiError.of(
-              410,
-              "too_large",
-              "the events at height %d exceed %d bytes; read the state, and continue after its height"
-                  .formatted(next, MAX_MESSAGE_BYTES)));
-      return;
-    }
-    text.raw(message.get());
-    length += message.get().length();
-    next++;
+    next = appendMessage(block);
     work += 1 + block.calls().size();
-    if (next > last || length >= BYTES || work >= BLOCKS_AND_CALLS) {
+    if (next.height() > last || length >= BYTES || work >= BLOCKS_AND_CALLS) {
       whole.complete(new Text(text.toBytes(), next));
     }
+  }
+
+  /**
+   * Appends what fits of the rest of a block's message, and returns the position after that. A
+   * block with neither events nor L1 messages has no message. The JSON has no line breaks, so no
+   * data can forge a field.
+   */
+  private Position appendMessage(BlockReceipt block) {
+    List<Event> events = block.events();
+    long height = next.height();
+    if (events.isEmpty() && block.l1Messages().isEmpty()) {
+      return Position.before(height + 1);
+    }
+    if (!next.isInsideMessage()) {
+      append("id: " + height + "\ndata: {\"height\":\"" + height + "\",\"events\":[");
+    }
+    for (int i = next.events(); i < events.size(); i++) {
+      if (length >= MAX_BYTES) {
+        return new Position(height, i);
+      }
+      append(i == 0 ? "" : ",");
+      append(Json.bytes(Responses.Emitted.of(events.get(i))));
+    }
+    append("],\"l1_messages\":");
+    append(Json.bytes(block.l1Messages().stream().map(Delivered::of).toList()));
+    append("}\n\n");
+    return Position.before(height + 1);
+  }
+
+  private void append(String part) {
+    append(part.getBytes(UTF_8));
+  }
+
+  private void append(byte[] part) {
+    text.raw(Bytes.wrap(part));
+    length += part.length;
   }
 
   /**
@@ -116,35 +154,10 @@ final class EventPage {
     }
   }
 
-  /**
-   * Encodes a block as one server-sent event. The result has no bytes if the block has neither
-   * events nor L1 messages, and is an empty optional if its events are too large.
-   */
-  private static Optional<Bytes> message(BlockReceipt block) {
-    List<Event> events = block.events();
-    if (Responses.length(events) > MAX_MESSAGE_BYTES) {
-      return Optional.empty();
-    }
-    List<Delivered> messages =
-        block.l1Messages().stream()
-            .map(
-                it -> new Delivered(Long.toString(it.message().index()), it.failure().orElse(null)))
-            .toList();
-    String height = block.height().toString();
-    return Optional.of(
-        events.isEmpty() && messages.isEmpty()
-            ? Bytes.EMPTY
-            : message("id: " + height, new Message(height, Responses.events(events), messages)));
-  }
-
-  /** Encodes one server-sent event. The JSON has no line breaks, so no data can forge a field. */
-  static Bytes message(String field, Object data) {
-    byte[] json = Json.bytes(data);
-    return new CanonicalWriter(json.length + 64)
-        .raw(Bytes.ofUtf8(field + "\ndata: "))
-        .raw(Bytes.wrap(json))
-        .raw(Bytes.ofUtf8("\n\n"))
-        .toBytes();
+  /** Encodes the last server-sent event of a stream that has failed. */
+  static Bytes failure(ApiError why) {
+    return Bytes.ofUtf8(
+        "event: failure\ndata: " + new String(Json.bytes(why.body()), UTF_8) + "\n\n");
   }
 
   private static ApiError refusal(Throwable cause, long height) {

@@ -7,13 +7,14 @@ import io.hotshot4j.program.internal.http.ApiError;
 import io.hotshot4j.program.internal.http.Exchange;
 import io.hotshot4j.program.internal.http.Quota;
 import io.hotshot4j.program.internal.http.StreamBounds;
+import io.hotshot4j.server.internal.api.EventPage.Position;
 import io.hotshot4j.state.ReplicatedState;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -22,9 +23,9 @@ import java.util.function.Predicate;
 
 /**
  * Streams the state machine's events to all HTTP clients (readers) as server-sent events, with one
- * subscription to the node at a time. Nothing is queued for a reader: only its next height is
- * stored, and readers at the same height share an {@link EventPage}. One thread reads pages and
- * another sends heartbeats, which also detect readers that have disconnected.
+ * subscription to the node at a time. Nothing is queued for a reader: only its position is stored,
+ * and readers at the same position share an {@link EventPage}. One thread reads pages and another
+ * sends heartbeats, which also detect readers that have disconnected.
  */
 final class EventStreams implements AutoCloseable {
   static final Quota QUOTA = new Quota(2_048, 256);
@@ -34,10 +35,10 @@ final class EventStreams implements AutoCloseable {
   private static final long RETRY_MILLIS = 1_000;
 
   /**
-   * One client's open event stream, and the next height to send to it. Only the thread that took it
-   * from {@code idle} may use it.
+   * One client's open event stream, and the position from which it continues. Only the thread that
+   * took it from {@code idle} may use it.
    */
-  private record Reader(Exchange exchange, long next, boolean hasBegun, long sentNanos) {}
+  private record Reader(Exchange exchange, Position next, boolean hasBegun, long sentNanos) {}
 
   private final ReplicatedState<?> node;
   private final Duration heartbeat;
@@ -52,11 +53,8 @@ final class EventStreams implements AutoCloseable {
    */
   private final List<Reader> idle = new ArrayList<>();
 
-  /**
-   * The next height to send to the streams that keep up with the chain. Only {@link #serve} uses
-   * it.
-   */
-  private long live;
+  /** The position of the streams that keep up with the chain. Only {@link #serve} uses it. */
+  private Position live = Position.before(0);
 
   EventStreams(ReplicatedState<?> node, Duration heartbeat) {
     this.node = node;
@@ -74,10 +72,11 @@ final class EventStreams implements AutoCloseable {
     long from =
         new UrlQuery(exchange.query(), "from").number("from", 0, View.MAX_VALUE, applied + 1);
     String last = exchange.header("Last-Event-ID");
-    long next =
-        last == null
-            ? Math.max(1, from)
-            : UrlQuery.parse("Last-Event-ID", last, 0, View.MAX_VALUE - 1) + 1;
+    Position next =
+        Position.before(
+            last == null
+                ? Math.max(1, from)
+                : UrlQuery.parse("Last-Event-ID", last, 0, View.MAX_VALUE - 1) + 1);
     if (exchange.isHead()) {
       exchange.answer(TYPE, ByteBuffer.allocate(0));
       return;
@@ -88,7 +87,7 @@ final class EventStreams implements AutoCloseable {
     exchange.leaveQuota();
     exchange.awaitNode();
     exchange.setHeader("X-Accel-Buffering", "no"); // Otherwise nginx holds messages back.
-    if (next > applied) {
+    if (next.height() > applied) {
       send(exchange, Bytes.EMPTY, next);
     } else {
       add(
@@ -113,25 +112,25 @@ final class EventStreams implements AutoCloseable {
   private void serve() {
     while (!threads.isShutdown()) {
       long last = applied();
-      if (live <= last) {
-        live = sendPage(live, last).orElse(last + 1);
+      if (live.height() <= last) {
+        live = sendPage(live, last).orElse(Position.before(last + 1));
       }
-      OptionalLong behind = longestWaiting(last);
+      Optional<Position> behind = longestWaiting(last);
       if (behind.isEmpty()) {
         return;
       }
-      sendPage(behind.getAsLong(), last);
+      sendPage(behind.get(), last);
     }
   }
 
   /**
-   * Sends the next {@link EventPage} to all idle streams at height {@code from}. Returns the height
-   * after that page, or empty if no stream got it.
+   * Sends the next {@link EventPage} to all idle streams at a position. Returns the position after
+   * that page, or empty if no stream got it.
    */
-  private OptionalLong sendPage(long from, long last) {
-    List<Reader> readers = take(reader -> reader.next() == from);
+  private Optional<Position> sendPage(Position from, long last) {
+    List<Reader> readers = take(reader -> reader.next().equals(from));
     if (readers.isEmpty()) {
-      return OptionalLong.empty();
+      return Optional.empty();
     }
     EventPage.Text page;
     try {
@@ -140,9 +139,9 @@ final class EventStreams implements AutoCloseable {
       // Failure policy: only these streams end, and their clients resume.
       readers.forEach(
           reader -> fail(reader, e instanceof ApiError why ? why : EventPage.unavailable()));
-      return OptionalLong.empty();
+      return Optional.empty();
     }
-    OptionalLong next = OptionalLong.empty();
+    Optional<Position> next = Optional.empty();
     for (Reader reader : readers) {
       if (!reader.exchange().tryReserve(page.bytes().length())) {
         // No memory: retry later with a heartbeat, which makes the reader idle again. Until then,
@@ -151,7 +150,7 @@ final class EventStreams implements AutoCloseable {
             () -> send(reader.exchange(), Bytes.EMPTY, from), RETRY_MILLIS, TimeUnit.MILLISECONDS);
         continue;
       }
-      next = OptionalLong.of(page.next());
+      next = Optional.of(page.next());
       if (page.bytes().isEmpty() && reader.hasBegun()) {
         add(new Reader(reader.exchange(), page.next(), true, reader.sentNanos()));
       } else {
@@ -172,9 +171,10 @@ final class EventStreams implements AutoCloseable {
     }
   }
 
-  /** Sends messages, or a heartbeat if there are none. */
-  private void send(Exchange exchange, Bytes messages, long next) {
-    Bytes text = messages.isEmpty() ? Bytes.ofUtf8("id: " + (next - 1) + "\n\n") : messages;
+  /** Sends messages, or a heartbeat if there are none. Inside a message, that is a space. */
+  private void send(Exchange exchange, Bytes messages, Position next) {
+    String heartbeat = next.isInsideMessage() ? " " : "id: " + (next.height() - 1) + "\n\n";
+    Bytes text = messages.isEmpty() ? Bytes.ofUtf8(heartbeat) : messages;
     exchange.stream(
         TYPE,
         text.asReadOnlyBuffer(),
@@ -183,9 +183,9 @@ final class EventStreams implements AutoCloseable {
 
   private static void fail(Reader reader, ApiError why) {
     if (reader.hasBegun()) {
-      reader
-          .exchange()
-          .answer(TYPE, EventPage.message("event: failure", why.body()).asReadOnlyBuffer());
+      // A client discards a message without its end, and learns the reason when it resumes.
+      Bytes last = reader.next().isInsideMessage() ? Bytes.EMPTY : EventPage.failure(why);
+      reader.exchange().answer(TYPE, last.asReadOnlyBuffer());
     } else {
       reader.exchange().refuse(why);
     }
@@ -201,8 +201,8 @@ final class EventStreams implements AutoCloseable {
     return taken;
   }
 
-  private synchronized OptionalLong longestWaiting(long last) {
-    return idle.stream().mapToLong(Reader::next).filter(next -> next <= last).findFirst();
+  private synchronized Optional<Position> longestWaiting(long last) {
+    return idle.stream().map(Reader::next).filter(next -> next.height() <= last).findFirst();
   }
 
   @Override

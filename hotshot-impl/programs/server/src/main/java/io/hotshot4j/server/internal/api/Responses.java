@@ -63,10 +63,14 @@ final class Responses {
     }
   }
 
-  record Emitted(String type, String data) {}
+  record Emitted(String type, String data) {
+    static Emitted of(Event event) {
+      return new Emitted(event.type(), hex(event.data()));
+    }
+  }
 
   static List<Emitted> events(List<Event> events) {
-    return events.stream().map(event -> new Emitted(event.type(), hex(event.data()))).toList();
+    return events.stream().map(Emitted::of).toList();
   }
 
   /** Estimates the length of events in JSON, without the memory to write them. */

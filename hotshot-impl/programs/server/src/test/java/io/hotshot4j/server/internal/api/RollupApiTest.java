@@ -271,6 +271,21 @@ class RollupApiTest {
         visitor.get("/v0/tables/texts?from=0x").path("rows"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"ascending", "descending"})
+  void pagesFollowTheOrderOfTheKeys(String order) {
+    List<String> keys =
+        List.of("Q", "Q%", "Q-EU", "Q.US", "Q/UK", "Q2", "Q\ud83d\ude00", "Q\uff21");
+    keys.forEach(key -> execute(key + " 0"));
+    List<String> found = new ArrayList<>();
+    for (String from = ""; from != null; ) {
+      JsonNode page = visitor.get("/v0/tables/texts?prefix=Q&limit=1&order=" + order + from);
+      found.addAll(page.findValuesAsString("key"));
+      from = page.hasNonNull("next") ? "&from=" + page.path("next").asString() : null;
+    }
+    assertEquals(order.equals("ascending") ? keys : keys.reversed(), found);
+  }
+
   @Test
   void writesClaimsAndResults() throws DecodeException {
     Claim claim =
@@ -320,7 +335,7 @@ class RollupApiTest {
   }
 
   @Test
-  void aStreamFailsRatherThanSkipABlock() throws IOException {
+  void aStreamHasEveryEventOfALargeBlock() throws IOException {
     // A control character takes 6 bytes in JSON.
     StateMachine<Long> machine =
         new StateMachine<>() {
@@ -353,8 +368,9 @@ class RollupApiTest {
       long before = own.node(0).execute(Transaction.of(Bytes.ofLong(1))).join().height().value();
       own.node(0).execute(Transaction.of(Bytes.ofLong(8_000))).join();
       assertEquals(before, message(stream).path("height").asLong());
-      assertEquals("failure", next(stream, "event: "));
-      assertError(410, "too_large", Visitor.parse(next(stream, "data: ")));
+      assertEquals(16_000, message(stream).path("events").size());
+      long after = own.node(0).execute(Transaction.of(Bytes.ofLong(1))).join().height().value();
+      assertEquals(after, message(stream).path("height").asLong());
     }
   }
 
