@@ -14,6 +14,7 @@ import io.hotshot4j.state.typed.TypedMachine;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** A test token with 18 decimals, without fees or withdrawals. Each deposited ether mints one. */
 public record Token(int machineVersion) implements TypedMachine<Token.Call, Token.Remaining> {
@@ -55,6 +56,11 @@ public record Token(int machineVersion) implements TypedMachine<Token.Call, Toke
   @Override
   public Class<Call> callType() {
     return Call.class;
+  }
+
+  @Override
+  public Optional<Class<? extends Remaining>> resultType(int version) {
+    return Optional.of(Remaining.class);
   }
 
   @Override
@@ -100,7 +106,6 @@ public record Token(int machineVersion) implements TypedMachine<Token.Call, Toke
     RollupProgram.of(new Token(1))
         .expose(BALANCES, ALLOWANCES)
         .query(GrantsOf.class)
-        .result(Remaining.class)
         .event(Moved.class)
         .page(Path.of("page"))
         .run(args);

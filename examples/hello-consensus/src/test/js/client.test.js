@@ -118,6 +118,19 @@ test("all pages of a table are of one height", async (t) => {
   assert.match(asked[1], /consistency=at:8&from=0x6b$/);
 });
 
+test("a cursor must advance in the order of the table's keys", async (t) => {
+  const keys = ["a/1", "a\0/1", "a b/1", "a%25/1", "a-/1", "a%2f/1", "a0/1", "a😀/1", "a\uffff/1"];
+  const cursors = keys.map((key) => `0x${Buffer.from(`t/${key}`).toString("hex")}`);
+  for (const order of ["ascending", "descending"]) {
+    const [first, ...rest] = order === "ascending" ? cursors : cursors.toReversed();
+    const pages = [...rest, first, first, first].map((next) => ({ height: "8", rows: [], next }));
+    const { scan } = await script(t, pages);
+    let from = first;
+    for (const next of rest) assert.equal((from = (await scan("t", { order, from })).next), next);
+    await assert.rejects(scan("t", { order, from }), /does not advance/);
+  }
+});
+
 /** A wallet that records each transaction, and then fails with `code`. */
 function wallet({
   chain = "0x1",

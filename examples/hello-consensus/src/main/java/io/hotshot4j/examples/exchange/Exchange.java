@@ -59,6 +59,13 @@ public record Exchange(Account bank, int machineVersion)
   }
 
   // end:calls
+  // snippet:result
+  @Override
+  public Optional<Class<? extends String>> resultType(int version) {
+    return Optional.of(String.class);
+  }
+
+  // end:result
   @Override
   public void genesis(Store state) {
     GOLD.add(state, bank, 1_000_000);

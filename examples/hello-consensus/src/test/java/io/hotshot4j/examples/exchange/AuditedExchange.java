@@ -8,6 +8,7 @@ import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.Store;
 import io.hotshot4j.state.typed.Account;
 import io.hotshot4j.state.typed.TypedMachine;
+import java.util.Optional;
 
 /** The exchange with an event for each fee and each step of a migration. */
 public record AuditedExchange(Exchange rules) implements TypedMachine<Exchange.Call, String> {
@@ -28,6 +29,11 @@ public record AuditedExchange(Exchange rules) implements TypedMachine<Exchange.C
   @Override
   public Class<Exchange.Call> callType() {
     return rules.callType();
+  }
+
+  @Override
+  public Optional<Class<? extends String>> resultType(int version) {
+    return rules.resultType(version);
   }
 
   @Override

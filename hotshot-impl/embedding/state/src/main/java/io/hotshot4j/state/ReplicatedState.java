@@ -156,7 +156,7 @@ public interface ReplicatedState<R> extends AutoCloseable {
    *
    * <p>After a change of members, approvals wait up to 10 minutes for the signatures that L1 needs.
    *
-   * @param rules 2 or 3
+   * @param rules from 2 to 4. Before 4, compare the nodes' {@link EventDigest}s
    * @throws IllegalArgumentException if this release lacks those rules
    * @throws IllegalStateException if this node is not a member
    */

@@ -14,7 +14,7 @@ public interface StateSummary {
   /** Returns the total length of all keys and values, including those of the library. */
   long bytes();
 
-  /** Returns the {@linkplain StateRules rules} of the next block: 1 to 3. */
+  /** Returns the {@linkplain StateRules rules} of the next block: 1 to 4. */
   int rules();
 
   /** Returns the version of the state machine that executes the next block. */

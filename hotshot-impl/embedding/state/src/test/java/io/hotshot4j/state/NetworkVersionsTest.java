@@ -73,7 +73,7 @@ class NetworkVersionsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 1, false", "3, 2, false", "2, 3, true"})
+  @CsvSource({"1, 1, false", "3, 2, false", "3, 3, false", "2, 4, true"})
   void olderVersionsAreRefusedUntilTheGenesisIsCorrected(
       int protocol, int rules, boolean isMarked, @TempDir Path home) throws IOException {
     PublicKey key = NodeHome.of(home).publicKey();
@@ -87,7 +87,7 @@ class NetworkVersionsTest {
         assertThrows(HotShotException.class, builder(home).genesis(old)::start).toString();
     assertEquals(protocol < 3, refusal.contains("\"protocolVersion\": 3"), refusal);
     assertEquals(
-        rules < 3, refusal.contains("\"stateRules\": 3 and \"machineVersion\": 1"), refusal);
+        rules < 4, refusal.contains("\"stateRules\": 4 and \"machineVersion\": 1"), refusal);
     assertEquals(Optional.empty(), NodeHome.of(home).genesis());
     NodeHome.of(home).store(old); // As after a start that was killed before its refusal.
     String advice =

@@ -1,5 +1,6 @@
 package io.hotshot4j.state;
 
+import static io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion.NEWEST;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotshot4j.api.storage.StateBackend;
@@ -11,6 +12,7 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.machine.Store;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.io.IOException;
@@ -47,7 +49,7 @@ class ReleasedHomesTest {
   }
 
   @Test
-  void theNetworkContinuesAndSwitchesToTheSecondRules() throws IOException {
+  void theNetworkContinuesAndSwitchesToTheSecondAndTheNewestRules() throws IOException {
     unpack("/homes-1a0ed743.zip", directory);
     for (int i = 0; i < 4; i++) {
       nodes.add(start(i, Backend.jdbc("jdbc:sqlite:" + home(i).resolve("state.db"))));
@@ -67,12 +69,25 @@ class ReleasedHomesTest {
     } while (nodes.get(3).summary().rules() == 1);
     assertEquals(++paid, pay(3));
 
-    // An empty backend makes it replay the blocks of both rules.
+    assertEquals(2, nodes.get(3).summary().rules());
+    switchToTheNewestRules(nodes);
+    assertEquals(++paid, pay(3));
+
+    // An empty backend makes it replay the blocks of all three rules.
     nodes.get(3).close();
     nodes.set(3, start(3, Backend.memory()));
     for (ReplicatedState<Long> node : nodes) {
       assertEquals(paid, node.read(Consistency.LINEARIZABLE, it -> it.getLong("n/wallet")).join());
-      assertEquals(2, node.summary().rules());
+      assertEquals(NEWEST, node.summary().rules());
+    }
+  }
+
+  static void switchToTheNewestRules(List<? extends ReplicatedState<?>> members) {
+    members.forEach(node -> node.approveRules(NEWEST));
+    for (ReplicatedState<?> node : members) {
+      while (node.summary().rules() < NEWEST) {
+        node.read(Consistency.LINEARIZABLE, StateView::height).join();
+      }
     }
   }
 

@@ -123,7 +123,7 @@ class UpgradeTest {
   @Tag("slow")
   void consentToTheThirdRulesKeepsAnApprovalOfTheMachine() {
     startAll(new GenesisRulesAndMachineVersion(2, 1).applyTo(Driver.GENESIS), 2, 2, 2, 1);
-    assertThrows(IllegalArgumentException.class, () -> nodes.get(0).approveRules(4));
+    assertThrows(IllegalArgumentException.class, () -> nodes.get(0).approveRules(5));
     Driver.mentions(
         assertThrows(IllegalStateException.class, () -> nodes.get(0).failL1Message(0)),
         "approveRules(3)");
@@ -150,7 +150,8 @@ class UpgradeTest {
                 .transport(node -> network.endpoint(node.id()))
                 .start();
     Genesis unnamed =
-        new GenesisRulesAndMachineVersion(3, GenesisRulesAndMachineVersion.UNNAMED)
+        new GenesisRulesAndMachineVersion(
+                GenesisRulesAndMachineVersion.NEWEST, GenesisRulesAndMachineVersion.UNNAMED)
             .applyTo(Genesis.of(Committee.ofEqualStake(List.of(NodeHome.of(home).publicKey()))));
     Driver.mentions(
         assertThrows(HotShotException.class, () -> found.apply(unnamed)), "cannot begin");

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  *   "maxBlockBytes": 4194304,
  *   "daCommittee": 4,
  *   "application": "<hex digits>",
- *   "stateRules": 3,
+ *   "stateRules": 4,
  *   "machineVersion": 1,
  *   "initialState": "0x...",
  *   "hash": "0x..."

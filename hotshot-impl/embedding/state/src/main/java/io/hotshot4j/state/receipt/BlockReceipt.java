@@ -9,9 +9,8 @@ import java.util.List;
 /**
  * The calls, outcomes and events of one decided block. Immutable.
  *
- * <p>Each node computes its receipts when it executes the block. No commitment covers them, so they
- * cannot be proven, and are equal only on nodes whose state machines emit the same events. A block
- * whose requests, events and reasons exceed 64 MiB has none, and fails its subscribers.
+ * <p>Each node computes its receipts when it executes the block. From state rules version 4 on, all
+ * nodes have the same events. The reasons of failures may differ between nodes.
  */
 public interface BlockReceipt {
   /** Returns the block's height. */

@@ -556,8 +556,9 @@ public final class BlockExecutor<R> {
                   return Outcome.done(true);
                 });
     addOutputs(Bytes.EMPTY, last);
-    if (!outputs.value().equals(Hash.ZERO)) {
-      state.set(KeySpace.OUTPUTS.prefix(), Optional.of(Bytes.wrap(outputs.value().toByteArray())));
+    Hash outputHash = outputs.finish();
+    if (!outputHash.equals(Hash.ZERO)) {
+      state.set(KeySpace.OUTPUTS.prefix(), Optional.of(Bytes.wrap(outputHash.toByteArray())));
     }
     if (!executed.isEmpty()) {
       ExecutedRequestTable.prune(state, blockContext.millis(), MIN_PRUNED + 2 * executed.size());

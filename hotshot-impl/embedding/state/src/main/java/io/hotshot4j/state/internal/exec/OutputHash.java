@@ -5,14 +5,18 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.state.machine.Event;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Hashes what blocks tell callers and subscribers: events, and results of a declared type. From
  * state rules version 4 on, the state stores this hash for a block.
  */
 public final class OutputHash {
-  private Hash hash = Hash.ZERO;
+  /** Null until a step has an output. */
+  private @Nullable MessageDigest digest;
 
   /**
    * Adds the outputs of a step, if it has any.
@@ -24,20 +28,31 @@ public final class OutputHash {
     if (result.isEmpty() && events.isEmpty()) {
       return;
     }
-    int length = Hash.LENGTH + Long.BYTES + 3 * Integer.BYTES + result.length();
+    int length = Long.BYTES + 3 * Integer.BYTES + result.length();
     for (Event event : events) {
       length += 2 * Integer.BYTES + event.type().length() + event.data().length();
     }
-    CanonicalWriter out = new CanonicalWriter(length).hash(hash).i64(height.value()).i32(step);
+    CanonicalWriter out = new CanonicalWriter(length).i64(height.value()).i32(step);
     out.bytes(result).i32(events.size());
     for (Event event : events) {
       out.bytes(Bytes.ofUtf8(event.type())).bytes(event.data());
     }
-    hash = out.sha256();
+    if (digest == null) {
+      digest = sha256();
+    }
+    out.toBytes().updateDigest(digest);
   }
 
-  /** Returns the hash, which is zero if no step has had an output. */
-  public Hash value() {
-    return hash;
+  /** Returns the hash, which is zero if no step has had an output. Call it only once. */
+  public Hash finish() {
+    return digest == null ? Hash.ZERO : Hash.of(digest.digest());
+  }
+
+  private static MessageDigest sha256() {
+    try {
+      return MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every JVM must have SHA-256", e);
+    }
   }
 }

@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -113,12 +114,16 @@ public final class TableScan extends Spliterators.AbstractSpliterator<Map.Entry<
     if (count != seenWrites && !hasEnded) {
       seenWrites = count;
       planRemainingRanges();
+      dropEmptyRanges();
     }
     while (!ranges.isEmpty()) {
       Range range = ranges.getFirst();
       Map.Entry<Bytes, Bytes> row = range.peek(0);
       if (row == null) {
         ranges.pop();
+        if (!ranges.isEmpty()) {
+          ranges.getFirst().continueFrom(range);
+        }
       } else if (!splitIfOvertaken(range, row.getKey())) {
         range.ahead.removeFirst();
         lastKey = row.getKey();
@@ -140,7 +145,7 @@ public final class TableScan extends Spliterators.AbstractSpliterator<Map.Entry<
       push(low, high);
       return;
     }
-    for (Swap swap : swapsAround(key, 0, key.length())) {
+    for (Swap swap : swapsAround(key, shared(key, prefix), key.length())) {
       if (isBackward) {
         push(low, min(high, swap.start()));
         low = max(low, swap.isInUpperHalf(key) ? swap.middle() : swap.start());
@@ -159,6 +164,26 @@ public final class TableScan extends Spliterators.AbstractSpliterator<Map.Entry<
       push(low, min(high, key));
     } else {
       push(max(low, lastKey == null ? key : concat(key, LOWEST)), high);
+    }
+  }
+
+  /**
+   * Drops the ranges that the store has before the first row, in the scan's direction. Most are
+   * empty, and in this order one scan of the store shows that.
+   */
+  private void dropEmptyRanges() {
+    List<Range> stored = new ArrayList<>(ranges);
+    stored.sort(Comparator.comparing(range -> range.low));
+    Range empty = null;
+    for (Range range : isBackward ? stored.reversed() : stored) {
+      if (empty != null) {
+        range.continueFrom(empty);
+      }
+      if (range.peek(0) != null) {
+        return;
+      }
+      ranges.remove(range);
+      empty = range;
     }
   }
 
@@ -242,7 +267,7 @@ public final class TableScan extends Spliterators.AbstractSpliterator<Map.Entry<
 
   /** The rows from low to below high, as the store sorts them. Only its far end may move. */
   private final class Range {
-    final List<Map.Entry<Bytes, Bytes>> ahead = new ArrayList<>(2);
+    List<Map.Entry<Bytes, Bytes>> ahead = new ArrayList<>(2);
     Bytes low;
     Bytes high;
     private @Nullable Iterator<Map.Entry<Bytes, Bytes>> rows;
@@ -254,6 +279,21 @@ public final class TableScan extends Spliterators.AbstractSpliterator<Map.Entry<
 
     boolean spans(Bytes key) {
       return low.compareTo(key) < 0 && key.compareTo(high) < 0;
+    }
+
+    /**
+     * Takes over the store's scan of an exhausted range, unless that has passed this one or lags.
+     */
+    void continueFrom(Range done) {
+      Bytes next = done.ahead.isEmpty() ? null : done.ahead.getFirst().getKey();
+      boolean isAtStart =
+          isBackward
+              ? high.compareTo(done.low) <= 0 && (next == null || next.compareTo(high) < 0)
+              : done.high.compareTo(low) <= 0 && (next == null || low.compareTo(next) <= 0);
+      if (rows == null && isAtStart) {
+        rows = done.rows;
+        ahead = done.ahead;
+      }
     }
 
     /** Returns the row that is so many places ahead, or null if the range ends before it. */

@@ -98,14 +98,14 @@ class RulesSwitchTest {
 
   @Test
   void unknownRulesAreNamedAfterASwitchAndInASnapshot() {
-    node.application.switches().approve(4);
-    node.next(node.declarations(MemberUpgradeOrSkipConsent.ofRules(4), 0, 1, 2));
+    node.application.switches().approve(5);
+    node.next(node.declarations(MemberUpgradeOrSkipConsent.ofRules(5), 0, 1, 2));
     DecidedBlock last = node.accept(node.build(node.tip));
-    Driver.failure(node.application.onDecide(last), "state rules version 4", "later release");
+    Driver.failure(node.application.onDecide(last), "state rules version 5", "later release");
     node.tip = last.block();
     Driver joiner = chain.validator(1);
     Driver.join(joiner.restore(node));
-    mentions(joiner.application.objectionToReads(), "state rules version 4");
+    mentions(joiner.application.objectionToReads(), "state rules version 5");
   }
 
   @Test

@@ -19,13 +19,16 @@ import io.hotshot4j.state.internal.trie.SubtreeRef;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.internal.trie.TrieNode;
 import io.hotshot4j.state.internal.wire.SignedRequest;
+import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.StateView;
+import io.hotshot4j.state.machine.Store;
 import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -38,6 +41,8 @@ final class Chain {
               IntStream.range(0, 4).mapToObj(i -> Driver.signer(i).publicKey()).toList()));
   static final Genesis SECOND = new GenesisRulesAndMachineVersion(2, 1).applyTo(FIRST);
   static final Genesis THIRD = new GenesisRulesAndMachineVersion(3, 1).applyTo(FIRST);
+  static final Genesis FOURTH = new GenesisRulesAndMachineVersion(4, 1).applyTo(FIRST);
+  static final StateMachine<Object> NOTHING = (_, _, _) -> Outcome.done(true);
   static final long EXPIRY = MemberUpgradeOrSkipConsent.expiry(0);
   static final int WALLET = 9;
   private static final Verifier KEYS = Ed25519.suite(Ed25519.insecureKeyPair(0)).verifier();
@@ -107,6 +112,19 @@ final class Chain {
 
   List<CallResult<Object>> run(String... calls) {
     return block(request(calls)).executed().get(0).results();
+  }
+
+  /** Runs a test as the machine's code for one call, in a block of its own. */
+  void inCall(Consumer<Store> test) {
+    machine =
+        (store, _, _) -> {
+          test.accept(store);
+          return Outcome.done(true);
+        };
+    CallResult<Object> result = run("test").getFirst();
+    if (result.status() != CallResult.Status.DONE) {
+      throw new AssertionError(result.reason(), result.thrown());
+    }
   }
 
   /** Queues a deposit for the next block. */

@@ -162,7 +162,7 @@ class SwitchTest {
     String text = GenesisFile.format(named);
     Driver.mentions(text, "\"6f74686572\"", "\"stateRules\" : 2", "\"machineVersion\" : 3");
     assertEquals(named, GenesisFile.parse(text));
-    for (String rules : List.of("0", "1", "4", "\"two\"")) {
+    for (String rules : List.of("0", "1", "5", "\"two\"")) {
       String wrong = text.replace("\"stateRules\" : 2", "\"stateRules\" : " + rules);
       Driver.mentions(
           assertThrows(IllegalArgumentException.class, () -> GenesisFile.parse(wrong)), "state");

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.Store;
 import io.hotshot4j.state.typed.Counters;
 import io.hotshot4j.state.typed.Table;
@@ -95,16 +94,7 @@ class TypedTablesTest {
   }
 
   private static void inCall(Consumer<Store> test) {
-    Chain chain =
-        new Chain(
-            Chain.THIRD,
-            (state, call, block) -> {
-              test.accept(state);
-              return Outcome.done(true);
-            });
-    CallResult<Object> result = chain.run("test").get(0);
-    if (result.status() != CallResult.Status.DONE) {
-      throw new AssertionError(result.reason(), result.thrown());
-    }
+    new Chain(Chain.THIRD, Chain.NOTHING).inCall(test);
+    new Chain(Chain.FOURTH, Chain.NOTHING).inCall(test);
   }
 }

@@ -19,7 +19,7 @@ public record GenesisRulesAndMachineVersion(int rules, int machineVersion) {
   public static final GenesisRulesAndMachineVersion FIRST = new GenesisRulesAndMachineVersion(1, 1);
 
   /** The newest version of the state rules, with which a new state machine starts. */
-  public static final int NEWEST = 3;
+  public static final int NEWEST = 4;
 
   /**
    * The machine version of a genesis whose author has not chosen one. It is treated as version 1.

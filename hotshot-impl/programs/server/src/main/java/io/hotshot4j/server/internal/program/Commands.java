@@ -44,6 +44,7 @@ import picocli.CommandLine.Parameters;
       "  members       show or change the members",
       "  stakes        manage the stake table on L1",
       "  approve       consent to an upgrade, or to the refund of a stuck deposit",
+      "  event-digest  print a digest of a node's events, to compare with other nodes",
       "  snapshot      make a running node take a snapshot now",
       "  backup        back up a node's home, even while the node runs",
       "  restore       create a home from a backup",
@@ -95,6 +96,7 @@ public final class Commands extends Program {
           case "approve" ->
               Programs.commandLine(
                   new ConsentProgram(), names, MemberKey.variables(names), environment);
+          case "event-digest" -> plain.apply(new EventDigestProgram());
           case "snapshot" ->
               Programs.commandLine(
                   new SnapshotProgram(), names, MemberKey.variables(names), environment);
@@ -129,6 +131,6 @@ public final class Commands extends Program {
   public Integer call() {
     throw noSuchCommand(
         words,
-        "dev, keys, genesis, deploy, run, mark-new-key, members, stakes, approve, snapshot, backup, restore, check, replay, compare, recover, rejoin, recover-from, export, import, bundle or types");
+        "dev, keys, genesis, deploy, run, mark-new-key, members, stakes, approve, event-digest, snapshot, backup, restore, check, replay, compare, recover, rejoin, recover-from, export, import, bundle or types");
   }
 }

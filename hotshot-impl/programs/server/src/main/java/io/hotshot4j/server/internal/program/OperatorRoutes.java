@@ -3,6 +3,8 @@ package io.hotshot4j.server.internal.program;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.KeyPair;
@@ -29,6 +31,7 @@ import io.hotshot4j.program.internal.members.MemberRoutes;
 import io.hotshot4j.program.internal.members.MembersStatus;
 import io.hotshot4j.rollup.Rollup;
 import io.hotshot4j.settlement.EthereumStatus;
+import io.hotshot4j.state.EventDigest;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
@@ -80,6 +83,7 @@ record OperatorRoutes(Rollup<?> rollup, KeyPair key, String nonce) implements Me
     routes.get(BASE + "/consent/nonce", context -> Json.write(context, nonce));
     routes.post(BASE + "/consent/{what}/{number}", this::consent);
     routes.post(BASE + "/snapshot", this::snapshot);
+    routes.get(BASE + "/event-digest/{from}/{to}", this::eventDigest);
   }
 
   private void l1(Context context) throws IOException {
@@ -130,6 +134,24 @@ record OperatorRoutes(Rollup<?> rollup, KeyPair key, String nonce) implements Me
       Json.write(context, "");
     } catch (ExecutionException e) {
       throw ApiError.of(409, "refused", FailureText.describe(e.getCause()));
+    }
+  }
+
+  private void eventDigest(Context context) throws IOException, InterruptedException {
+    var from = new BlockHeight(Parameters.height(context, "from"));
+    var to = new BlockHeight(Parameters.height(context, "to"));
+    try {
+      var digest = EventDigest.of(rollup.state(), from, to).orTimeout(15, SECONDS);
+      Json.write(context, digest.get().toString());
+    } catch (IllegalArgumentException | IllegalStateException | HotShotException e) {
+      throw ApiError.of(409, "refused", FailureText.message(e));
+    } catch (ExecutionException e) {
+      throw ApiError.of(
+          409,
+          "refused",
+          e.getCause() instanceof TimeoutException
+              ? "the node cannot read so many blocks in 15 s; split the range"
+              : FailureText.describe(e.getCause()));
     }
   }
 

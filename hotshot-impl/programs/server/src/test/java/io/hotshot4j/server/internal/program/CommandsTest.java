@@ -28,10 +28,12 @@ import io.hotshot4j.program.internal.members.GenesisFile;
 import io.hotshot4j.server.RollupProgram;
 import io.hotshot4j.server.internal.api.MachineTypes;
 import io.hotshot4j.settlement.internal.l1.BridgeKind;
+import io.hotshot4j.state.Consistency;
 import io.hotshot4j.state.StateSummary;
 import io.hotshot4j.state.internal.app.StateAdviceNames;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.typed.Counters;
 import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import io.hotshot4j.support.internal.json.Json;
@@ -332,10 +334,15 @@ class CommandsTest {
               host);
         }
       }
+      node.rollup().state().read(Consistency.LINEARIZABLE, StateView::height).join();
       String options = " --url " + url(operator) + " --key ~/";
       refused(1, "must be this node's key", "approve rules 3" + options + "other.pem");
       assertTrue(
           succeed("approve rules 3" + options + "a?b/key.pem").startsWith("rules 3 approved"));
+      assertTrue(
+          succeed("event-digest 1 1 --url " + url(operator))
+              .startsWith("heights 1 to 1 have 0 events with the digest 0x"));
+      refused(1, "which this node has applied", "event-digest 1 999999 --url " + url(operator));
       refused(1, "must be this node's key", "snapshot" + options + "other.pem");
       assertTrue(succeed("snapshot" + options + "a?b/key.pem").matches("(?s).* at height [1-9].*"));
       refused(1, "version", "approve upgrade 2" + options + "a?b/key.pem");

@@ -20,7 +20,7 @@ enum Event {
   JOIN,
   /** The nodes get the machine's next version, one at a time. */
   UPGRADE,
-  /** A network with state rules version 2 switches to version 3. */
+  /** A network with state rules version 2 switches to the newest. */
   RULES_SWITCH,
   /** The machine cannot execute a deposit, so the operators fail it. */
   BAD_MESSAGE,

@@ -153,7 +153,7 @@ final class Story {
           };
       case WITHDRAWAL_TO_BRIDGE ->
           () -> {
-            world.await("the rules that refuse it", upgrades::hasThirdRules);
+            world.await("the rules that refuse it", upgrades::hasNewestRules);
             user.withdrawToBridge();
           };
       case ALL_DISKS_LOST ->

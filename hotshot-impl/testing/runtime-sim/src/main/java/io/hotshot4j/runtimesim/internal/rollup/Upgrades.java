@@ -1,5 +1,7 @@
 package io.hotshot4j.runtimesim.internal.rollup;
 
+import static io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion.NEWEST;
+
 import java.io.IOException;
 import java.util.function.BooleanSupplier;
 
@@ -14,12 +16,12 @@ record Upgrades(World world, Operator operator, Changes changes) {
 
   void switchRules() throws InterruptedException {
     operator.atMembers(
-        "state rules version 3", it -> it.state().approveRules(3), this::hasThirdRules);
+        "the newest state rules", it -> it.state().approveRules(NEWEST), this::hasNewestRules);
     world.count(Event.RULES_SWITCH);
   }
 
-  boolean hasThirdRules() {
-    return world.anyShows(it -> it.state().summary().rules() == 3);
+  boolean hasNewestRules() {
+    return world.anyShows(it -> it.state().summary().rules() == NEWEST);
   }
 
   void outdateLeavers() throws IOException, InterruptedException {
