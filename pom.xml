@@ -54,6 +54,11 @@
     <argLine>${test.jvm} -XX:TieredStopAtLevel=1</argLine>
     <!-- The profiles "slow" and "full" select the other tiers; see TierFilter. -->
     <test.tier>fast</test.tier>
+    <test.log>warn</test.log>
+    <!-- A module that logs through Logback sets this to slf4j-simple, which keeps that jar from its tests. -->
+    <test.without>nothing</test.without>
+    <!-- A module that gives its tests further environment variables repeats them here, for .mvn/test-java. -->
+    <test.exports/>
     <test.shared>${maven.multiModuleProjectDirectory}/hotshot-impl/testing/checks/src/shared</test.shared>
     <!-- What tests print goes to target/*-reports. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
@@ -232,6 +237,7 @@
     <pluginManagement>
       <plugins>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.2.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version></plugin>
@@ -359,6 +365,7 @@
             </includes>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
+            <classpathDependencyExcludes><exclude>org.slf4j:${test.without}</exclude></classpathDependencyExcludes>
             <environmentVariables>
               <!-- Tests must not write into the user's home directory. -->
               <XDG_STATE_HOME>${project.build.directory}/state</XDG_STATE_HOME>
@@ -367,7 +374,7 @@
               <ROLLUP_WARM_UP>false</ROLLUP_WARM_UP>
             </environmentVariables>
             <systemPropertyVariables>
-              <org.slf4j.simpleLogger.defaultLogLevel>warn</org.slf4j.simpleLogger.defaultLogLevel>
+              <org.slf4j.simpleLogger.defaultLogLevel>${test.log}</org.slf4j.simpleLogger.defaultLogLevel>
               <jqwik.database>${project.build.directory}/jqwik-database</jqwik.database>
               <hotshot4j.test.l1PollMillis>1000</hotshot4j.test.l1PollMillis>
               <test.tier>${test.tier}</test.tier>
@@ -386,6 +393,7 @@
             </includes>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
+            <classpathDependencyExcludes><exclude>org.slf4j:${test.without}</exclude></classpathDependencyExcludes>
             <environmentVariables>
               <!-- Tests must not write into the user's home directory. -->
               <XDG_STATE_HOME>${project.build.directory}/state</XDG_STATE_HOME>
@@ -410,8 +418,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <!-- From 3.9.0 on, every use of bsh-property prints two warnings. -->
-          <version>3.8.0</version>
+          <version>3.9.1</version>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
@@ -467,30 +474,6 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
-          <execution>
-            <id>progress</id>
-            <inherited>false</inherited>
-            <goals><goal>bsh-property</goal></goals>
-            <configuration>
-              <source>this.interpreter.source(project.getBasedir() + "/.mvn/progress.bsh");</source>
-            </configuration>
-          </execution>
-          <execution>
-            <id>stale-jars</id>
-            <phase>prepare-package</phase>
-            <goals><goal>bsh-property</goal></goals>
-            <configuration>
-              <source>this.interpreter.source(session.getRequest().getMultiModuleProjectDirectory() + "/.mvn/stale-jars.bsh");</source>
-            </configuration>
-          </execution>
-          <execution>
-            <id>test-java</id>
-            <phase>package</phase>
-            <goals><goal>bsh-property</goal></goals>
-            <configuration>
-              <source>this.interpreter.source(session.getRequest().getMultiModuleProjectDirectory() + "/.mvn/test-java.bsh");</source>
-            </configuration>
-          </execution>
           <execution>
             <id>test-tiers</id>
             <goals>
@@ -555,6 +538,91 @@
         <test.tier>full</test.tier>
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
       </properties>
+    </profile>
+    <profile>
+      <!-- Deletes the jars that a build of other versions has left in a module, where a wildcard would put them on a class path. -->
+      <id>stale-jars</id>
+      <activation><file><exists>src</exists></file></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>stale-jars</id>
+                <phase>prepare-package</phase>
+                <goals><goal>clean</goal></goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes>
+                        <include>${project.artifactId}-*.*.jar</include>
+                        <include>lib/*.jar</include>
+                      </includes>
+                      <excludes>
+                        <exclude>${project.artifactId}-${project.version}.jar</exclude>
+                        <exclude>${project.artifactId}-${project.version}-tests.jar</exclude>
+                      </excludes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Writes target/test-java in each module that has tests. -->
+      <id>test-java</id>
+      <activation>
+        <file><exists>src/test/java</exists></file>
+        <property><name>!publish</name></property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>test-java</id>
+                <phase>prepare-package</phase>
+                <goals><goal>build-classpath</goal></goals>
+                <configuration>
+                  <excludeArtifactIds>${test.without}</excludeArtifactIds>
+                  <excludeTypes>pom</excludeTypes>
+                  <outputProperty>test.libraries</outputProperty>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>test-java</id>
+                <phase>package</phase>
+                <goals><goal>copy-resources</goal></goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                  <resources>
+                    <resource>
+                      <directory>${maven.multiModuleProjectDirectory}/.mvn</directory>
+                      <includes><include>test-java</include></includes>
+                      <filtering>true</filtering>
+                    </resource>
+                  </resources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- What is not published is left out of "mvn -Dpublish"; hotshot-impl has the same. -->
@@ -651,15 +719,21 @@
             </executions>
           </plugin>
           <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>build-helper-maven-plugin</artifactId>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
             <executions>
               <execution>
+                <!-- The relocated libraries are optional only so that the published pom leaves them out. The jars contain them. -->
                 <id>sbom</id>
                 <phase>pre-integration-test</phase>
-                <goals><goal>bsh-property</goal></goals>
+                <goals><goal>run</goal></goals>
                 <configuration>
-                  <source>this.interpreter.source(session.getRequest().getMultiModuleProjectDirectory() + "/.mvn/sbom.bsh");</source>
+                  <target>
+                    <replaceregexp flags="g" encoding="UTF-8" replace='\1"required"'
+                        match='("group" : "(io.netty|com.google.protobuf|tools.jackson.core)"[^{}]*"scope" : )"optional"'>
+                      <fileset dir="${project.build.directory}" includes="bom.json" erroronmissingdir="false"/>
+                    </replaceregexp>
+                  </target>
                 </configuration>
               </execution>
             </executions>

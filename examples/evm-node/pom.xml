@@ -11,6 +11,11 @@
   <artifactId>hotshot-evm-node</artifactId>
   <description>A member of an EVM chain: HotShot drives an unmodified execution client through the Engine API.</description>
 
+  <properties>
+    <test.without>slf4j-simple</test.without>
+    <test.exports>HOTSHOT4J_JAVA_OPTS='-XX:TieredStopAtLevel=1'</test.exports>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.hotshot4j</groupId>
@@ -59,10 +64,6 @@
             <!-- Run after packaging, see below. -->
             <exclude>**/process/*Test.java</exclude>
           </excludes>
-          <classpathDependencyExcludes>
-            <!-- Logback is the back end here. -->
-            <classpathDependencyExclude>org.slf4j:slf4j-simple</classpathDependencyExclude>
-          </classpathDependencyExcludes>
         </configuration>
       </plugin>
       <plugin>
@@ -74,9 +75,6 @@
             <!-- As in examples/demo. -->
             <HOTSHOT4J_JAVA_OPTS>-XX:TieredStopAtLevel=1</HOTSHOT4J_JAVA_OPTS>
           </environmentVariables>
-          <classpathDependencyExcludes>
-            <classpathDependencyExclude>org.slf4j:slf4j-simple</classpathDependencyExclude>
-          </classpathDependencyExcludes>
         </configuration>
       </plugin>
       <plugin>

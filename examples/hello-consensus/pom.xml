@@ -11,6 +11,10 @@
   <artifactId>hotshot-hello-consensus</artifactId>
   <description>The smallest complete example, in which four nodes in one JVM agree on a greeting. Also contains an exchange for outside wallets, an application with account balances, and the code shown in the guides.</description>
 
+  <properties>
+    <test.exports>SOFTHSM2_CONF='${project.build.directory}/softhsm2.conf'</test.exports>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.hotshot4j</groupId>

@@ -11,6 +11,10 @@
   <artifactId>hotshot-l2-adaptor</artifactId>
   <description>Puts HotShot in the place of a rollup's sequencer: JSON-RPC for wallets, a feed for the rollup node, batches on L1.</description>
 
+  <properties>
+    <test.without>slf4j-simple</test.without>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.hotshot4j</groupId>
@@ -65,21 +69,12 @@
             <!-- Run after packaging, see below. -->
             <exclude>**/process/*Test.java</exclude>
           </excludes>
-          <classpathDependencyExcludes>
-            <!-- Logback is the back end here. -->
-            <classpathDependencyExclude>org.slf4j:slf4j-simple</classpathDependencyExclude>
-          </classpathDependencyExcludes>
         </configuration>
       </plugin>
       <plugin>
         <!-- Real processes through the launchers, which need the packaged jars. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <classpathDependencyExcludes>
-            <classpathDependencyExclude>org.slf4j:slf4j-simple</classpathDependencyExclude>
-          </classpathDependencyExcludes>
-        </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

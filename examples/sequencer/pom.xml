@@ -14,6 +14,7 @@
   <properties>
     <unsigned.jar>bcprov-${bouncycastle.version}-unsigned.jar</unsigned.jar>
     <image.architecture>amd64</image.architecture>
+    <test.without>slf4j-simple</test.without>
   </properties>
 
   <dependencies>
@@ -137,21 +138,12 @@
             <!-- Run after packaging, see below. -->
             <exclude>**/process/*Test.java</exclude>
           </excludes>
-          <classpathDependencyExcludes>
-            <!-- Logback is the back end here. -->
-            <classpathDependencyExclude>org.slf4j:slf4j-simple</classpathDependencyExclude>
-          </classpathDependencyExcludes>
         </configuration>
       </plugin>
       <plugin>
         <!-- Real processes through the launchers, which need the packaged jar. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <classpathDependencyExcludes>
-            <classpathDependencyExclude>org.slf4j:slf4j-simple</classpathDependencyExclude>
-          </classpathDependencyExcludes>
-        </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -193,7 +185,6 @@
         <!-- The launchers start sooner with an archive of the classes that a start takes. They go on without it. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
-        <version>3.2.0</version>
         <executions>
           <execution>
             <id>class-archive</id>

@@ -13,6 +13,12 @@
   <name>hotshot-program-support</name>
   <description>The commands, options, logging and HTTP server that all programs share. It has no public API.</description>
 
+  <properties>
+    <test.without>slf4j-simple</test.without>
+    <!-- Stays empty without git or .git. -->
+    <git.commit.id.describe/>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.hotshot4j</groupId>
@@ -114,26 +120,25 @@
     </resources>
     <plugins>
       <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
+        <!-- Names the commit that is being built, with ".modified" if a tracked file differs from it. -->
+        <groupId>io.github.git-commit-id</groupId>
+        <artifactId>git-commit-id-maven-plugin</artifactId>
+        <version>10.1.1</version>
         <executions>
-          <execution>
-            <id>commit</id>
-            <goals><goal>bsh-property</goal></goals>
-            <configuration>
-              <source>this.interpreter.source(session.getRequest().getMultiModuleProjectDirectory() + "/.mvn/commit.bsh");</source>
-            </configuration>
-          </execution>
+          <execution><goals><goal>revision</goal></goals></execution>
         </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <classpathDependencyExcludes>
-            <!-- Logback is the back end here. -->
-            <classpathDependencyExclude>org.slf4j:slf4j-simple</classpathDependencyExclude>
-          </classpathDependencyExcludes>
+          <dotGitDirectory>${maven.multiModuleProjectDirectory}/.git</dotGitDirectory>
+          <useNativeGit>true</useNativeGit>
+          <failOnNoGitDirectory>false</failOnNoGitDirectory>
+          <failOnUnableToExtractRepoInfo>false</failOnUnableToExtractRepoInfo>
+          <injectIntoSysProperties>false</injectIntoSysProperties>
+          <includeOnlyProperties>git.commit.id.describe</includeOnlyProperties>
+          <gitDescribe>
+            <abbrev>12</abbrev>
+            <dirty>.modified</dirty>
+            <match>no-tag</match>
+          </gitDescribe>
         </configuration>
       </plugin>
     </plugins>

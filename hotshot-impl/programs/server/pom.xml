@@ -13,6 +13,10 @@
   <name>hotshot-rollup-server</name>
   <description>Makes a state machine a program, with an HTTP API and commands for operators.</description>
 
+  <properties>
+    <test.without>slf4j-simple</test.without>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.hotshot4j</groupId>
@@ -52,18 +56,6 @@
         <targetPath>META-INF/maven/${project.groupId}/${project.artifactId}</targetPath>
       </resource>
     </resources>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <classpathDependencyExcludes>
-            <!-- Logback is the back end here. -->
-            <classpathDependencyExclude>org.slf4j:slf4j-simple</classpathDependencyExclude>
-          </classpathDependencyExcludes>
-        </configuration>
-      </plugin>
-    </plugins>
   </build>
 
   <profiles>

@@ -16,6 +16,13 @@
     <jmh.version>1.37</jmh.version>
     <maven.deploy.skip>true</maven.deploy.skip>
     <jraft.version>1.4.1</jraft.version>
+    <test.without>slf4j-simple</test.without>
+    <!--
+      The guards hash hundreds of megabytes, and only the optimizing compiler uses the processor's SHA
+      instructions. It compiles only the hottest code, and must not remove allocations that the guards count.
+      The opened packages are for Aeron's client.
+    -->
+    <argLine>${test.jvm} -XX:TieredStopAtLevel=4 -XX:-DoEscapeAnalysis -XX:-EliminateAutoBox -XX:-OptimizeStringConcat -XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=20000 -XX:Tier4CompileThreshold=200000 -XX:Tier4BackEdgeThreshold=400000 --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED '-Dbench.peers=${project.build.directory}/peers' '-Dbench.errors=${project.build.directory}/child-errors.log'</argLine>
   </properties>
 
   <dependencies>
@@ -136,30 +143,6 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!--
-            The guards hash hundreds of megabytes, and only the optimizing compiler uses the processor's SHA
-            instructions. It compiles only the hottest code, and must not remove allocations that the guards count.
-            The opened packages are for Aeron's client.
-          -->
-          <argLine>
-            ${test.jvm} -XX:TieredStopAtLevel=4 -XX:-DoEscapeAnalysis -XX:-EliminateAutoBox -XX:-OptimizeStringConcat
-            -XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=20000
-            -XX:Tier4CompileThreshold=200000 -XX:Tier4BackEdgeThreshold=400000
-            --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED
-          </argLine>
-          <systemPropertyVariables>
-            <bench.peers>${project.build.directory}/peers</bench.peers>
-            <bench.errors>${project.build.directory}/child-errors.log</bench.errors>
-          </systemPropertyVariables>
-          <classpathDependencyExcludes>
-            <classpathDependencyExclude>org.slf4j:slf4j-simple</classpathDependencyExclude>
-          </classpathDependencyExcludes>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
@@ -224,6 +207,9 @@
   <profiles>
     <profile>
       <id>slow</id>
+      <properties>
+        <test.exports>JDK_JAVA_OPTIONS='-XX:TieredStopAtLevel=1'</test.exports>
+      </properties>
       <build>
         <plugins>
           <plugin>

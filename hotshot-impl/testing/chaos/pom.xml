@@ -14,6 +14,7 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <test.without>slf4j-simple</test.without>
   </properties>
 
   <dependencies>
@@ -87,10 +88,6 @@
             <exclude>**/process/*Test.java</exclude>
             <exclude>**/*DrillTest.java</exclude>
           </excludes>
-          <classpathDependencyExcludes>
-            <!-- Logback is the back end here. -->
-            <classpathDependencyExclude>org.slf4j:slf4j-simple</classpathDependencyExclude>
-          </classpathDependencyExcludes>
         </configuration>
       </plugin>
       <plugin>
@@ -101,9 +98,6 @@
           <includes combine.children="append">
             <include>**/*DrillTest.java</include>
           </includes>
-          <classpathDependencyExcludes>
-            <classpathDependencyExclude>org.slf4j:slf4j-simple</classpathDependencyExclude>
-          </classpathDependencyExcludes>
         </configuration>
       </plugin>
       <plugin>

@@ -13,6 +13,11 @@
   <name>hotshot-runtime-sim</name>
   <description>Seeded simulation of complete nodes: the real runtime and storage on a simulated network, disk and clock.</description>
 
+  <properties>
+    <!-- Nodes that are made to fail say so; thousands of them are no news. -->
+    <test.log>off</test.log>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.hotshot4j</groupId>
@@ -70,16 +75,6 @@
             </configuration>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <!-- Nodes that are made to fail say so; thousands of them are no news. -->
-            <org.slf4j.simpleLogger.defaultLogLevel>off</org.slf4j.simpleLogger.defaultLogLevel>
-          </systemPropertyVariables>
-        </configuration>
       </plugin>
     </plugins>
   </build>
