@@ -80,6 +80,11 @@ public abstract class ForwardingTransport implements ReportingTransport {
   }
 
   @Override
+  public boolean staysInJvm() {
+    return transport.staysInJvm();
+  }
+
+  @Override
   public Duration discoveryTime() {
     return transport.discoveryTime();
   }

@@ -126,6 +126,15 @@ public interface Transport extends AutoCloseable {
   }
 
   /**
+   * Returns whether all peers are in this JVM; false by default. Such a network ends with the JVM,
+   * so its members can bootstrap it with any key and a storage in memory. A transport that wraps
+   * another should pass this call on.
+   */
+  default boolean staysInJvm() {
+    return false;
+  }
+
+  /**
    * Returns why this transport could not carry a member's frames, while {@link #onMembersNamed}
    * lists this node as an upcoming member: for example, a message broker denies it a member's
    * permissions. The node does not announce that it is ready for the change until the result is

@@ -15,6 +15,15 @@ public interface Signer {
   PublicKey publicKey();
 
   /**
+   * Returns whether this JVM has generated the key, or it is an insecure one for tests; false by
+   * default. No earlier process has signed with such a key, so its member can bootstrap a network
+   * on a storage in memory.
+   */
+  default boolean isFromThisJvm() {
+    return false;
+  }
+
+  /**
    * Signs a statement. Signing must be deterministic or at least safe to repeat, because a
    * statement may be signed again after a restart. If the stage fails, the node reports the error
    * and does not send the statement, and the view may time out.

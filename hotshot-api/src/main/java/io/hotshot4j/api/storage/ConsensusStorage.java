@@ -35,10 +35,13 @@ public interface ConsensusStorage extends AutoCloseable {
    * Returns whether the node's key can have signed nothing that this storage has lost; false by
    * default. Only then may a member without a safety record help to bootstrap a network, unless its
    * operator has declared the key as new. It must not be derived from an empty storage, which may
-   * follow a lost disk. {@code MemoryStorage} returns true, for networks that end with their JVM.
-   * Called after {@link #recover}.
+   * follow a lost disk. Called after {@link #recover}.
+   *
+   * @param isFirstJvm whether no earlier process can have signed with the key in this network,
+   *     because this JVM has generated the key or contains all peers. {@code MemoryStorage} returns
+   *     this value
    */
-  default boolean hasNewKey() {
+  default boolean hasNewKey(boolean isFirstJvm) {
     return false;
   }
 

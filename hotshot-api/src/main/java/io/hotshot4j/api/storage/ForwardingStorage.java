@@ -25,8 +25,8 @@ public abstract class ForwardingStorage implements ConsensusStorage {
   }
 
   @Override
-  public boolean hasNewKey() {
-    return storage.hasNewKey();
+  public boolean hasNewKey(boolean isFirstJvm) {
+    return storage.hasNewKey(isFirstJvm);
   }
 
   @Override

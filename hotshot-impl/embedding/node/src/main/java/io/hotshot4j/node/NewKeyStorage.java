@@ -31,7 +31,7 @@ final class NewKeyStorage extends ForwardingStorage {
   }
 
   @Override
-  public boolean hasNewKey() {
+  public boolean hasNewKey(boolean isFirstJvm) {
     return exists && isOwnKey;
   }
 

@@ -1,10 +1,8 @@
 package io.hotshot4j.node;
 
 import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.ForwardingStorage;
-import io.hotshot4j.api.storage.RecoveredState;
-import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.Ed25519;
@@ -16,10 +14,8 @@ import io.hotshot4j.node.internal.NodeAdviceNames;
 import io.hotshot4j.node.internal.SettlementTreeFiles;
 import io.hotshot4j.node.internal.StorageOwnershipCheck;
 import io.hotshot4j.runtime.NextStart;
-import io.hotshot4j.runtime.internal.shared.StoredRecords;
 import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.storage.GenesisFile;
-import io.hotshot4j.storage.internal.shared.StorageView;
 import io.hotshot4j.support.internal.file.DirectoryLock;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.file.PrivateFiles;
@@ -33,7 +29,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -285,25 +280,8 @@ public final class NodeHome implements AutoCloseable {
    * home belongs to no network yet, so its genesis may be corrected.
    */
   public boolean isUnstarted() {
-    return (newKeyFile().exists()
-            || peek(state -> signed(state).filter(StoredRecords.Signed::hasNewKey).isPresent()))
-        && holdsNothing();
-  }
-
-  /** Returns whether the storage has no block, and what a call of {@link #nextStart} has left. */
-  boolean hasOnlyInstructions() {
-    return peek(state ->
-        state.lastDecided().isEmpty()
-            && signed(state).filter(it -> it.genesis().isEmpty() || it.lost()).isPresent());
-  }
-
-  /** Returns whether the storage has at most instructions for a first start. */
-  private boolean holdsNothing() {
-    return of(consensus()).isUnused()
-        || peek(state ->
-            state.lastDecided().isEmpty()
-                && (state.safetyRecord().isEmpty()
-                    || signed(state).filter(it -> it.genesis().isEmpty()).isPresent()));
+    StorageSummary stored = stored();
+    return stored.holdsNothing() && (stored.newKey().isPresent() || newKeyFile().exists());
   }
 
   /**
@@ -312,38 +290,14 @@ public final class NodeHome implements AutoCloseable {
    */
   public boolean isNewKey(PublicKey key) {
     try {
-      return newKeyFile().names(key)
-          || peek(state ->
-              signed(state)
-                  .filter(it -> it.hasNewKey() && it.key().equals(Optional.of(key)))
-                  .isPresent());
+      return newKeyFile().names(key) || stored().newKey().equals(Optional.of(key));
     } catch (IOException e) {
       throw unusable(e);
     }
   }
 
-  /**
-   * Tests the stored state. An unreadable one fails the test, and is left for a start to report.
-   */
-  private boolean peek(Predicate<RecoveredState> test) {
-    if (of(consensus()).isUnused()) {
-      return false;
-    }
-    try (StorageView storage = StorageView.openInUse(consensus())) {
-      return test.test(storage.state());
-    } catch (IOException e) {
-      return false;
-    }
-  }
-
-  private static Optional<StoredRecords.Signed> signed(RecoveredState state) {
-    try {
-      return state.safetyRecord().isEmpty()
-          ? Optional.empty()
-          : Optional.of(StoredRecords.signed(state.safetyRecord().get()));
-    } catch (DecodeException e) {
-      return Optional.empty();
-    }
+  StorageSummary stored() {
+    return of(consensus()).isUnused() ? StorageSummary.EMPTY : StorageSummary.read(consensus());
   }
 
   NewKeyFile newKeyFile() {
@@ -352,27 +306,34 @@ public final class NodeHome implements AutoCloseable {
 
   /**
    * Returns the calls that prepare this directory's storage for a first start or a recovery. Each
-   * locks the directory, so the node must be stopped. A node that is given another storage needs
-   * {@link NextStart#of} instead.
+   * locks the directory, so the node must be stopped, and a refused one creates nothing. A node
+   * that is given another storage needs {@link NextStart#of} instead.
    */
   public NextStart nextStart() {
     return NextStart.of(() -> {
-      NodeHome held = isLocked() ? of(directory) : lock();
-      try {
-        return new ForwardingStorage(
-            new NewKeyStorage(FileStorage.open(consensus()), newKeyFile(), true)) {
-          @Override
-          public void close() {
-            try (held) {
-              super.close();
-            }
-          }
-        };
-      } catch (IOException e) {
-        held.close();
-        throw e;
-      }
+      requireNoObstacle();
+      return Files.exists(consensus())
+          ? openLocked()
+          : new UncreatedStorage(this::openLocked, newKeyFile());
     });
+  }
+
+  private ConsensusStorage openLocked() throws IOException {
+    NodeHome held = isLocked() ? of(directory) : lock();
+    try {
+      return new ForwardingStorage(
+          new NewKeyStorage(FileStorage.open(consensus()), newKeyFile(), true)) {
+        @Override
+        public void close() {
+          try (held) {
+            super.close();
+          }
+        }
+      };
+    } catch (IOException e) {
+      held.close();
+      throw e;
+    }
   }
 
   /** Returns the public half of {@link #key}. This also works while the node runs. */
@@ -389,7 +350,7 @@ public final class NodeHome implements AutoCloseable {
       if (Files.exists(keyFile())) {
         return KeyFiles.read(keyFile(), password);
       }
-      if (hasGenesis() && !isImport()) {
+      if (hasGenesis() && !stored().isImport()) {
         throw new NodeException(
             ("%s is missing, but the home has a genesis. Restore the key, or give a new node an"
                     + " empty home and keep the genesis file outside it")
@@ -415,22 +376,6 @@ public final class NodeHome implements AutoCloseable {
       return key;
     } catch (IOException e) {
       throw unusable(e);
-    }
-  }
-
-  /**
-   * Returns whether the storage holds only an imported chain. Its safety record (the record of what
-   * the node has signed) then names no key, unlike that of a restored backup or of a member.
-   */
-  private boolean isImport() throws IOException {
-    if (of(consensus()).isUnused()) {
-      return false;
-    }
-    try (StorageView storage = StorageView.open(consensus())) {
-      Optional<Bytes> record = storage.state().safetyRecord();
-      return record.isPresent() && StoredRecords.signed(record.get()).key().isEmpty();
-    } catch (DecodeException e) {
-      return false;
     }
   }
 
@@ -475,7 +420,7 @@ public final class NodeHome implements AutoCloseable {
   /** Removes the stored genesis, unless the engine has stored something that belongs to it. */
   void removeUnusedGenesis() {
     try {
-      if (holdsNothing()) {
+      if (stored().holdsNothing()) {
         Files.deleteIfExists(genesisFile());
       }
     } catch (IOException | NodeException e) {

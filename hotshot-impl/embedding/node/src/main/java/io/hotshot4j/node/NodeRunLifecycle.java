@@ -288,7 +288,7 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
    */
   private ConsensusStorage openStorage(UnaryOperator<ConsensusStorage> watch) {
     if (plan.storage().isPresent()
-        && plan.home().filter(NodeHome::hasOnlyInstructions).isPresent()) {
+        && plan.home().filter(home -> home.stored().isPrepared()).isPresent()) {
       throw new NodeException(
           ("A call of NodeHome.nextStart() has written to %s, but this node is given another storage,"
                   + " which it has not changed. Move that directory away, and repeat the call with"
@@ -321,7 +321,7 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
   private static ConsensusStorage withUsedKey(ConsensusStorage given) {
     return new ForwardingStorage(given) {
       @Override
-      public boolean hasNewKey() {
+      public boolean hasNewKey(boolean isFirstJvm) {
         return false;
       }
     };

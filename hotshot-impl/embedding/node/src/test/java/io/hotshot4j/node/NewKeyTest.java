@@ -31,6 +31,7 @@ import io.hotshot4j.runtime.internal.shared.StoredRecords;
 import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.storage.MemoryStorage;
 import io.hotshot4j.support.internal.file.FileTrees;
+import io.hotshot4j.transport.ForwardingTransport;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -118,6 +119,29 @@ class NewKeyTest implements Application {
   }
 
   @Test
+  void aStoredKeyIsNewInMemoryOnlyIfTheNetworkStaysInTheJvm() {
+    KeyPair stored = home.key();
+    assertDecides(inMemory(stored, true));
+    assertDecides(inMemory(key, false));
+    assertWaits(inMemory(stored, false));
+  }
+
+  private Node.Builder inMemory(KeyPair own, boolean staysInJvm) {
+    return Node.builder()
+        .key(own)
+        .genesis(genesis)
+        .storage(MemoryStorage::create)
+        .application(_ -> this)
+        .transport(run ->
+            new ForwardingTransport(MemoryNetwork.create().endpoint(run.id())) {
+              @Override
+              public boolean staysInJvm() {
+                return staysInJvm && super.staysInJvm();
+              }
+            });
+  }
+
+  @Test
   void aRestartedEngineOnANewStorageInMemoryStartsNoSecondChain() throws InterruptedException {
     BlockingQueue<NodeRun> runs = new LinkedBlockingQueue<>();
     NodeExtension watch =
@@ -138,7 +162,7 @@ class NewKeyTest implements Application {
             .start()) {
       node.engine().submitForReceipt(Transaction.ofUtf8("a")).toCompletableFuture().join();
       runs.take().restart("failover");
-      assertFalse(runs.take().storage().hasNewKey());
+      assertFalse(runs.take().storage().hasNewKey(true));
       assertWaits(node);
     }
   }
@@ -172,6 +196,24 @@ class NewKeyTest implements Application {
       FileTrees.delete(home.consensus());
     }
     builder().storage(() -> own).start().close();
+  }
+
+  @Test
+  void aRejoinOfAnUnusedStorageWithBlocksIsNotLostSilently() {
+    assertDecides(builder());
+    builder().storage(MemoryStorage::create).start().close();
+    home.nextStart().rejoin();
+    Exception refusal =
+        assertThrows(
+            NodeException.class, () -> builder().storage(MemoryStorage::create).start().close());
+    assertTrue(refusal.toString().contains("NextStart.of"), refusal::toString);
+  }
+
+  @Test
+  void aRefusedCallCreatesNothing() {
+    NodeHome mistyped = NodeHome.of(directory.resolve("hoem"));
+    assertThrows(HotShotException.class, mistyped.nextStart()::rejoin);
+    assertFalse(Files.exists(mistyped.path()));
   }
 
   @Test
@@ -218,7 +260,7 @@ class NewKeyTest implements Application {
     try (var storage =
         new NewKeyStorage(FileStorage.open(home.consensus()), home.newKeyFile(), true)) {
       storage.recover();
-      assertFalse(storage.hasNewKey() || Files.exists(file));
+      assertFalse(storage.hasNewKey(true) || Files.exists(file));
     }
   }
 
@@ -269,6 +311,16 @@ class NewKeyTest implements Application {
     try (Node node = builder().start()) {
       assertTrue(node.engine().status().rejoining().isPresent());
     }
+  }
+
+  @Test
+  void aDamagedRecordIsDiscardedAgainWithoutANumber() throws IOException {
+    assertDecides(builder());
+    home.nextStart().forceRejoin(genesis, key.publicKey());
+    assertDecides(builder());
+    assertThrows(HotShotException.class, home.nextStart()::rejoin);
+    Files.writeString(home.consensus().resolve("safety"), "damaged");
+    home.nextStart().rejoin();
   }
 
   @Test

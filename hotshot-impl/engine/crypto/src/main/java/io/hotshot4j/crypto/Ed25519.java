@@ -22,14 +22,14 @@ public final class Ed25519 {
   public static KeyPair generate() {
     byte[] seed = new byte[KeyPair.SEED_LENGTH];
     new SecureRandom().nextBytes(seed);
-    KeyPair pair = KeyPair.ofSeed(seed);
+    KeyPair pair = KeyPair.ofNewSeed(seed);
     Arrays.fill(seed, (byte) 0);
     return pair;
   }
 
   /** Returns a deterministic key pair, for tests and examples only: anyone can compute it. */
   public static KeyPair insecureKeyPair(int seed) {
-    return KeyPair.ofSeed(
+    return KeyPair.ofNewSeed(
         CanonicalWriter.tagged("hotshot4j/insecure-key", 4).i32(seed).sha256().toByteArray());
   }
 
@@ -46,7 +46,7 @@ public final class Ed25519 {
 
   /** Returns a signer that signs synchronously on the calling thread. */
   public static Signer signer(KeyPair pair) {
-    return new KeySigner(pair.publicKey(), pair::sign);
+    return new KeySigner(pair.publicKey(), pair.isFromThisJvm(), pair::sign);
   }
 
   /** Returns a new verifier. Reuse it, since it caches decoded keys and recent signatures. */

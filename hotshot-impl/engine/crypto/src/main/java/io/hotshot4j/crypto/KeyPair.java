@@ -16,9 +16,11 @@ public final class KeyPair {
   private final byte[] seed;
   private final byte[] encodedPublicKey = new byte[Ed25519.PUBLIC_KEY_SIZE];
   private final PublicKey publicKey;
+  private final boolean isFromThisJvm;
 
-  private KeyPair(byte[] seed) {
+  private KeyPair(byte[] seed, boolean isFromThisJvm) {
     this.seed = seed;
+    this.isFromThisJvm = isFromThisJvm;
     Ed25519.generatePublicKey(seed, 0, encodedPublicKey, 0);
     this.publicKey = new PublicKey(Bytes.wrap(encodedPublicKey));
   }
@@ -29,7 +31,16 @@ public final class KeyPair {
       throw new IllegalArgumentException(
           "an Ed25519 private key must have " + SEED_LENGTH + " bytes, not " + seed.length);
     }
-    return new KeyPair(seed.clone());
+    return new KeyPair(seed.clone(), false);
+  }
+
+  /** Like {@link #ofSeed}, for a private key that was not stored anywhere. */
+  static KeyPair ofNewSeed(byte[] seed) {
+    return new KeyPair(seed.clone(), true);
+  }
+
+  boolean isFromThisJvm() {
+    return isFromThisJvm;
   }
 
   /** Returns the 32-byte public key. */

@@ -10,7 +10,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /** Signs in memory, on the calling thread. */
-record KeySigner(PublicKey publicKey, Function<Bytes, Signature> key) implements Signer {
+record KeySigner(PublicKey publicKey, boolean isFromThisJvm, Function<Bytes, Signature> key)
+    implements Signer {
   @Override
   public CompletionStage<Signature> sign(Statement statement) {
     return CompletableFuture.completedStage(key.apply(statement.encoded()));

@@ -25,7 +25,7 @@ public final class Secp256k1 {
 
   /** Returns a signer that signs synchronously on the calling thread. */
   public static Signer signer(Secp256k1Key key) {
-    return new KeySigner(key.publicKey(), key::sign);
+    return new KeySigner(key.publicKey(), key.isFromThisJvm(), key::sign);
   }
 
   /**

@@ -35,8 +35,14 @@ public final class Secp256k1Key {
 
   private final ECPrivateKeyParameters secret;
   private final ECPoint point;
+  private final boolean isFromThisJvm;
 
   Secp256k1Key(BigInteger scalar) {
+    this(scalar, false);
+  }
+
+  private Secp256k1Key(BigInteger scalar, boolean isFromThisJvm) {
+    this.isFromThisJvm = isFromThisJvm;
     if (scalar.signum() <= 0 || scalar.compareTo(CURVE.getN()) >= 0) {
       throw new IllegalArgumentException(
           "a secp256k1 private key must be above 0 and below the order of the curve");
@@ -49,7 +55,12 @@ public final class Secp256k1Key {
   public static Secp256k1Key generate() {
     return new Secp256k1Key(
         BigIntegers.createRandomInRange(
-            BigInteger.ONE, CURVE.getN().subtract(BigInteger.ONE), new SecureRandom()));
+            BigInteger.ONE, CURVE.getN().subtract(BigInteger.ONE), new SecureRandom()),
+        true);
+  }
+
+  boolean isFromThisJvm() {
+    return isFromThisJvm;
   }
 
   /**

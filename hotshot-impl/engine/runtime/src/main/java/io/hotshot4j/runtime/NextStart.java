@@ -39,6 +39,7 @@ public final class NextStart {
       new StoredSafety(Hash.ZERO, StoredSafety.NOBODY, Optional.empty(), true);
 
   private final Opener opener;
+  private final int rejoinNumber;
 
   /** Opens the node's storage. It is called for each step, and the storage is then closed. */
   @FunctionalInterface
@@ -52,13 +53,27 @@ public final class NextStart {
         throws IOException, DecodeException;
   }
 
-  private NextStart(Opener opener) {
+  private NextStart(Opener opener, int rejoinNumber) {
     this.opener = opener;
+    this.rejoinNumber = rejoinNumber;
   }
 
   /** Returns the calls for this storage. For a data directory, use {@code NodeHome.nextStart}. */
   public static NextStart of(Opener storage) {
-    return new NextStart(Objects.requireNonNull(storage, "storage"));
+    return new NextStart(Objects.requireNonNull(storage, "storage"), 1);
+  }
+
+  /**
+   * Returns the calls for a further {@link #rejoin} or {@link #forceRejoin} on the same storage.
+   * Each number discards an intact record only once, and a refusal names the next one.
+   *
+   * @param number 2 for the second rejoin, and so on
+   */
+  public NextStart again(int number) {
+    if (number < 1) {
+      throw new IllegalArgumentException("the number of a rejoin must be positive, not " + number);
+    }
+    return new NextStart(opener, number);
   }
 
   /**
@@ -75,32 +90,31 @@ public final class NextStart {
   /**
    * Discards the safety record, which holds what the member has signed, and keeps the blocks. The
    * member then signs again only in views above those that a quorum of the others reports. Use it
-   * on a copy of a storage, or if the record is damaged, and on one member at a time.
+   * on a copy of a storage, or if the record is damaged, and on one member at a time. A second
+   * rejoin on the same storage needs {@link #again}.
    */
   public void rejoin() {
-    Change unlessEmpty =
-        (rules, storage) ->
-            rules.found().equals(StoredSafety.EMPTY) && !storage.hasNewKey()
-                ? rules.found()
-                : rules.rejoin();
-    if (discard(unlessEmpty).lost()) {
-      return;
-    }
-    // Without blocks, a storage whose record is damaged looks empty once that record is discarded.
-    if (opensWithItsRecord()) {
+    Optional<StartPreparation> usable = usableState();
+    if (usable.filter(it -> it.found().equals(StoredSafety.EMPTY)).isPresent()) {
       throw new HotShotException(
           "The storage is empty, so it has no safety record to discard. Check that it is the right"
               + " one. On an empty storage, a member rejoins by itself");
     }
-    discard((rules, _) -> rules.rejoin());
+    discard(usable, (rules, _) -> rules.rejoin());
   }
 
-  private boolean opensWithItsRecord() {
+  /**
+   * Returns the state that a start would find. It is empty if the storage refuses its record, or
+   * has none and a new key, because a rejoin has a purpose in both cases.
+   */
+  private Optional<StartPreparation> usableState() {
     try (ConsensusStorage storage = opener.open()) {
-      storage.recover();
-      return true;
+      RecoveredState state = storage.recover();
+      return StartPreparation.read(state)
+          .filter(found -> !(found.equals(StoredSafety.EMPTY) && storage.hasNewKey(true)))
+          .map(found -> new StartPreparation(found, decidedIn(state)));
     } catch (IOException e) {
-      return false;
+      return Optional.empty();
     }
   }
 
@@ -113,13 +127,17 @@ public final class NextStart {
    * that knows later blocks stops.
    */
   public void forceRejoin(Genesis genesis, PublicKey key) {
-    discard((rules, storage) -> {
-      List<Bytes> ends = storage.ends();
-      Committee latest =
-          ends.isEmpty() ? genesis.committee() : EpochEnd.decode(ends.getLast()).next().committee();
-      ForcedRejoin.requireAllowed(latest, key);
-      return rules.forceRejoin(genesis.hash(), key);
-    });
+    discard(
+        usableState(),
+        (rules, storage) -> {
+          List<Bytes> ends = storage.ends();
+          Committee latest =
+              ends.isEmpty()
+                  ? genesis.committee()
+                  : EpochEnd.decode(ends.getLast()).next().committee();
+          ForcedRejoin.requireAllowed(latest, key);
+          return rules.forceRejoin(genesis.hash(), key);
+        });
   }
 
   /**
@@ -192,11 +210,22 @@ public final class NextStart {
     write(change, false);
   }
 
-  private StoredSafety discard(Change change) {
-    return write(change, true);
+  private void discard(Optional<StartPreparation> usable, Change change) {
+    usable.ifPresent(rules -> rules.requireNewRejoin(rejoinNumber));
+    write(
+        (rules, storage) -> {
+          StoredSafety next = change.apply(rules, storage);
+          int number = Math.max(rejoinNumber, rules.found().instructions().rejoins());
+          return next.with(next.instructions().withRejoins(number));
+        },
+        true);
   }
 
-  private StoredSafety write(Change change, boolean discards) {
+  private static BlockHeight decidedIn(RecoveredState state) {
+    return state.lastDecided().orElse(BlockHeight.GENESIS);
+  }
+
+  private void write(Change change, boolean discards) {
     try (ConsensusStorage storage = opener.open()) {
       if (discards) {
         storage.discardSafetyRecord();
@@ -208,15 +237,12 @@ public final class NextStart {
         throw new HotShotException(
             "The storage's safety record is missing or damaged: first use " + SettingName.REJOIN);
       }
-      var rules =
-          new StartPreparation(
-              found.orElse(UNREADABLE), state.lastDecided().orElse(BlockHeight.GENESIS));
+      var rules = new StartPreparation(found.orElse(UNREADABLE), decidedIn(state));
       StoredSafety next = change.apply(rules, storage);
       if (!next.equals(StoredSafety.EMPTY) || !rules.found().equals(StoredSafety.EMPTY)) {
         WriteBatch batch = WriteBatch.ofSafetyRecord(next.encoded());
         storage.append(batch, Durability.SYNCED).toCompletableFuture().join();
       }
-      return next;
     } catch (IOException | DecodeException | CompletionException e) {
       throw new HotShotException("The storage cannot be used: " + FailureText.message(e), e);
     }

@@ -54,7 +54,13 @@ class ForcedRejoinTest {
   }
 
   private static void force(TestNetwork network, int node, ConsensusStorage storage) {
-    NextStart.of(() -> storage).forceRejoin(network.genesis, network.keys.get(node).publicKey());
+    force(network, node, storage, 1);
+  }
+
+  private static void force(TestNetwork network, int node, ConsensusStorage storage, int number) {
+    NextStart.of(() -> storage)
+        .again(number)
+        .forceRejoin(network.genesis, network.keys.get(node).publicKey());
     network.start(node, new Ledger(), storage);
   }
 
@@ -125,7 +131,7 @@ class ForcedRejoinTest {
     try (TestNetwork network = running(2)) {
       for (int time = 0; time < 2; time++) {
         List<String> before = chain(network);
-        force(network, 0, stop(network, 0));
+        force(network, 0, stop(network, 0), time + 1);
         assertContinues(network, before);
       }
       network.stop(1);

@@ -32,7 +32,7 @@ class NextStartTest {
   private final ConsensusStorage storage =
       new ForwardingStorage(MemoryStorage.create()) {
         @Override
-        public boolean hasNewKey() {
+        public boolean hasNewKey(boolean isFirstJvm) {
           return false;
         }
       };
@@ -114,10 +114,38 @@ class NextStartTest {
     next.forceRejoin(network.genesis, key);
     run();
     StoredSafety forced = stored();
-    assertEquals(StartInstructions.NONE, forced.instructions());
+    assertEquals(StartInstructions.NONE.withRejoins(1), forced.instructions());
     assertTrue(forced.record().orElseThrow().floor().value() > 1_000_000);
     run();
     assertEquals(forced.record().orElseThrow().floor(), stored().record().orElseThrow().floor());
+  }
+
+  @Test
+  void aRejoinThatIsLeftInAStartScriptDiscardsNoLaterRecord() throws IOException {
+    found();
+    for (int number = 1; number <= 3; number++) {
+      NextStart script = number == 1 ? next : next.again(number);
+      script.forceRejoin(network.genesis, key);
+      run();
+      run();
+      StoredSafety after = stored();
+      String advice = "NextStart.again(" + (number + 1) + ")";
+      assertRefused(advice, script::rejoin);
+      assertRefused(advice, next::rejoin);
+      assertRefused(advice, () -> script.forceRejoin(network.genesis, key));
+      assertEquals(after, stored());
+    }
+  }
+
+  @Test
+  void aRejoinThatIsLeftInAStartScriptCancelsNoRecovery() {
+    found();
+    next.rejoin();
+    next.rejoin();
+    next.recoverJointly(new BlockHeight(500), Hash.ZERO, List.of());
+    assertRefused("NextStart.again(2)", next::rejoin);
+    next.again(2).rejoin();
+    assertEquals(Optional.empty(), start().recovery());
   }
 
   @Test
@@ -164,7 +192,7 @@ class NextStartTest {
     assertEquals(Optional.empty(), start().recovery());
     network.stop(0);
     run();
-    assertEquals(StartInstructions.NONE, stored().instructions());
+    assertEquals(StartInstructions.NONE.withRejoins(1), stored().instructions());
     assertRefused("has decided the blocks up to", recover);
   }
 }

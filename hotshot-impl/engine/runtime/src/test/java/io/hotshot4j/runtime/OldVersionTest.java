@@ -6,9 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.Role;
+import io.hotshot4j.runtime.internal.record.StartPreparation;
+import io.hotshot4j.runtime.internal.record.StoredSafety;
 import io.hotshot4j.storage.MemoryStorage;
 import java.io.IOException;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -29,6 +32,26 @@ class OldVersionTest {
       assertTrue(
           refusal.contains("\"protocolVersion\": 3") && refusal.contains("Genesis.of"), refusal);
       assertEquals(Optional.empty(), storage.recover().safetyRecord());
+    }
+  }
+
+  @Test
+  void aCertificateRefutesTheMarkOfAMemberInEveryQuorum() throws IOException {
+    try (TestNetwork network = TestNetwork.of(1, genesis -> genesis.withProtocolVersion(1))) {
+      network.start(0);
+      network.start(1);
+      network.submit(0, "before", 1);
+      network.awaitTransactions(1);
+      network.stop(0);
+      MemoryStorage storage = MemoryStorage.create();
+      NextStart.of(() -> storage).markNewKey(network.keys.get(0).publicKey());
+
+      network.start(0, new Ledger(), storage);
+
+      network.stop(0);
+      StoredSafety stored = StartPreparation.read(storage.recover()).orElseThrow();
+      assertEquals(Optional.empty(), stored.record());
+      assertTrue(stored.lost());
     }
   }
 

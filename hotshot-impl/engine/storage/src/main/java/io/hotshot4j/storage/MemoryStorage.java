@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Stores a node's state on the heap. After {@link #close}, {@link #recover} returns the state
  * again, so a node can be restarted on the same instance within one JVM. It is for networks that
- * end with their JVM: on a new instance, a member is ready to bootstrap.
+ * end with their JVM: on a new instance, a member is ready to bootstrap, unless it has both a
+ * stored key and a transport that leaves the JVM.
  *
  * <p>Appends complete synchronously. When the decided blocks exceed a size limit, the oldest ones
  * are evicted, as far as {@link #prune} allows.
@@ -135,8 +136,8 @@ public final class MemoryStorage implements ConsensusStorage {
   }
 
   @Override
-  public boolean hasNewKey() {
-    return true;
+  public boolean hasNewKey(boolean isFirstJvm) {
+    return isFirstJvm;
   }
 
   @Override

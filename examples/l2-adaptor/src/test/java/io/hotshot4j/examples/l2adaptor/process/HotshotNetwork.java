@@ -46,6 +46,7 @@ final class HotshotNetwork implements AutoCloseable {
   private final Access access;
   private final CdnServer server;
   private final List<Sequencer> nodes = new ArrayList<>();
+  private int rejoins;
 
   HotshotNetwork(Path directory) throws IOException {
     this(directory, Access.OPEN);
@@ -107,7 +108,7 @@ final class HotshotNetwork implements AutoCloseable {
   void force(int index, Optional<Ethereum.Builder> l1) {
     nodes.get(index).close();
     NodeHome home = NodeHome.of(directory.resolve("node-" + index));
-    home.nextStart().forceRejoin(home.genesis().orElseThrow(), home.publicKey());
+    home.nextStart().again(++rejoins).forceRejoin(home.genesis().orElseThrow(), home.publicKey());
     nodes.set(index, Sequencer.start(settings(index, l1)));
   }
 

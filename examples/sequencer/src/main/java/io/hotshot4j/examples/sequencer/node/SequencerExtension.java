@@ -7,7 +7,6 @@ import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.storage.ConsensusStorage;
-import io.hotshot4j.api.storage.ForwardingStorage;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
@@ -108,7 +107,7 @@ final class SequencerExtension implements NodeExtension {
   /** Returns a node builder configured with the sequencer's settings and this extension. */
   Node.Builder builder() {
     Node.Builder node =
-        state.map(Node::builder).orElseGet(() -> Node.builder().storage(this::memoryStorage));
+        state.map(Node::builder).orElseGet(() -> Node.builder().storage(MemoryStorage::create));
     identity.genesis().ifPresent(node::genesis);
     gateway.submissions().guardWith(gate);
     gateway.changesWith(members);
@@ -130,16 +129,6 @@ final class SequencerExtension implements NodeExtension {
         .with(settlement)
         .with(this)
         .with(members);
-  }
-
-  /** Returns a storage in memory. A key from a file may have signed in an earlier process. */
-  private ConsensusStorage memoryStorage() {
-    return new ForwardingStorage(MemoryStorage.create()) {
-      @Override
-      public boolean hasNewKey() {
-        return settings.key().isEmpty();
-      }
-    };
   }
 
   private NodeOptions configured(NodeOptions defaults) {

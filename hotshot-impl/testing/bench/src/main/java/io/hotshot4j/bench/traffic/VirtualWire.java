@@ -120,6 +120,11 @@ final class VirtualWire {
     }
 
     @Override
+    public boolean staysInJvm() {
+      return true;
+    }
+
+    @Override
     public int maxFrameLength() {
       return MAX_FRAME_BYTES;
     }

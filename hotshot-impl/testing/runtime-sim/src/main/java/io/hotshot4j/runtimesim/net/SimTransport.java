@@ -153,6 +153,11 @@ public final class SimTransport implements Transport {
   }
 
   @Override
+  public boolean staysInJvm() {
+    return true;
+  }
+
+  @Override
   public Duration discoveryTime() {
     return present.containsAll(net.startedPeers(index)) ? Duration.ZERO : Duration.ofDays(1);
   }

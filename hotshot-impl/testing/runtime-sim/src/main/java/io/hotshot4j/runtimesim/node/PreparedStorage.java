@@ -55,7 +55,7 @@ public final class PreparedStorage extends ForwardingStorage {
   }
 
   @Override
-  public boolean hasNewKey() {
+  public boolean hasNewKey(boolean isFirstJvm) {
     return calls.preparation() == Preparation.NEW_KEY;
   }
 

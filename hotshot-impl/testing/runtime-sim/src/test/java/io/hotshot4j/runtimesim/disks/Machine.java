@@ -89,8 +89,8 @@ final class Machine implements NodeExtension {
   public ConsensusStorage wrapStorage(NodeRun run, ConsensusStorage storage) {
     return new ForwardingStorage(storage) {
       @Override
-      public boolean hasNewKey() {
-        return mutant == Mutant.EVERY_KEY_IS_NEW || super.hasNewKey();
+      public boolean hasNewKey(boolean isFirstJvm) {
+        return mutant == Mutant.EVERY_KEY_IS_NEW || super.hasNewKey(isFirstJvm);
       }
     };
   }

@@ -80,7 +80,9 @@ final class Operator {
     if (command.startsWith("sim run ")) {
       machine.start();
     } else if (command.startsWith("sim rejoin ")) {
-      prepare(machine, "REJOIN", NextStart::rejoin);
+      int number =
+          command.contains(" --again ") ? Integer.parseInt(command.replaceFirst(".* ", "")) : 1;
+      prepare(machine, "REJOIN", it -> it.again(number).rejoin());
       machine.isCopy = false;
     } else if (plan.matches()) {
       var height = new BlockHeight(Long.parseLong(plan.group(1)));

@@ -214,6 +214,11 @@ final class Relay {
     }
 
     @Override
+    public boolean staysInJvm() {
+      return true;
+    }
+
+    @Override
     public int maxFrameLength() {
       return 8 << 20;
     }

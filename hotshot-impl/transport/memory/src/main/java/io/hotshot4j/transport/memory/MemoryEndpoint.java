@@ -121,6 +121,11 @@ final class MemoryEndpoint implements Transport {
   }
 
   @Override
+  public boolean staysInJvm() {
+    return true;
+  }
+
+  @Override
   public Duration discoveryTime() {
     InboundDeliveryQueue started = delivery;
     return started != null && started.hasReportedPeers()

@@ -34,6 +34,11 @@ public final class StartFacts {
     return found.instructions().forcesRejoin();
   }
 
+  /** Returns the number of the operator's latest rejoin, which every stored state must keep. */
+  public int rejoins() {
+    return found.instructions().rejoins();
+  }
+
   /** Returns the joint recovery in which the member takes part. */
   public Optional<RecoveryPlan> recovery() {
     return found.instructions().recovery();

@@ -21,12 +21,15 @@ import java.util.Optional;
  * @param forcesRejoin whether the member is to rejoin without the reports of a quorum
  * @param recovery the joint recovery in which the member takes part
  * @param intactStorage the database for which the storage is stated to be intact
+ * @param rejoins the number of the operator's latest rejoin on this storage, or 0. It is never
+ *     removed, so that the same call cannot discard a later record
  */
 public record StartInstructions(
     boolean declaresNewKey,
     boolean forcesRejoin,
     Optional<RecoveryPlan> recovery,
-    Optional<DurableState> intactStorage) {
+    Optional<DurableState> intactStorage,
+    int rejoins) {
   /** The instructions of an ordinary start. */
   public static final StartInstructions NONE =
       new StartInstructions(false, false, Optional.empty(), Optional.empty());
@@ -44,6 +47,7 @@ public record StartInstructions(
   private static final int RECOVERS = 4;
   private static final int FROM_BACKUPS = 8;
   private static final int CONFIRMS = 16;
+  private static final int HAS_REJOINED = 32;
 
   /** Throws for a combination that no sequence of an operator's calls can store. */
   public StartInstructions {
@@ -54,18 +58,32 @@ public record StartInstructions(
     }
   }
 
+  /** Creates the instructions of a storage on which no operator has asked for a rejoin. */
+  public StartInstructions(
+      boolean declaresNewKey,
+      boolean forcesRejoin,
+      Optional<RecoveryPlan> recovery,
+      Optional<DurableState> intactStorage) {
+    this(declaresNewKey, forcesRejoin, recovery, intactStorage, 0);
+  }
+
+  /** Returns the instructions with this number of the latest rejoin. */
+  public StartInstructions withRejoins(int number) {
+    return new StartInstructions(declaresNewKey, forcesRejoin, recovery, intactStorage, number);
+  }
+
   /** Returns the instructions with this recovery, which replaces a new key or a forced rejoin. */
   public StartInstructions withRecovery(Optional<RecoveryPlan> plan) {
     boolean keeps = plan.isEmpty();
     return new StartInstructions(
-        keeps && declaresNewKey, keeps && forcesRejoin, plan, intactStorage);
+        keeps && declaresNewKey, keeps && forcesRejoin, plan, intactStorage, rejoins);
   }
 
   /** Returns the instructions with this statement, which replaces a new key or a forced rejoin. */
   public StartInstructions withIntactStorage(Optional<DurableState> database) {
     boolean keeps = database.isEmpty();
     return new StartInstructions(
-        keeps && declaresNewKey, keeps && forcesRejoin, recovery, database);
+        keeps && declaresNewKey, keeps && forcesRejoin, recovery, database, rejoins);
   }
 
   /** Returns the instructions that are still to be carried out once this state is stored. */
@@ -74,7 +92,8 @@ public record StartInstructions(
         declaresNewKey && next.record().isEmpty() && !next.lost(),
         forcesRejoin && next.record().isEmpty(),
         recovery,
-        intactStorage.filter(any -> next.doubt().isPresent()));
+        intactStorage.filter(any -> next.doubt().isPresent()),
+        rejoins);
   }
 
   /** Returns the instructions without a recovery that is over, because a later block is decided. */
@@ -87,18 +106,22 @@ public record StartInstructions(
         (declaresNewKey ? DECLARES_NEW_KEY : 0)
             | (forcesRejoin ? FORCES_REJOIN : 0)
             | recovery.map(it -> it.isFromBackups() ? RECOVERS | FROM_BACKUPS : RECOVERS).orElse(0)
-            | (intactStorage.isPresent() ? CONFIRMS : 0));
+            | (intactStorage.isPresent() ? CONFIRMS : 0)
+            | (rejoins > 0 ? HAS_REJOINED : 0));
     recovery.ifPresent(plan -> {
       writer.i64(plan.height().value()).hash(plan.leaf()).i32(plan.absent().size());
       plan.absent().forEach(key -> writer.bytes(key.encoded()));
     });
     intactStorage.ifPresent(database -> StoredSafety.write(writer, database));
+    if (rejoins > 0) {
+      writer.i32(rejoins);
+    }
   }
 
   static StartInstructions read(CanonicalReader reader) throws DecodeException {
     int flags = reader.u8();
     if (flags == 0
-        || flags >= 2 * CONFIRMS
+        || flags >= 2 * HAS_REJOINED
         || (flags & (RECOVERS | FROM_BACKUPS)) == FROM_BACKUPS) {
       throw new DecodeException("unknown instructions for the next start: " + flags);
     }
@@ -111,10 +134,19 @@ public record StartInstructions(
               : Optional.of(readPlan(reader, (flags & FROM_BACKUPS) != 0)),
           (flags & CONFIRMS) == 0
               ? Optional.empty()
-              : Optional.of(StoredSafety.readDatabase(reader)));
+              : Optional.of(StoredSafety.readDatabase(reader)),
+          (flags & HAS_REJOINED) == 0 ? 0 : readRejoins(reader));
     } catch (IllegalArgumentException e) {
       throw new DecodeException(String.valueOf(e.getMessage()));
     }
+  }
+
+  private static int readRejoins(CanonicalReader reader) throws DecodeException {
+    int number = reader.i32();
+    if (number < 1) {
+      throw new DecodeException("the number of a rejoin must be positive, not " + number);
+    }
+    return number;
   }
 
   private static RecoveryPlan readPlan(CanonicalReader reader, boolean isFromBackups)

@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.support.internal.text.SettingName;
 import java.util.Optional;
 
 /**
@@ -46,6 +47,23 @@ public record StartPreparation(StoredSafety found, BlockHeight decided) {
     // Leaves a storage without blocks free for a corrected genesis.
     Hash genesis = decided.isAfter(BlockHeight.GENESIS) ? found.genesis() : Hash.ZERO;
     return new StoredSafety(genesis, key, Optional.empty()).with(StartInstructions.NEW_KEY);
+  }
+
+  /**
+   * Throws if a rejoin with this number has been asked for before, and would now discard something
+   * newer. A copy of the storage looks like the original, so only the number shows that the
+   * operator means a further rejoin, and has not left the call in a start script.
+   */
+  public void requireNewRejoin(int number) {
+    int last = found.instructions().rejoins();
+    if (number <= last
+        && (found.recordEvenInDoubt().isPresent() || found.instructions().recovery().isPresent())) {
+      throw new HotShotException(
+          ("Cannot rejoin: that has been done on this storage before, so remove the call from any"
+                  + " start script or service definition. If the storage has again come from a copy,"
+                  + " or the node asks for a rejoin, add %s")
+              .formatted(SettingName.REJOIN_AGAIN.with(String.valueOf(last + 1L))));
+    }
   }
 
   /** Discards the safety record, a mark and any instructions. */

@@ -18,6 +18,7 @@ import io.hotshot4j.runtime.internal.payload.ShareCollector;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.record.ProofRecord;
 import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
+import io.hotshot4j.runtime.internal.record.StartInstructions;
 import io.hotshot4j.runtime.internal.record.StoredSafety;
 import io.hotshot4j.vid.VidScheme;
 import java.util.List;
@@ -52,13 +53,17 @@ public final class StoredRecords {
    * @param votes empty if the node has never been allowed to sign, or has lost its safety record
    * @param lost whether the node has lost its safety record
    * @param hasNewKey whether the key is {@linkplain NextStart#markNewKey marked as new}
+   * @param rejoins the {@linkplain NextStart#again number} of the operator's latest rejoin, or 0
+   * @param isPrepared whether a call of {@link NextStart} has not taken its full effect yet
    */
   public record Signed(
       Optional<Hash> genesis,
       Optional<PublicKey> key,
       Optional<Votes> votes,
       boolean lost,
-      boolean hasNewKey) {}
+      boolean hasNewKey,
+      int rejoins,
+      boolean isPrepared) {}
 
   /**
    * The views in a safety record. Each is the genesis view if there is no such entry.
@@ -126,12 +131,16 @@ public final class StoredRecords {
   /** Decodes a stored safety record. */
   public static Signed signed(Bytes encoded) throws DecodeException {
     StoredSafety stored = StoredSafety.decode(encoded);
+    StartInstructions given = stored.instructions();
     return new Signed(
         Optional.of(stored.genesis()).filter(hash -> !hash.equals(Hash.ZERO)),
         Optional.of(stored.key()).filter(key -> !key.equals(StoredSafety.NOBODY)),
         stored.record().map(StoredRecords::votes),
         stored.lost(),
-        stored.instructions().declaresNewKey());
+        given.declaresNewKey(),
+        given.rejoins(),
+        given.rejoins() > 0 && stored.lost()
+            || !given.withRejoins(0).equals(StartInstructions.NONE));
   }
 
   private static Votes votes(SafetyRecord record) {

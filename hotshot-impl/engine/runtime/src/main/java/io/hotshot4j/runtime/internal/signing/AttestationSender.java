@@ -94,12 +94,12 @@ public final class AttestationSender implements PersistThenSignQueue.Outcome {
     node.reporter().firstSignature(view, hasSignedBefore);
   }
 
-  /** Returns an unfinished joint recovery, which must last through a restart. */
+  /** Returns what must last through a restart: the rejoins, and an unfinished joint recovery. */
   private StartInstructions remaining() {
+    StartInstructions kept = StartInstructions.NONE.withRejoins(node.start().rejoins());
     return node.start().recovery().isEmpty()
-        ? StartInstructions.NONE
-        : StartInstructions.NONE.withRecovery(
-            node.start().recoveryAt(loop.status().decided().height()));
+        ? kept
+        : kept.withRecovery(node.start().recoveryAt(loop.status().decided().height()));
   }
 
   /** Times each signature, and logs before the run's first one in a view, whoever sends it. */

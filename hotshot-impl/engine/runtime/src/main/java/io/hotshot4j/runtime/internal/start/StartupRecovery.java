@@ -11,6 +11,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochEnd;
@@ -173,7 +174,10 @@ public final class StartupRecovery {
 
   /** Returns whether the key can have signed nothing that is lost. */
   private boolean hasNewKey() {
-    return (isDeclaredNew() || storage.hasNewKey()) && current.filter(StoredSafety::lost).isEmpty();
+    boolean isFirstJvm =
+        components.crypto().signer().isFromThisJvm() || components.transport().staysInJvm();
+    return (isDeclaredNew() || storage.hasNewKey(isFirstJvm))
+        && current.filter(StoredSafety::lost).isEmpty();
   }
 
   private boolean isDeclaredNew() {
@@ -207,6 +211,11 @@ public final class StartupRecovery {
               + ". Remove \"hash\" from an edited file, give the new genesis to all nodes and any CDN server, and restart them."
               + " If the network exists already, leave the genesis as it is, and start this node"
               + " when it can reach another member");
+    }
+    Committee founders = genesis.committee();
+    if (founders.isInEveryQuorum(founders.indexOf(components.self()).orElseThrow())) {
+      // No certificate can lack this member's signature, so the key is not new.
+      node.start().set(store(Optional.empty(), true), false);
     }
   }
 
@@ -503,7 +512,7 @@ public final class StartupRecovery {
     return Optional.of(
         stored.with(
             isForOtherKey
-                ? StartInstructions.NONE
+                ? StartInstructions.NONE.withRejoins(given.rejoins())
                 : given.at(state.lastDecided().orElse(BlockHeight.GENESIS))));
   }
 
@@ -534,7 +543,8 @@ public final class StartupRecovery {
 
   /** Stores a state with those of the instructions that it does not carry out. */
   private StoredSafety store(StoredSafety state, StartInstructions instructions) {
-    StoredSafety next = state.with(instructions.remainingBeside(state));
+    StoredSafety next =
+        state.with(instructions.remainingBeside(state).withRejoins(node.start().rejoins()));
     WriteBatch batch = WriteBatch.ofSafetyRecord(next.encoded());
     node.await(storage.append(batch, Durability.SYNCED), "Cannot write to the storage");
     current = Optional.of(next);

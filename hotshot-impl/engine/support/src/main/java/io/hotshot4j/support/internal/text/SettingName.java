@@ -14,6 +14,7 @@ public record SettingName(String id, String javaName, String argumentFormat) {
   public static final SettingName MARK_NEW_KEY =
       new SettingName("MARK_NEW_KEY", "NextStart.markNewKey");
   public static final SettingName REJOIN = new SettingName("REJOIN", "NextStart.rejoin");
+  public static final SettingName REJOIN_AGAIN = new SettingName("REJOIN_AGAIN", "NextStart.again");
   public static final SettingName FORCE_REJOIN =
       new SettingName("FORCE_REJOIN", "NextStart.forceRejoin");
   public static final SettingName RECOVER_FROM =

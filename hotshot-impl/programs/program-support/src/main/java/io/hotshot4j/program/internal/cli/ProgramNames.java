@@ -58,6 +58,7 @@ public record ProgramNames(
     Map<String, String> all = new HashMap<>();
     all.put("MARK_NEW_KEY", command("mark-new-key DIR"));
     all.put("REJOIN", command("rejoin DIR"));
+    all.put("REJOIN_AGAIN", "--again");
     all.put("FORCE_REJOIN", command("rejoin --force DIR"));
     all.put("RECOVER_FROM", command("recover-from DIR"));
     all.put("RECOVER_FROM_BACKUPS", command("recover-from --backups DIR"));

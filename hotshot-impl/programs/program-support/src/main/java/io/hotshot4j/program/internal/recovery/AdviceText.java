@@ -283,7 +283,7 @@ record AdviceText(Diagnosis facts, List<String> failures, Steps steps, ExternalS
     return "make sure that no other process uses its key. Then "
         + stop()
         + "discard its safety record and start it:"
-        + steps.rejoin(checkpoint())
+        + steps.rejoin(facts.directory().rejoins(), checkpoint())
         + "Then run this command again, without --copied.";
   }
 

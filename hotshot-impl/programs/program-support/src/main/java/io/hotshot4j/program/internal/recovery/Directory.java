@@ -32,13 +32,24 @@ import java.util.function.UnaryOperator;
  * @param stored the state on the disk, if there is a genesis and a key
  * @param problem the description of the damage, with its remedy
  * @param conflicts the keys of the nodes at whose last height the directory has another block
+ * @param rejoins the number of the operator's latest rejoin in the directory, or 0
  */
 record Directory(
     Condition condition,
     Optional<String> key,
     Optional<NodeReport> stored,
     String problem,
-    Set<String> conflicts) {
+    Set<String> conflicts,
+    int rejoins) {
+  Directory(
+      Condition condition,
+      Optional<String> key,
+      Optional<NodeReport> stored,
+      String problem,
+      Set<String> conflicts) {
+    this(condition, key, stored, problem, conflicts, 0);
+  }
+
   enum Condition {
     RUNNING,
     STOPPED,
@@ -110,12 +121,14 @@ record Directory(
                       : Safety.INTACT)
               .orElse(Safety.LOST);
       // Ignore the key in a stopped node's lost record: a restored backup may be another node's.
-      return of(
-          condition,
-          keys.apply(signed.key().filter(any -> runs || !signed.lost())),
-          latest,
-          last,
-          safety);
+      Directory read =
+          of(
+              condition,
+              keys.apply(signed.key().filter(any -> runs || !signed.lost())),
+              latest,
+              last,
+              safety);
+      return new Directory(condition, read.key, read.stored, "", Set.of(), signed.rejoins());
     }
   }
 
@@ -162,7 +175,7 @@ record Directory(
     } catch (IOException | UncheckedIOException | DecodeException e) {
       // A running node may prune meanwhile. A recovery still shows as a jump in views.
     }
-    return new Directory(condition, key, stored, problem, found);
+    return new Directory(condition, key, stored, problem, found, rejoins);
   }
 
   static Directory unusable(Condition condition, String problem) {

@@ -3,7 +3,7 @@ package io.hotshot4j.program.internal.recovery;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.program.internal.ProgramException;
-import java.nio.file.Files;
+import io.hotshot4j.runtime.NextStart;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,20 +25,24 @@ final class RejoinProgram extends PrepareProgram {
               + " key, and genesis.json in DIR.")
   private boolean force;
 
+  @Option(
+      names = "--again",
+      paramLabel = "NUMBER",
+      description =
+          "The number of a further rejoin in the same directory: 2, 3 and so on. Each takes effect"
+              + " once, and a refusal names the next.")
+  private int number = 1;
+
   @Mixin private OwnKey key = new OwnKey();
 
   @Override
   String prepare(NodeHome home) {
-    home.requireReadable();
+    if (number < 1) {
+      throw new ProgramException("--again must be positive, not " + number);
+    }
+    NextStart next = home.requireReadable().nextStart().again(number);
     if (!force) {
-      // Checks this first, because opening the storage would create it in a mistyped directory.
-      if (Files.notExists(home.consensus()) && !home.isUnstarted()) {
-        throw new ProgramException(
-            home.path()
-                + " has no safety record to discard. Check the path. On an empty directory, a member"
-                + " rejoins by itself");
-      }
-      home.nextStart().rejoin();
+      next.rejoin();
       return "discarded the safety record";
     }
     Genesis genesis =
@@ -47,7 +51,7 @@ final class RejoinProgram extends PrepareProgram {
                 new ProgramException(
                     home.genesisFile()
                         + " is missing: restore a backup, or copy the file from another node"));
-    home.nextStart().forceRejoin(genesis, key.read(home, this));
+    next.forceRejoin(genesis, key.read(home, this));
     return "discarded the safety record, and the next start forces the rejoin";
   }
 }

@@ -18,9 +18,11 @@ record Steps(String program, String run, Path home, Path key, String asOwner) {
         "%s %s %s %s $OPTIONS %s".formatted(asOwner, program, run, quote(home), options).strip());
   }
 
-  /** Returns the commands that discard the safety record and start the node. */
-  String rejoin(String options) {
-    return prepare("rejoin", "") + start(options);
+  /**
+   * Returns the commands that discard the safety record, after some rejoins, and start the node.
+   */
+  String rejoin(int earlier, String options) {
+    return prepare("rejoin", earlier == 0 ? "" : "--again " + (earlier + 1L)) + start(options);
   }
 
   /** Returns the commands that have the node take part in a recovery, and start it. */

@@ -2,6 +2,8 @@ package io.hotshot4j.program.internal.recovery;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -50,5 +52,11 @@ class StepsTest {
     Process shell = new ProcessBuilder("sh", "-c", BANK + line).redirectErrorStream(true).start();
     assertEquals("", new String(shell.getInputStream().readAllBytes(), UTF_8));
     assertEquals(0, shell.waitFor());
+  }
+
+  @Test
+  void aFurtherRejoinHasItsNumber() {
+    assertFalse(steps.rejoin(0, "").contains("--again"));
+    assertTrue(steps.rejoin(2, "").contains(" --again 3\n"));
   }
 }

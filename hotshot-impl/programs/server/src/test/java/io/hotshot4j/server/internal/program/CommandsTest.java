@@ -182,7 +182,7 @@ class CommandsTest {
           case "MEMBER_ENTRY" -> "keys";
           case "BACKUP_WITH_KEY" -> "backup";
           case "NODE_URLS" -> "stakes register";
-          case "FORCE_REJOIN" -> "rejoin";
+          case "FORCE_REJOIN", "REJOIN_AGAIN" -> "rejoin";
           case "RECOVER_FROM_BACKUPS", "RECOVER_WITHOUT" -> "recover-from";
           default -> "run";
         };

@@ -49,6 +49,7 @@ final class Site {
   private final ModelProvider provider;
   private final boolean prunes;
   private final List<Consumer<NextStart>> calls = new ArrayList<>();
+  private int callsMade;
   private Optional<Rollup<?>> node = Optional.empty();
   private boolean isSpare = true;
   private boolean isRetired;
@@ -163,7 +164,7 @@ final class Site {
     world.log("%s starts: version %s%s".formatted(name, version, isForced ? ", forced" : ""));
     host.kill(); // Waits until nothing is left of the last process.
     while (!calls.isEmpty()) {
-      calls.removeFirst().accept(host.home().nextStart());
+      calls.removeFirst().accept(host.home().nextStart().again(++callsMade));
     }
     node = Optional.empty();
     node = host.<Rollup<?>>start(this::assemble);
