@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.cli;
 
+import tools.jackson.databind.JsonNode;
 import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
@@ -77,9 +78,12 @@ final class ResubmitProgram extends StateProgram {
     Optional<String> token =
         submitToken.read(
             tokenFile, TOKEN_VARIABLE, environment(), List.of(Objects.requireNonNull(url)));
-    Map<Hash, Transaction> accepted = read(home.path().resolve("accepted.log"));
+    Path log = home.path().resolve("accepted.log");
+    // Reads the height first, because a running node raises it after marking what is decided.
+    long checked = AcceptedLog.checkedHeight(log);
+    Map<Hash, Transaction> accepted = read(log);
     try (HotShotClient client = HotShotClient.of(genesis, List.of(Objects.requireNonNull(url)))) {
-      int submitted = submit(token.map(client::withPlainTextToken).orElse(client), accepted);
+      int submitted = submit(token.map(client::withPlainTextToken).orElse(client), accepted, checked);
       say(
           "submitted %d transactions; %d were decided already"
               .formatted(submitted, accepted.size() - submitted));
@@ -103,12 +107,16 @@ final class ResubmitProgram extends StateProgram {
   }
 
   /** Submits the undecided transactions, and returns their number once the node accepts them. */
-  private int submit(HotShotClient client, Map<Hash, Transaction> accepted) throws DecodeException {
+  private int submit(HotShotClient client, Map<Hash, Transaction> accepted, long checked)
+      throws DecodeException {
     MembersNode member = new MembersNode(Objects.requireNonNull(url), ProgramNames.SEQUENCER);
     requireReady(member);
     List<Transaction> undecided =
         accepted.values().stream().filter(each -> !isDecided(client, each.hash())).toList();
     requireReady(member);
+    if (!undecided.isEmpty()) {
+      requireBlocksAbove(checked, member.json("node/sync-status"), undecided);
+    }
     List<CompletableFuture<Hash>> answers = new ArrayList<>();
     for (Transaction each : undecided) {
       NamespacedTransaction parts = NamespacedTransaction.of(each);
@@ -127,6 +135,24 @@ final class ResubmitProgram extends StateProgram {
       throw new ProgramException(
           "the node at %s is not ready, so nothing was submitted; see its /readyz, or use another member"
               .formatted(url));
+    }
+  }
+
+  /**
+   * Throws unless the member has every block above a height, with its payload. Otherwise it reports
+   * a transaction of such a block as unknown, and that would be decided twice.
+   */
+  private void requireBlocksAbove(long checked, JsonNode sync, List<Transaction> unknown) {
+    long harmless =
+        sync.path("missing_payloads").valueStream().filter(it -> it.asLong() <= checked).count();
+    long missing = sync.path("missing_blocks").asLong() - sync.path("missing_leaves").asLong();
+    if (sync.path("pruned_height").asLong() > checked || missing > harmless) {
+      unknown.forEach(each -> say("in doubt: " + each.hash()));
+      throw new ProgramException(
+          ("the node at %s lacks blocks above height %d that may contain these transactions, so"
+                  + " nothing was submitted. Use a member that has those blocks with their payloads."
+                  + " If none has, only the clients can tell which had no effect, and submit them again")
+              .formatted(url, checked));
     }
   }
 

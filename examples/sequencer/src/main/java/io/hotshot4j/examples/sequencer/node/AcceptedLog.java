@@ -144,6 +144,11 @@ public final class AcceptedLog implements AutoCloseable {
         });
   }
 
+  /** Returns a height up to which no block contains a pending transaction of a log, or 0. */
+  public static long checkedHeight(Path file) {
+    return new AcceptedSummary(file).checkedHeight().orElse(0);
+  }
+
   /** Returns the file beside a log that has its checked height, if that height is damaged. */
   public static Optional<Path> damagedSummary(Path file) {
     return Optional.of(new AcceptedSummary(file))

@@ -27,9 +27,15 @@ record AcceptedSummary(Path log) {
   private static final int SIZE = 0;
   private static final int HEIGHT = FIELD_BYTES;
 
+  /** A field of the file, which is absent if it has neither a value nor damage. */
+  private record Field(OptionalLong value, boolean isDamaged) {
+    static final Field ABSENT = new Field(OptionalLong.empty(), false);
+    static final Field DAMAGED = new Field(OptionalLong.empty(), true);
+  }
+
   /** Returns a lower bound of the log's size, which shows when whole segments are missing. */
   long size() {
-    return read(SIZE, 0).orElse(0);
+    return read(SIZE).value().orElse(0);
   }
 
   /** Records the size. Call it after growing the log, and before shrinking it. */
@@ -39,11 +45,12 @@ record AcceptedSummary(Path log) {
 
   /** Returns the height up to which no block contains a transaction that the log has as pending. */
   OptionalLong checkedHeight() {
-    return read(HEIGHT, 0);
+    Field height = read(HEIGHT);
+    return height.isDamaged() ? OptionalLong.of(0) : height.value();
   }
 
   boolean hasDamagedHeight() {
-    return read(HEIGHT, -1).equals(OptionalLong.of(-1));
+    return read(HEIGHT).isDamaged();
   }
 
   /** Logs a damaged checked height, which can put pending transactions in doubt. */
@@ -74,18 +81,17 @@ record AcceptedSummary(Path log) {
     return log.resolveSibling("accepted.size");
   }
 
-  /** Returns a field, {@code ifDamaged}, or empty if the file does not have it. */
-  private OptionalLong read(int offset, long ifDamaged) {
+  private Field read(int offset) {
     try (InputStream in = Files.newInputStream(file())) {
       ByteBuffer content = ByteBuffer.wrap(in.readNBytes(offset + FIELD_BYTES));
       if (content.limit() < offset + FIELD_BYTES) {
-        return OptionalLong.empty();
+        return Field.ABSENT;
       }
       long value = content.getLong(offset);
       boolean isIntact = value >= 0 && value == ~content.getLong(offset + Long.BYTES);
-      return OptionalLong.of(isIntact ? value : ifDamaged);
+      return isIntact ? new Field(OptionalLong.of(value), false) : Field.DAMAGED;
     } catch (IOException e) {
-      return OptionalLong.empty();
+      return Field.ABSENT;
     }
   }
 

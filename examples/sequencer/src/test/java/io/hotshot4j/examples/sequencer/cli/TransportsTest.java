@@ -38,6 +38,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,6 +49,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -308,6 +310,15 @@ class TransportsTest {
     awaitPaths(member, "direct", "[1]");
     String url = "--url=" + client(member).base();
 
+    for (String gap :
+        List.of(
+            "{\"pruned_height\": 1}",
+            "{\"missing_blocks\": 1, \"missing_leaves\": 0, \"missing_payloads\": [1]}")) {
+      String lacking = "--url=" + proxy(member, route -> route.endsWith("/sync-status"), 200, gap);
+      Run unsure = resubmit(stranded.toString(), lacking, "--submit-token-file=" + token);
+      assertTrue(unsure.err().contains("lacks blocks above height 0"), unsure::toString);
+      assertEquals("in doubt: " + hash, unsure.out().strip());
+    }
     Run refused = resubmit(stranded.toString(), url);
     assertTrue(refused.exitCode() == 1 && refused.err().contains("token"), refused::toString);
     Run first = resubmit(stranded.toString(), url, "--submit-token-file=" + token);
@@ -317,7 +328,9 @@ class TransportsTest {
     Run again = resubmit(stranded.toString(), url);
     assertEquals("submitted 0 transactions; 1 were decided already", again.out().strip());
 
-    String failing = "--url=" + withoutLookups(member);
+    String failing =
+        "--url="
+            + proxy(member, it -> it.contains("/submit/") || it.contains("/transaction/"), 500, "");
     Run blind = resubmit(stranded.toString(), failing, "--submit-token-file=" + token);
     assertTrue(blind.err().contains("cannot tell whether"), blind::toString);
     other.close();
@@ -326,8 +339,9 @@ class TransportsTest {
     assertTrue(unready.err().contains("is not ready"), unready::toString);
   }
 
-  /** Returns the URL of a proxy for a node that fails every lookup and submission. */
-  private String withoutLookups(Sequencer node) throws IOException {
+  /** Returns the URL of a proxy for a node's GET routes, which answers some routes itself. */
+  private String proxy(Sequencer node, Predicate<String> own, int status, String body)
+      throws IOException {
     HttpServer proxy =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     proxy.createContext(
@@ -335,8 +349,9 @@ class TransportsTest {
         exchange -> {
           try (exchange) {
             String route = exchange.getRequestURI().toString();
-            if (route.contains("/submit/") || route.contains("/transaction/")) {
-              exchange.sendResponseHeaders(500, -1);
+            if (own.test(route)) {
+              exchange.sendResponseHeaders(status, 0);
+              exchange.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));
               return;
             }
             URLConnection request =

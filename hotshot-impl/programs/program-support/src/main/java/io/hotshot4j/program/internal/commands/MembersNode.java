@@ -138,6 +138,11 @@ public final class MembersNode {
     return send(request(route)).asString("");
   }
 
+  /** Sends a GET request for a path below {@code /v0/}, and returns the response's JSON. */
+  public JsonNode json(String route) {
+    return send(request(route));
+  }
+
   /**
    * Sends a POST request with a bearer token and no body to a path below {@code /v0/}, and returns
    * the response's JSON string.
