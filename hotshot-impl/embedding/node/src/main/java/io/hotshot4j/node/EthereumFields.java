@@ -2,16 +2,12 @@ package io.hotshot4j.node;
 
 import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.Committee;
-import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
-import io.hotshot4j.ethereum.internal.types.EthereumCommittee;
-import io.hotshot4j.ethereum.internal.types.MemberAddress;
+import io.hotshot4j.ethereum.internal.types.AddressField;
 import io.hotshot4j.node.internal.MemberKeyParser;
 import io.hotshot4j.node.internal.NodeAdviceNames;
 import io.hotshot4j.storage.GenesisFile.Extension;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,40 +45,18 @@ public class EthereumFields implements Extension {
 
   @Override
   public Set<String> memberFields() {
-    return Set.of("ethereum");
+    return Set.of(AddressField.NAME);
   }
 
   @Override
   public Bytes application(Genesis plain, List<Map<String, String>> members) {
     Bytes given = plain.application();
-    Bytes addresses = addresses(members, plain.committee());
+    Bytes addresses =
+        AddressField.genesisOf(plain.committee(), members, NodeAdviceNames.MEMBER_ENTRY.toString());
     if (!given.isEmpty() && !addresses.isEmpty() && !given.equals(addresses)) {
       throw new IllegalArgumentException(
           "'application' conflicts with the members' 'ethereum' fields; remove one");
     }
     return addresses.isEmpty() ? given : addresses;
-  }
-
-  private static Bytes addresses(List<Map<String, String>> members, Committee committee) {
-    List<Optional<MemberAddress>> addresses = new ArrayList<>();
-    for (Map<String, String> member : members) {
-      String text = member.getOrDefault("ethereum", "");
-      try {
-        addresses.add(
-            text.isEmpty()
-                ? Optional.empty()
-                : Optional.of(MemberAddress.decode(Bytes.ofHex(text))));
-      } catch (DecodeException | IllegalArgumentException e) {
-        throw new IllegalArgumentException(
-            "member %s, 'ethereum' is '%s', not a value from %s: %s"
-                .formatted(addresses.size(), text, NodeAdviceNames.MEMBER_ENTRY, e.getMessage()),
-            e);
-      }
-    }
-    try {
-      return EthereumCommittee.genesisOf(committee, addresses);
-    } catch (DecodeException e) {
-      throw new IllegalArgumentException(String.valueOf(e.getMessage()), e);
-    }
   }
 }
