@@ -66,9 +66,11 @@ final class EngineCoordinator implements ReplicaLoop.Handler {
       base.applicationLane.execute(() -> applying.cursor.resume(last.height()));
       awaitReplay(CompletableFuture.anyOf(replayed, base.repairRequests.needed()));
     }
-    base.startup.listen(
-        new InboundFrameAdmission(
-            node.net(), consensus.snapshotSync, verifyingInbox(), loop, applying.readiness));
+    base.startup
+        .listener()
+        .listen(
+            new InboundFrameAdmission(
+                node.net(), consensus.snapshotSync, verifyingInbox(), loop, applying.readiness));
     node.onClose(loop::close);
     node.onClose(node.net().outbound()::close);
     loop.start(this);
@@ -132,7 +134,7 @@ final class EngineCoordinator implements ReplicaLoop.Handler {
     base.slowMember.clear();
     base.attestations.begin(membership);
     consensus.effects.begin(membership.root().view());
-    base.startup.subscribe();
+    base.startup.listener().subscribe();
   }
 
   @Override

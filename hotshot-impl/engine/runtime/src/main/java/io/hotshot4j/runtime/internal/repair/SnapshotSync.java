@@ -149,7 +149,8 @@ public final class SnapshotSync {
       notBeforeNanos = node.nanoTime() + AGAIN_NANOS;
       tell(
           decided,
-          "has not obtained a later snapshot; it will keep trying" + startup.ignoredOffer());
+          "has not obtained a later snapshot; it will keep trying"
+              + startup.peerSnapshots().ignoredOffer());
     }
   }
 
@@ -173,7 +174,8 @@ public final class SnapshotSync {
   // ---------------------------------------------------------------- on a thread of its own
 
   private void run(BlockHeight decided, CompletableFuture<?> needless) {
-    SnapshotDownloadCoordinator search = startup.fetch(decided, false, log::lastDecided);
+    SnapshotDownloadCoordinator search =
+        startup.peerSnapshots().fetch(decided, false, log::lastDecided);
     fetch = search;
     boolean found = false;
     try {
@@ -224,7 +226,7 @@ public final class SnapshotSync {
       loop.execute(() -> restored(record));
       return true; // The replica halts on the fork, and the stored chain stays intact.
     }
-    if (startup.objectionToOffer(log.lastDecided(), record.block()).isPresent()) {
+    if (startup.peerSnapshots().objectionToOffer(log.lastDecided(), record.block()).isPresent()) {
       return false; // The log has grown since the offer.
     }
     BlockHeight applied = await(cursor.pause());

@@ -119,7 +119,7 @@ public final class StartupRecovery {
         if (forced.isEmpty()) {
           safety = store(safety, StartInstructions.NONE);
         }
-      } else if (couldBootstrapAlone(safety) && startup.inquire()) {
+      } else if (couldBootstrapAlone(safety) && startup.listener().inquire()) {
         safety = store(Optional.empty(), true);
       }
       BlockHeight begun = begun(state, safety).orElse(last); // May mark the storage.
@@ -204,7 +204,7 @@ public final class StartupRecovery {
     // Says it at once, because the inquiry may wait for peers that are not started yet.
     node.reporter()
         .warn("bootstraps no network, and joins only one that exists, because " + objection.get());
-    if (!startup.inquire() && node.epochs().latest().equals(Epoch.FIRST)) {
+    if (!startup.listener().inquire() && node.epochs().latest().equals(Epoch.FIRST)) {
       throw new HotShotException(
           "Cannot bootstrap a network, because "
               + objection.get()
@@ -253,7 +253,7 @@ public final class StartupRecovery {
    * a second chain.
    */
   private boolean isStillInStoredEpoch() {
-    startup.inquire();
+    startup.listener().inquire();
     Epoch stored = node.epochs().current().epoch();
     if (!node.epochs().latest().equals(stored)) {
       node.reporter()
@@ -304,7 +304,7 @@ public final class StartupRecovery {
         last = read(log, height);
         log = new BlockLogReader(storage, last.record().block());
       } catch (UncheckedIOException e) {
-        last = startup.repairLast(log, height, e);
+        last = startup.lastBlock().repair(log, height, e);
         log = new BlockLogReader(storage, last);
       }
       decided = last.record().block();
