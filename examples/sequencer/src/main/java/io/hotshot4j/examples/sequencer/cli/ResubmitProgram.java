@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.sequencer.cli;
 
-import tools.jackson.databind.JsonNode;
 import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
@@ -35,6 +34,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** Submits a node's undecided transactions to another node, as any client would. */
 @Command(
@@ -83,7 +83,8 @@ final class ResubmitProgram extends StateProgram {
     long checked = AcceptedLog.checkedHeight(log);
     Map<Hash, Transaction> accepted = read(log);
     try (HotShotClient client = HotShotClient.of(genesis, List.of(Objects.requireNonNull(url)))) {
-      int submitted = submit(token.map(client::withPlainTextToken).orElse(client), accepted, checked);
+      int submitted =
+          submit(token.map(client::withPlainTextToken).orElse(client), accepted, checked);
       say(
           "submitted %d transactions; %d were decided already"
               .formatted(submitted, accepted.size() - submitted));

@@ -14,14 +14,11 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.runtime.internal.event.StepTimer;
-import io.hotshot4j.runtime.internal.pool.SuspectTransactions.Group;
 import io.hotshot4j.support.internal.text.FailureStackLog;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -43,6 +40,9 @@ import org.jspecify.annotations.Nullable;
  * <p>No transaction is proposed twice: each has a {@linkplain PendingTransaction#checked checked
  * height}, and is proposed only when it has been compared with every later block of the chain. One
  * for which that has become impossible is dropped. doc/spec/protocol.md#no-repeats has the proof.
+ *
+ * <p>This class admits transactions, and holds the lock of its parts: {@link PendingTransactions},
+ * {@link DecidedTransactions} and {@link TransactionSelection}.
  */
 public final class TransactionPool {
   /** The maximum number of transactions in one forwarding message. */
@@ -54,15 +54,7 @@ public final class TransactionPool {
    */
   private static final int MAX_SKIPS = 8;
 
-  /**
-   * The interval, in consecutive empty blocks, of the check for stale forwarded transactions. One
-   * that is still waiting at its second check no longer counts as proposable, and so stops causing
-   * blocks.
-   */
-  private static final int RECHECK_BLOCKS = 16;
-
   private final int maxLength;
-  private final boolean isDispersed;
   private final ToLongFunction<Transaction> senders;
   private final Function<Transaction, Optional<String>> objections;
   private final UnretrievedPayloads unseen;
@@ -71,14 +63,11 @@ public final class TransactionPool {
   private final FailureStackLog stacks = new FailureStackLog();
 
   // All guarded by this.
-  private final LinkedHashMap<Hash, PendingTransaction> pending = new LinkedHashMap<>();
-
-  /** The pending transactions that a leader has had and left out. */
-  private final Map<Hash, PendingTransaction> passedOver = new LinkedHashMap<>();
-
+  private final PendingTransactions pending;
+  private final DecidedTransactions chain;
+  private final TransactionSelection selection;
   private final UndecidedBlockTransactions undecided = new UndecidedBlockTransactions();
   private final DuplicateFilter recent;
-  private final MissingPayloadRule missingPayloads = new MissingPayloadRule();
   private final TransactionsInDoubt inDoubt;
   private final TransactionPoolPartition own;
   private final EvictionCandidates evictable;
@@ -86,19 +75,9 @@ public final class TransactionPool {
   private final ForwardQueue forwards;
   private Supplier<StepTimer.Span> spans = () -> StepTimer.Span.NONE;
   private boolean seesPayloads;
-  private int inBlocks;
-  private int offeredInVain;
-  private int emptyBlocks;
   private volatile boolean hasHeldBack;
   private volatile Consumer<Transaction> evictions = any -> {};
   private volatile ObjLongConsumer<List<Hash>> doubts = (any, height) -> {};
-  private long decidedHeight;
-
-  /** A lower bound for the checked heights of the pending transactions. */
-  private long lowestChecked = PendingTransaction.UNSENT;
-
-  private long bytes;
-  private volatile int proposable;
 
   /**
    * Creates a pool with a quota for each of these peers and one for all others together.
@@ -123,7 +102,6 @@ public final class TransactionPool {
     this.objections = objections;
     this.senders = senders;
     maxLength = Math.min(limits.transactionBytes(), genesis.maxBlockBytes() - 8);
-    isDispersed = genesis.availability().isDispersed();
     recent = new DuplicateFilter(remembered);
     inDoubt = new TransactionsInDoubt(Math.max(remembered, 2 * limits.transactions()));
     unseen = new UnretrievedPayloads(learnsPayloads, remembered, nanoTime);
@@ -134,6 +112,13 @@ public final class TransactionPool {
     forwards = new ForwardQueue(limits, Membership.of(genesis), seesPayloads, nanoTime);
     this.seesPayloads = seesPayloads;
     forwarding = new ForwardQuotas(limits, memberPeers);
+    pending = new PendingTransactions(own, undecided, suspects, evictable, forwards);
+    boolean isDispersed = genesis.availability().isDispersed();
+    chain =
+        new DecidedTransactions(
+            pending, undecided, unseen, suspects, forwards, recent, inDoubt, isDispersed);
+    selection =
+        new TransactionSelection(pending, undecided, chain, unseen, window, suspects, forwards);
   }
 
   /** Returns how many decided transactions a pool with these limits should remember. */
@@ -157,8 +142,8 @@ public final class TransactionPool {
   /** Makes the suspects proposable again, except those that are blamed. */
   public synchronized void releaseUnblamed() {
     suspects.forget(true);
-    clearInVain();
-    publishCount();
+    pending.clearInVain();
+    pending.publishCount();
   }
 
   /** Lets a full pool give up a transaction of this node's clients for a new one. */
@@ -283,12 +268,15 @@ public final class TransactionPool {
    * Returns a height up to which no block contains a pending transaction of this node's clients.
    */
   public synchronized BlockHeight checkedHeight() {
-    return new BlockHeight(unseen.completeUpTo(forwards.lowestChecked(), decidedHeight));
+    return new BlockHeight(unseen.completeUpTo(forwards.lowestChecked(), chain.height()));
   }
 
   /** Returns the transactions of this node's clients that are not decided yet. */
   public synchronized List<Hash> ownHashes() {
-    return pending.keySet().stream().filter(this::isOwnOrDecided).toList();
+    return pending.all().stream()
+        .map(each -> each.transaction.hash())
+        .filter(this::isOwnOrDecided)
+        .toList();
   }
 
   /** Returns whether submitting this transaction again would add nothing. */
@@ -298,7 +286,7 @@ public final class TransactionPool {
   }
 
   private boolean isKnown(Hash hash) {
-    return pending.containsKey(hash) || recent.contains(hash);
+    return pending.contains(hash) || recent.contains(hash);
   }
 
   /**
@@ -323,10 +311,16 @@ public final class TransactionPool {
       if (oldest.isEmpty()) {
         break;
       }
-      remove(oldest.get());
+      pending.remove(oldest.get());
       evicted.add(oldest.get().transaction);
     }
     return evicted;
+  }
+
+  private PendingTransaction add(
+      Transaction transaction, TransactionPoolPartition quota, long sender, long checked) {
+    chain.onAdded(checked);
+    return pending.add(transaction, quota, sender, checked);
   }
 
   private synchronized SubmitResult submit(
@@ -419,46 +413,14 @@ public final class TransactionPool {
         while (!quota.hasRoomFor(sender, length) && quota.hasArrivals(sender)) {
           PendingTransaction oldest = pending.get(quota.pollOldest(sender, length));
           if (oldest != null && oldest.quota == quota) {
-            remove(oldest);
+            pending.remove(oldest);
           }
         }
         // Copies the transaction out of its frame, which may be far longer and would otherwise stay
         // in memory.
-        add(transaction.detached(), quota, sender, Math.min(checked, decidedHeight));
+        add(transaction.detached(), quota, sender, Math.min(checked, chain.height()));
       }
     }
-  }
-
-  private PendingTransaction add(
-      Transaction transaction, TransactionPoolPartition quota, long sender, long checked) {
-    PendingTransaction added = new PendingTransaction(transaction, quota);
-    added.checked = checked;
-    added.forwards = checked == PendingTransaction.UNSENT ? 0 : 1;
-    lowestChecked = Math.min(lowestChecked, Math.min(checked, decidedHeight));
-    added.sender = sender;
-    pending.put(transaction.hash(), added);
-    quota.add(added);
-    bytes += added.length();
-    // A transaction may arrive after a block that contains it, and is then not proposable.
-    added.inBlocks = undecided.link(added);
-    inBlocks += added.inBlocks > 0 ? 1 : 0;
-    publishCount();
-    return added;
-  }
-
-  private void remove(PendingTransaction removed) {
-    removed.removed = true;
-    pending.remove(removed.transaction.hash());
-    passedOver.remove(removed.transaction.hash());
-    removed.quota.remove(removed);
-    if (removed.quota == own) {
-      forwards.onRemoved(removed);
-      evictable.remove(removed);
-    }
-    bytes -= removed.length();
-    inBlocks -= removed.inBlocks > 0 ? 1 : 0;
-    clearInVain(removed);
-    publishCount();
   }
 
   /**
@@ -466,43 +428,17 @@ public final class TransactionPool {
    * the application lane, which computes the priorities outside the lock.
    */
   public void prioritize(Screening screening, int maxCount, int maxPayloadBytes) {
-    if (fitsNextBlock(maxCount, maxPayloadBytes)) {
-      return;
-    }
     List<PendingTransaction> all;
     synchronized (this) {
-      all = List.copyOf(pending.values());
+      if (selection.fitsNextBlock(maxCount, maxPayloadBytes)) {
+        return;
+      }
+      all = List.copyOf(pending.all());
     }
     List<PendingTransaction> sorted = TransactionPrioritySorter.sorted(all, screening, stacks);
     if (!sorted.equals(all)) {
-      moveToEnd(sorted);
-    }
-  }
-
-  /**
-   * Returns whether the whole pool fits in the next block and in the payload window, this leader's
-   * adaptive size limit. Transactions in undecided blocks do not count against the window; under
-   * load they alone would exceed it.
-   */
-  private synchronized boolean fitsNextBlock(int maxCount, int maxPayloadBytes) {
-    long encoded = bytes + 4L * (pending.size() + 1);
-    if (pending.size() > maxCount || encoded > maxPayloadBytes) {
-      return false;
-    }
-    long room = window.wantedBytes();
-    if (encoded > room) {
-      for (PendingTransaction each : pending.values()) {
-        room -= each.inBlocks == 0 ? Payload.encodedLength(each.transaction) : 0;
-      }
-    }
-    return room >= 0;
-  }
-
-  private synchronized void moveToEnd(List<PendingTransaction> sorted) {
-    for (PendingTransaction each : sorted) {
-      Hash hash = each.transaction.hash();
-      if (pending.remove(hash, each)) {
-        pending.put(hash, each);
+      synchronized (this) {
+        pending.moveToEnd(sorted);
       }
     }
   }
@@ -515,50 +451,7 @@ public final class TransactionPool {
    */
   public synchronized List<Transaction> select(
       View view, Block parent, int maxCount, int maxPayloadBytes) {
-    List<UndecidedBlockTransactions.Node> ancestors = undecided.ancestors(parent, decidedHeight);
-    long highestMissing = highestMissing(parent);
-    missingPayloads.onTurn(
-        highestMissing, seesPayloads, undecided.areTracked(parent, decidedHeight));
-    if (highestMissing > 0 && !seesPayloads && !unseen.isRetrieving()) {
-      // This node would never find out whether the forwarded transactions are decided.
-      pending.values().stream().filter(each -> each.quota != own).toList().forEach(this::remove);
-    }
-    List<Transaction> selected = new ArrayList<>(Math.min(maxCount, proposable));
-    int room = maxPayloadBytes - 4;
-    int windowBytes = window.bytes();
-    int minTransactions = window.minTransactions();
-    long wanted = window.wantedBytes();
-    int count = 0;
-    for (PendingTransaction each : pending.values()) {
-      if (count >= maxCount || room < 5 || (wanted <= 0 && count >= minTransactions)) {
-        break;
-      }
-      Group group = suspects.groupOf(each.transaction);
-      int length = group == Group.FRESH ? Payload.encodedLength(each.transaction) : 0;
-      if (group != Group.FRESH) {
-        markInVain(each);
-      }
-      if (group != null
-          && length <= room
-          && !(each.quota == own
-              && count + 1 >= minTransactions
-              && forwards.leavesToForwarding(each, view, windowBytes))
-          && !UndecidedBlockTransactions.isIn(ancestors, each)
-          && missingPayloads.admit(each)) {
-        each.checked = each.forwards == 0 ? decidedHeight : each.checked;
-        forwards.onSelected(each, view);
-        selected.add(each.transaction);
-        count += group == Group.FRESH ? 1 : 0;
-        room -= length;
-        wanted -= length;
-      }
-    }
-    publishCount();
-    return selected;
-  }
-
-  private long highestMissing(Block parent) {
-    return undecided.areSeen(parent, decidedHeight) ? unseen.highest() : Long.MAX_VALUE;
+    return selection.select(view, parent, maxCount, maxPayloadBytes, seesPayloads);
   }
 
   /**
@@ -566,20 +459,11 @@ public final class TransactionPool {
    * out for too long and the payloads can arrive soon.
    */
   public synchronized Optional<PayloadWait> beginWait(Block parent) {
-    Optional<PayloadWait> wait =
-        missingPayloads
-            .delayed()
-            .map(delayed -> delayed.checked)
-            .filter(checked -> lacksPayload(parent, checked) && unseen.areExpectedSoon(checked))
-            .map(checked ->
-                new PayloadWait(
-                    undecided.unseen(parent, decidedHeight), () -> !lacksPayload(parent, checked)));
-    wait.ifPresent(any -> missingPayloads.onWait());
-    return wait;
+    return selection.beginWait(parent, checked -> !lacksPayload(parent, checked));
   }
 
   private synchronized boolean lacksPayload(Block parent, long above) {
-    return highestMissing(parent) > above;
+    return selection.lacksPayload(parent, above);
   }
 
   /**
@@ -595,36 +479,12 @@ public final class TransactionPool {
           selected.stream().mapToLong(Payload::encodedLength).sum() - built.encoded().length());
       Set<Hash> used =
           built.transactions().stream().map(Transaction::hash).collect(Collectors.toSet());
-      markPassedOver(selected, used);
-      passOver(skipped(selected, used), used.isEmpty());
-    }
-  }
-
-  /** Returns the skipped transactions. Those after the last used one merely did not fit. */
-  private static List<Hash> skipped(List<Transaction> selected, Set<Hash> used) {
-    List<Hash> sinceLast = new ArrayList<>();
-    List<Hash> skipped = new ArrayList<>();
-    for (Transaction each : selected) {
-      if (used.contains(each.hash())) {
-        skipped.addAll(sinceLast);
-        sinceLast.clear();
-      } else {
-        sinceLast.add(each.hash());
+      List<Hash> skipped = TransactionSelection.skipped(selected, used);
+      synchronized (this) {
+        pending.markPassedOver(selected, used);
+        pending.passOver(skipped, used.isEmpty());
       }
     }
-    return sinceLast.size() == selected.size() ? sinceLast : skipped;
-  }
-
-  private synchronized void markPassedOver(List<Transaction> selected, Set<Hash> used) {
-    selected.stream()
-        .map(Transaction::hash)
-        .filter(hash -> !used.contains(hash) && pending.containsKey(hash))
-        .map(pending::get)
-        .forEach(this::markPassedOver);
-  }
-
-  private void markPassedOver(PendingTransaction known) {
-    passedOver.put(known.transaction.hash(), known);
   }
 
   /**
@@ -632,15 +492,12 @@ public final class TransactionPool {
    * undecided block. The application may reject them by now.
    */
   public synchronized List<Transaction> passedOver() {
-    return passedOver.values().stream()
-        .filter(known -> known.inBlocks == 0)
-        .map(known -> known.transaction)
-        .toList();
+    return pending.passedOver();
   }
 
   /** Returns whether {@link #passedOver()} may return any transactions. */
   public synchronized boolean hasPassedOver() {
-    return !passedOver.isEmpty();
+    return pending.hasPassedOver();
   }
 
   /** Removes a rejected transaction unless it is in a block, and returns whether it did. */
@@ -649,7 +506,7 @@ public final class TransactionPool {
     if (known == null || known.inBlocks > 0) {
       return false;
     }
-    remove(known);
+    pending.remove(known);
     return true;
   }
 
@@ -657,42 +514,8 @@ public final class TransactionPool {
   public synchronized boolean withdraw(Hash hash) {
     Optional<PendingTransaction> known =
         Optional.ofNullable(pending.get(hash)).filter(it -> it.quota == own);
-    known.ifPresent(this::remove);
+    known.ifPresent(pending::remove);
     return known.isPresent();
-  }
-
-  private synchronized void passOver(List<Hash> transactions, boolean inVain) {
-    for (Hash each : transactions) {
-      PendingTransaction known = pending.remove(each);
-      if (known != null) {
-        pending.put(each, known);
-        known.onSkipped();
-        if (inVain) {
-          markInVain(known);
-        }
-      }
-    }
-    publishCount();
-  }
-
-  private void markInVain(PendingTransaction known) {
-    if (known.inBlocks == 0 && !known.inVain) {
-      known.inVain = true;
-      offeredInVain++;
-      markPassedOver(known);
-    }
-  }
-
-  /** Makes the transactions that were offered in vain proposable again, unless they rest. */
-  private void clearInVain() {
-    passedOver.values().stream()
-        .filter(known -> suspects.groupOf(known.transaction) != null)
-        .forEach(this::clearInVain);
-  }
-
-  private void clearInVain(PendingTransaction known) {
-    offeredInVain -= known.inVain ? 1 : 0;
-    known.inVain = false;
   }
 
   /**
@@ -700,7 +523,7 @@ public final class TransactionPool {
    * again. {@code payload} is null if this node does not have it.
    */
   public synchronized void onAccepted(Block block, @Nullable Payload payload) {
-    count(undecided.add(block, payload == null ? null : payload.transactions()));
+    pending.count(undecided.add(block, payload == null ? null : payload.transactions()));
     if (block.header().transactionCount() > 0) {
       forwards.onProposed(block.view());
     }
@@ -708,17 +531,7 @@ public final class TransactionPool {
 
   /** The payload of an undecided block has arrived, perhaps after the block was accepted. */
   public synchronized void onPayload(Block block, Payload payload) {
-    count(undecided.complete(block, payload.transactions()));
-  }
-
-  private void count(UndecidedBlockTransactions.@Nullable Node node) {
-    if (node != null) {
-      for (PendingTransaction known : node.link(pending)) {
-        inBlocks += known.inBlocks++ == 0 ? 1 : 0;
-        clearInVain(known);
-      }
-      publishCount();
-    }
+    pending.count(undecided.complete(block, payload.transactions()));
   }
 
   /**
@@ -728,12 +541,7 @@ public final class TransactionPool {
   public void onDecided(Block block, @Nullable Payload payload) {
     long lost;
     synchronized (this) {
-      decidedHeight = block.height().value();
-      if (payload == null) {
-        unseen.add(decidedHeight);
-      }
-      onRetrieved(block, payload == null ? Payload.EMPTY : payload);
-      lost = unseen.onDecision();
+      lost = chain.onDecided(block, payload);
     }
     if (lost > 0) {
       skipTo(new BlockHeight(lost));
@@ -742,13 +550,12 @@ public final class TransactionPool {
 
   /** Removes the transactions of a block that was decided without its payload. */
   public synchronized void onRetrieved(Block block, Payload payload) {
-    recent.add(block.height().value(), payload.transactions());
-    settle(block.view(), payload);
+    chain.onPayload(block, payload);
   }
 
   /** Stops tracking the undecided blocks, which the end of their epoch has abandoned. */
   public synchronized void onEpochEnded() {
-    settle(new View(View.MAX_VALUE), Payload.EMPTY);
+    chain.settle(new View(View.MAX_VALUE), Payload.EMPTY);
   }
 
   /** Records that the missing payloads up to this height will not be retrieved. */
@@ -762,66 +569,13 @@ public final class TransactionPool {
    * transactions that it may contain. Those of this node's clients are then in doubt.
    */
   public void skipTo(BlockHeight height) {
-    List<Hash> dropped = dropUncheckedAt(height.value());
+    List<Hash> dropped;
+    synchronized (this) {
+      dropped = chain.dropUncheckedAt(height.value());
+    }
     if (!dropped.isEmpty()) {
       doubts.accept(dropped, height.value());
     }
-  }
-
-  private synchronized List<Hash> dropUncheckedAt(long height) {
-    decidedHeight = Math.max(decidedHeight, height);
-    recent.raiseHorizon(height);
-    unseen.forgetUpTo(height);
-    if (height <= lowestChecked) {
-      return List.of();
-    }
-    List<Hash> dropped = new ArrayList<>();
-    lowestChecked = decidedHeight;
-    for (PendingTransaction each : List.copyOf(pending.values())) {
-      if (each.checked >= height) {
-        lowestChecked = Math.min(lowestChecked, each.checked);
-        continue;
-      }
-      remove(each);
-      if (each.quota == own) {
-        dropped.add(each.transaction.hash());
-      }
-    }
-    dropped.forEach(inDoubt::add);
-    return dropped;
-  }
-
-  /**
-   * Removes the transactions of a decided payload from the pool, and stops tracking the blocks up
-   * to its view, which are now decided or abandoned.
-   */
-  private void settle(View view, Payload decided) {
-    List<UndecidedBlockTransactions.Node> over = undecided.removeUpTo(view);
-    suspects.onDecided(decided.transactions());
-    if (offeredInVain > 0 && !decided.transactions().isEmpty()) {
-      clearInVain(); // The new state may make a skipped transaction valid.
-    }
-    for (PendingTransaction known :
-        UndecidedBlockTransactions.pooled(decided.transactions(), over, pending)) {
-      if (!known.removed) {
-        remove(known);
-        known.span.end();
-      }
-    }
-    over.forEach(this::release);
-    if (!decided.transactions().isEmpty()) { // An empty payload may stand for a missing one.
-      forwards.onProposed(view);
-      forwards.onMissed(view);
-      emptyBlocks = 0;
-    } else if (++emptyBlocks % RECHECK_BLOCKS == 0) {
-      // Stop counting long-waiting forwarded transactions as proposable, so that they cause no more
-      // empty blocks. A member whose own views fail never learns that leaders skip them, whereas
-      // their sender does.
-      pending.values().stream()
-          .filter(each -> each.quota != own && each.hasWaitedBefore())
-          .forEach(this::markInVain);
-    }
-    publishCount();
   }
 
   /** Returns what the pool knows of the payloads of decided blocks. */
@@ -835,7 +589,7 @@ public final class TransactionPool {
    */
   public synchronized List<BlockHeight> neededPayloads(BlockHeight applied) {
     boolean keepsForwarded = seesPayloads || unseen.isRetrieving();
-    return unseen.request(applied, forwards, keepsForwarded && !pending.isEmpty());
+    return unseen.request(applied, forwards, keepsForwarded && pending.size() > 0);
   }
 
   /**
@@ -851,14 +605,7 @@ public final class TransactionPool {
    * log lacks it: it is dispersed, or the log begins with this block.
    */
   public synchronized void remember(BlockHeight height, @Nullable Payload payload) {
-    decidedHeight = Math.max(decidedHeight, height.value());
-    if (payload != null) {
-      recent.add(height.value(), payload.transactions());
-    } else if (isDispersed) {
-      unseen.add(height.value());
-    } else {
-      recent.raiseHorizon(height.value());
-    }
+    chain.remember(height, payload);
   }
 
   /** Returns how many decided transactions the pool can recognize as duplicates. */
@@ -868,17 +615,9 @@ public final class TransactionPool {
 
   /** A view has timed out, so the transactions of its known blocks are proposable again. */
   public synchronized void onViewFailed(View view) {
-    undecided.ofView(view).forEach(this::release);
+    undecided.ofView(view).forEach(pending::release);
     forwards.onViewFailed(view);
-    publishCount();
-  }
-
-  private void release(UndecidedBlockTransactions.Node node) {
-    inBlocks -= node.release();
-  }
-
-  private void publishCount() {
-    proposable = pending.size() - inBlocks - offeredInVain;
+    pending.publishCount();
   }
 
   /**
@@ -886,7 +625,7 @@ public final class TransactionPool {
    * a block that stayed empty.
    */
   public int proposable() {
-    return proposable;
+    return pending.proposable();
   }
 
   /**
@@ -894,7 +633,7 @@ public final class TransactionPool {
    * a block that stayed empty.
    */
   public synchronized int waiting() {
-    return pending.size() - offeredInVain;
+    return pending.waiting();
   }
 
   /**
@@ -903,7 +642,7 @@ public final class TransactionPool {
    */
   public synchronized boolean stillHasOwnWaiting() {
     boolean found = hasHeldBack;
-    for (PendingTransaction each : pending.values()) {
+    for (PendingTransaction each : pending.all()) {
       if (each.quota == own && each.inBlocks == 0 && !each.inVain) {
         found |= each.hasWaitedBefore();
       }
@@ -912,7 +651,7 @@ public final class TransactionPool {
   }
 
   public synchronized boolean contains(Hash transaction) {
-    return pending.containsKey(transaction);
+    return pending.contains(transaction);
   }
 
   /** Returns the number of pending transactions, including forwarded ones. */
@@ -922,7 +661,7 @@ public final class TransactionPool {
 
   /** Returns the total length of the pending transactions. */
   public synchronized long bytes() {
-    return bytes;
+    return pending.bytes();
   }
 
   /**
@@ -967,7 +706,7 @@ public final class TransactionPool {
 
   /** Returns the transactions to forward now, if any, and marks them as sent. */
   public synchronized OutgoingForward takeForwards() {
-    List<Transaction> taken = forwards.take(decidedHeight, this::markPassedOver);
+    List<Transaction> taken = forwards.take(chain.height(), pending::markPassedOver);
     return new OutgoingForward(taken, checkedHeight());
   }
 
