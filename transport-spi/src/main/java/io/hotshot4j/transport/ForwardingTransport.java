@@ -38,12 +38,6 @@ public abstract class ForwardingTransport implements ReportingTransport {
     return transport.maxFrameLength();
   }
 
-  @Deprecated
-  @Override
-  public long unsentBytes() {
-    return transport.unsentBytes();
-  }
-
   @Override
   public void subscribe(Set<Topic> topics) {
     transport.subscribe(topics);

@@ -44,17 +44,6 @@ public interface Transport extends AutoCloseable {
   int maxFrameLength();
 
   /**
-   * Returns an estimate of the bytes queued for all peers, or 0 if the transport does not count
-   * them. Any thread may call this.
-   *
-   * @deprecated The node never calls this, so a transport need not implement it.
-   */
-  @Deprecated
-  default long unsentBytes() {
-    return 0;
-  }
-
-  /**
    * Replaces the topics given to {@link #start}, when a node's role changes with an epoch. Does not
    * block. The default does nothing, and the node then fetches what it does not receive.
    */

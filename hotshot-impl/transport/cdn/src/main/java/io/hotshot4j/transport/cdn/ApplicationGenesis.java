@@ -15,8 +15,7 @@ public interface ApplicationGenesis {
    *
    * @param committee the initial members
    * @param memberData the data that each member sent, in committee order. It is untrusted, at most
-   *     {@link CdnClientOptions#MAX_MEMBER_DATA} bytes per member, and empty for members that run
-   *     an older release.
+   *     {@link CdnClientOptions#MAX_MEMBER_DATA} bytes per member.
    */
   Bytes of(Committee committee, List<Bytes> memberData);
 }

@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param timeouts the handshake, heartbeat and idle timeouts
  * @param queues the sizes of the send queues
  * @param memberData input to the {@link ApplicationGenesis} if this node helps bootstrap a network;
- *     at most {@link #MAX_MEMBER_DATA} bytes. Servers of the first release ignore it.
+ *     at most {@link #MAX_MEMBER_DATA} bytes.
  */
 public record CdnClientOptions(
     CdnAddress address,
@@ -51,18 +51,6 @@ public record CdnClientOptions(
     }
   }
 
-  /** Creates options without member data. */
-  public CdnClientOptions(
-      CdnAddress address,
-      Signer signer,
-      long chainId,
-      Optional<Genesis> genesis,
-      boolean hasRun,
-      CdnTimeouts timeouts,
-      CdnQueues queues) {
-    this(address, signer, chainId, genesis, hasRun, timeouts, queues, Bytes.EMPTY);
-  }
-
   /** Returns options with no genesis, default timeouts, and queues of 16 MiB and 32 MiB. */
   public static CdnClientOptions of(CdnAddress address, Signer signer, long chainId) {
     return new CdnClientOptions(
@@ -72,7 +60,8 @@ public record CdnClientOptions(
         Optional.empty(),
         false,
         CdnTimeouts.defaults(),
-        new CdnQueues(16 << 20, 32 << 20));
+        new CdnQueues(16 << 20, 32 << 20),
+        Bytes.EMPTY);
   }
 
   /** Returns a copy for a node that has already run in the network with this genesis. */

@@ -79,65 +79,6 @@ public record CdnServerOptions(
     }
   }
 
-  /** Creates options with no application data in the genesis, listening on loopback. */
-  public CdnServerOptions(
-      int port,
-      int nodes,
-      Duration startDelay,
-      Timing timing,
-      int maxTransactions,
-      Availability availability,
-      Optional<Genesis> genesis,
-      CdnTimeouts timeouts,
-      CdnQueues queues,
-      CdnConnectionLimits connections,
-      int threads) {
-    this(
-        port,
-        nodes,
-        startDelay,
-        timing,
-        maxTransactions,
-        availability,
-        genesis,
-        timeouts,
-        queues,
-        connections,
-        threads,
-        ApplicationGenesis.NONE,
-        Optional.empty());
-  }
-
-  /** Creates options that listen on loopback. */
-  public CdnServerOptions(
-      int port,
-      int nodes,
-      Duration startDelay,
-      Timing timing,
-      int maxTransactions,
-      Availability availability,
-      Optional<Genesis> genesis,
-      CdnTimeouts timeouts,
-      CdnQueues queues,
-      CdnConnectionLimits connections,
-      int threads,
-      ApplicationGenesis application) {
-    this(
-        port,
-        nodes,
-        startDelay,
-        timing,
-        maxTransactions,
-        availability,
-        genesis,
-        timeouts,
-        queues,
-        connections,
-        threads,
-        application,
-        Optional.empty());
-  }
-
   /** Returns the defaults: a 10 s start delay, no fixed genesis and 1 thread. */
   public static CdnServerOptions of(int port, int nodes) {
     return new CdnServerOptions(
@@ -151,7 +92,9 @@ public record CdnServerOptions(
         CdnTimeouts.defaults(),
         new CdnQueues(16 << 20, 64 << 20),
         CdnConnectionLimits.defaults(nodes),
-        1);
+        1,
+        ApplicationGenesis.NONE,
+        Optional.empty());
   }
 
   /** Returns a copy with this start delay. */

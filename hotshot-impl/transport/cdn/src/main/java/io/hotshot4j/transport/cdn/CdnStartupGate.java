@@ -233,13 +233,9 @@ final class CdnStartupGate implements CdnClientListener {
     if (cause == Notice.REFUSED_LATE && !node.isRunning()) {
       answered.completeExceptionally(new CdnRefusedException(reason));
     }
-    keyInUse |= cause == Notice.KEY_IN_USE || cause == Notice.REPLACED;
+    keyInUse |= cause == Notice.KEY_IN_USE;
     if (isIndependent && cause == Notice.KEY_IN_USE) {
       node.displace("waiting for the CDN server at " + options.address() + ": " + text);
-    } else if (isIndependent && cause == Notice.REPLACED) {
-      // Fail the node: the server has replaced it with another process that has the same key.
-      // Reconnecting would displace that process, and the two would sign alternately.
-      refuse(text);
     } else if (!keyInUse) {
       cleared.complete(null);
     }

@@ -183,18 +183,6 @@ class CdnStartupGateTest {
     assertEquals(List.of("displaced"), consequences);
   }
 
-  @Test
-  void aNodeOnTheMeshStopsIfAServerOfTheFirstReleaseReplacesIt() {
-    CdnStartupGate connection = connection(false);
-    String replaced = "another connection with the same key has taken over";
-    connection.onNotice(Notice.REPLACED, replaced);
-    assertEquals(List.of(), consequences, "without the mesh, it reaches nobody");
-    connection.onConnected(SERVER);
-    assertTrue(connection.tryIndependence());
-    connection.onNotice(Notice.REPLACED, replaced);
-    assertEquals(List.of("refused"), consequences);
-  }
-
   /** A transport that knows no peer without the server has not started until that answers. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
@@ -217,8 +205,7 @@ class CdnStartupGateTest {
     }
     assertEquals(List.of(), consequences);
     connection.onNotice(Notice.KEY_IN_USE, IN_USE);
-    connection.onNotice(Notice.REPLACED, "another connection has taken over");
-    assertEquals(List.of("displaced", "refused"), consequences);
+    assertEquals(List.of("displaced"), consequences);
   }
 
   @Test

@@ -3,7 +3,6 @@ package io.hotshot4j.transport.cdn;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
@@ -17,7 +16,6 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.tiers.Loopback;
 import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.Transport;
-import io.hotshot4j.transport.cdn.internal.protocol.CdnTrafficLane;
 import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
 import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
 import io.hotshot4j.transport.cdn.internal.protocol.EpochMessages;
@@ -317,23 +315,5 @@ class EpochsTest extends CdnTestBase {
         "the bulk connection",
         () -> transport.send(receiver.peer(), ByteBuffer.allocate(longest)) == SendResult.SENT);
     receiver.inbox.expect(sender.peer(), "\0".repeat(longest));
-  }
-
-  @Test
-  void anOlderClientIsNotSentFramesAboveItsLimit() throws IOException, DecodeException {
-    CdnServer server = fixed();
-    Node sender = restarted(0, server, List.of());
-    RawPeer older = closing(new RawPeer(server.port(), 9, 1)).register().subscribe();
-    RawPeer bulk =
-        closing(new RawPeer(server.port(), 9, 1)).authenticate(CdnTrafficLane.BULK, older.session);
-    Await.until("presence", () -> sender.inbox.present.contains(older.peer()));
-    Transport transport = sender.client.transport();
-    int longest = CdnWireFormat.maxPayload(Genesis.DEFAULT_MAX_BLOCK_BYTES, Committee.MAX_MEMBERS);
-    assertEquals(longest, transport.maxFrameLength());
-    Await.until(
-        "the bulk connection",
-        () -> transport.send(older.peer(), ByteBuffer.allocate(longest)) == SendResult.SENT);
-    transport.send(older.peer(), ByteBuffer.allocate(20_000));
-    assertTrue(bulk.next(CdnWireFormat.DIRECT).length() < 21_000);
   }
 }

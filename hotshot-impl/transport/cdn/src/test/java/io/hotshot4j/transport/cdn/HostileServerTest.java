@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** N-12: whatever a server sends, the client names it and goes on trying. */
 class HostileServerTest extends CdnTestBase {
-  private static final String CHALLENGE = "00000025" + "01" + "00000001" + "00".repeat(32);
+  private static final String CHALLENGE = "00000025" + "01" + "00000002" + "00".repeat(32);
 
   private void expect(String bytes, String complaint) throws IOException {
     try (ServerSocket listener = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
@@ -43,7 +43,7 @@ class HostileServerTest extends CdnTestBase {
 
   @ParameterizedTest
   @CsvSource({
-    "00410101, bytes; the allowed range is 1 to",
+    "00800101, bytes; the allowed range is 1 to",
     "00000001ff, unknown frame type 255",
     "0000000106, bad frame",
     "0000000510ffffffff, malformed header",
@@ -54,14 +54,14 @@ class HostileServerTest extends CdnTestBase {
   }
 
   @Test
-  void n13_versionThatNobodySpeaksIsNamed() throws IOException {
+  void n13_versionThatIsTooOldIsNamed() throws IOException {
     try (ServerSocket listener = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
       Node node = closing(Node.connect(1, new CdnAddress("127.0.0.1", listener.getLocalPort())));
       try (Socket socket = listener.accept()) {
-        String none = CHALLENGE.replace("0100000001", "0100000000");
+        String none = CHALLENGE.replace("0100000002", "0100000001");
         socket.getOutputStream().write(Bytes.ofHex(none).toByteArray());
         String refusal = node.refusal();
-        assertTrue(refusal.contains("protocol version 0, but this node uses 3"), refusal);
+        assertTrue(refusal.contains("protocol version 1, but this node needs at least 2"), refusal);
       }
     }
   }

@@ -132,8 +132,7 @@ class LinkTest extends CdnTestBase {
   }
 
   @Test
-  @SuppressWarnings("deprecation")
-  void fullQueuesPushBackNeverBlockAndAreCounted() {
+  void fullQueuesPushBackAndNeverBlock() {
     CdnServer server = server(2);
     Node near = node(0, server);
     StallableProxy proxy = closing(new StallableProxy(server.port()));
@@ -147,25 +146,19 @@ class LinkTest extends CdnTestBase {
                         .withTimeouts(LONG_TIMEOUTS)
                         .withQueues(new CdnQueues(64 << 10, 8 << 20))));
     Transport transport = far.client.transport();
-    assertEquals(0, transport.unsentBytes());
     near.start();
     far.start();
     far.awaitPeers(near);
     ByteBuffer small = ByteBuffer.allocate(8 << 10);
     ByteBuffer large = ByteBuffer.allocate(1 << 20);
     Await.until("the bulk connection", () -> transport.send(near.peer(), large) == SendResult.SENT);
-    Await.until("an empty queue", () -> transport.unsentBytes() == 0);
     proxy.stall();
     // Sockets take some megabytes; after that the queue fills.
-    Await.until("back pressure", () -> pushesBack(transport, near, small, 55 << 10));
-    Await.until("back pressure", () -> pushesBack(transport, near, large, (7 << 20) + (55 << 10)));
+    Await.until(
+        "back pressure", () -> transport.send(near.peer(), small) == SendResult.BACK_PRESSURED);
+    Await.until(
+        "back pressure", () -> transport.send(near.peer(), large) == SendResult.BACK_PRESSURED);
     far.close();
-    assertEquals(0, transport.unsentBytes());
-  }
-
-  @SuppressWarnings("deprecation")
-  private static boolean pushesBack(Transport from, Node to, ByteBuffer frame, long unsent) {
-    return from.send(to.peer(), frame) == SendResult.BACK_PRESSURED && from.unsentBytes() >= unsent;
   }
 
   @Test

@@ -81,15 +81,16 @@ public final class Nodes implements AfterEachCallback {
     }
 
     /** Sends a frame of random bytes until it arrives. */
-    @SuppressWarnings("deprecation")
     void reaches(Node other, int length) {
       Bytes frame = random(length);
       long[] next = {System.nanoTime()};
+      long[] pause = {100_000_000};
       await(
           "a frame from " + number + " at " + other.number,
           () -> {
-            if (System.nanoTime() - next[0] >= 0 && transport.unsentBytes() == 0) {
-              next[0] = System.nanoTime() + 100_000_000;
+            if (System.nanoTime() - next[0] >= 0) {
+              next[0] = System.nanoTime() + pause[0];
+              pause[0] = Math.min(2 * pause[0], 1_000_000_000);
               transport.send(peer(other.number), frame.toFrame());
             }
             return other.frames.contains(frame);

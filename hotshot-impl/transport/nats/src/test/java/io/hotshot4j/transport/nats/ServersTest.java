@@ -122,7 +122,6 @@ class ServersTest {
   }
 
   @Test
-  @SuppressWarnings("deprecation")
   void aSlowConsumerStillGetsSmallFramesAndComesBack() {
     try (NatsServer server =
         NatsServer.start("max_payload: 64KB, max_pending: 1MB, write_deadline: 100ms")) {
@@ -141,9 +140,7 @@ class ServersTest {
         Nodes.await(
             "the server to cut the node off",
             () -> {
-              if (a.transport.unsentBytes() == 0) {
-                a.transport.send(Nodes.peer(1), payload.toFrame());
-              }
+              a.transport.send(Nodes.peer(1), payload.toFrame());
               return server.log().contains("Slow Consumer");
             });
         c.reaches(slow, 100);

@@ -163,12 +163,6 @@ public final class FallbackTransport implements ReportingTransport {
     return Collections.max(List.of(first.discoveryTime(), second.discoveryTime()));
   }
 
-  @Deprecated
-  @Override
-  public long unsentBytes() {
-    return first.unsentBytes() + second.unsentBytes();
-  }
-
   @Override
   public void subscribe(Set<Topic> topics) {
     first.subscribe(topics);

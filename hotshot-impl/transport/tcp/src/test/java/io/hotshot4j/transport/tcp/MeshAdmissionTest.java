@@ -99,6 +99,16 @@ class MeshAdmissionTest {
   }
 
   @Test
+  void version1IsRefused() throws Exception {
+    MeshTransport mesh = started(network.options(0));
+    Hello own = hello(1);
+    Hello old =
+        new Hello(1, own.genesis(), own.key(), own.signature(), own.lane(), own.expected(), 0);
+    assertTrue(
+        refusal(mesh, old).startsWith("version 1 of the mesh protocol is no longer supported"));
+  }
+
+  @Test
   void observersAreLimitedAndMembersAreNot() throws Exception {
     MeshTransport mesh = started(network.options(0).withObservers(1));
     try (RawPeer observer = RawPeer.join(mesh.address(), genesis, 5, MeshTrafficLane.CONTROL)) {
@@ -218,7 +228,7 @@ class MeshAdmissionTest {
     Inbox.of(other);
     inbox.await(() -> mesh.discoveryTime().isZero());
     assertEquals("only members may connect", refusal(mesh, hello(5)));
-    assertTrue(mesh.discoveryTime().toDays() > 0, "a node of release 3 may be ahead");
+    assertTrue(mesh.discoveryTime().toDays() > 0, "a node that states no epoch may be ahead");
   }
 
   /** The mesh relies on the engine to have verified an end. */

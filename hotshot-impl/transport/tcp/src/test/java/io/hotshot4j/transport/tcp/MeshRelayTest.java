@@ -9,7 +9,6 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.testkit.FreePorts;
 import io.hotshot4j.transport.SendResult;
-import io.hotshot4j.transport.tcp.internal.wire.Hello;
 import io.hotshot4j.transport.tcp.internal.wire.MeshTrafficLane;
 import io.hotshot4j.transport.tcp.internal.wire.MeshWireFormat;
 import java.io.IOException;
@@ -109,34 +108,27 @@ class MeshRelayTest {
   }
 
   @Test
-  void aRelayNamesTheTrueOriginAndServesOnlyMembersOfVersion2() throws Exception {
-    try (Raw old = new Raw(3, 1);
-        Raw observer = new Raw(9, 2);
-        Raw target = new Raw(4, 2);
-        Raw origin = new Raw(5, 2)) {
+  void aRelayNamesTheTrueOriginAndServesOnlyMembers() throws Exception {
+    try (Raw observer = new Raw(9);
+        Raw target = new Raw(4);
+        Raw origin = new Raw(5)) {
       // The relay looks for the members that it misses, once it takes a peer for a relay itself.
       origin.control.next(MeshWireFormat.RELAY);
       observer.control.send(MeshWireFormat.RELAY, addressed(4, "from an observer"));
       observer.control.send(MeshWireFormat.DATA, Bytes.wrap(VOTE));
       atRelay.awaitFrame(9, VOTE);
-      origin.control.send(MeshWireFormat.RELAY, addressed(3, "to version 1"));
       origin.control.send(MeshWireFormat.RELAY, addressed(9, "to an observer"));
       origin.bulk.send(MeshWireFormat.RELAY, addressed(4, "to a member"));
       assertEquals(addressed(5, "to a member"), target.bulk.next(MeshWireFormat.RELAYED));
       origin.control.send(MeshWireFormat.DATA, Bytes.wrap(VOTE));
       atRelay.awaitFrame(5, VOTE);
-      for (int number : new int[] {3, 4, 9}) {
+      for (int number : new int[] {4, 9}) {
         relay.send(peer(number), VOTE);
       }
-      assertTrue(
-          old.control.typesUntil(MeshWireFormat.DATA).stream()
-              .allMatch(type -> type < MeshWireFormat.RELAY));
       assertTrue(
           observer.control.typesUntil(MeshWireFormat.DATA).stream()
               .allMatch(it -> it < MeshWireFormat.RELAY));
       assertFalse(target.control.typesUntil(MeshWireFormat.DATA).contains(MeshWireFormat.RELAYED));
-      old.control.send(MeshWireFormat.RELAY, addressed(4, "from version 1"));
-      assertTrue(old.control.next(MeshWireFormat.CLOSE).utf8().contains("version 1 has no frame"));
     }
   }
 
@@ -168,17 +160,14 @@ class MeshRelayTest {
     final RawPeer control;
     final RawPeer bulk;
 
-    Raw(int number, int version) throws Exception {
-      control = join(number, version, MeshTrafficLane.CONTROL);
-      bulk = join(number, version, MeshTrafficLane.BULK);
+    Raw(int number) throws Exception {
+      control = join(number, MeshTrafficLane.CONTROL);
+      bulk = join(number, MeshTrafficLane.BULK);
       atRelay.await(() -> relay.status().connected().contains(peer(number)));
     }
 
-    private RawPeer join(int number, int version, MeshTrafficLane lane) throws Exception {
-      Hello own = RawPeer.hello(network.genesis, number, lane);
-      return RawPeer.join(
-          relay.address(),
-          new Hello(version, own.genesis(), own.key(), own.signature(), lane, own.expected(), 0));
+    private RawPeer join(int number, MeshTrafficLane lane) throws Exception {
+      return RawPeer.join(relay.address(), network.genesis, number, lane);
     }
 
     @Override

@@ -57,10 +57,9 @@ final class NatsEnvelope {
       int total,
       int offset) {
     /**
-     * Returns the {@code max_payload} of the sender's NATS server, or 0 if the sender does not
-     * state it. Heartbeats and handshake messages have no other use for the {@code frame} field,
-     * and set it to {@code sequence} plus that limit. A peer without this feature sets it to {@code
-     * sequence}, and ignores it on receipt.
+     * Returns the {@code max_payload} of the sender's NATS server. Heartbeats and handshake
+     * messages have no other use for the {@code frame} field, and set it to {@code sequence} plus
+     * that limit.
      */
     long maxPayload() {
       return frame - sequence;

@@ -248,12 +248,6 @@ public final class NatsTransportClient implements ReportingTransport {
     return maxFrame;
   }
 
-  @Deprecated
-  @Override
-  public long unsentBytes() {
-    return control.unsentBytes() + bulk.unsentBytes();
-  }
-
   @Override
   public void reportTo(Consumer<Optional<String>> next) {
     synchronized (reporting) {

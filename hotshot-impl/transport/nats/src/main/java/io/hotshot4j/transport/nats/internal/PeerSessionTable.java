@@ -153,11 +153,11 @@ final class PeerSessionTable {
     return maxMessage;
   }
 
-  /** Records the {@code max_payload} that a peer has announced, or 0 if it has announced none. */
+  /** Records the {@code max_payload} that a peer has announced. */
   void limit(PeerSession session, long maxPayload) {
     long min =
         isMember(session.contact.peer()) ? NatsEnvelope.MIN_MAX_PAYLOAD : OBSERVERS_MIN_MESSAGE;
-    long limit = maxPayload <= 0 ? Long.MAX_VALUE : Math.max(maxPayload, min);
+    long limit = Math.max(maxPayload, min);
     session.maxMessage = limit;
     if (limit < maxMessage && !session.isIgnored) {
       findMaxMessage();

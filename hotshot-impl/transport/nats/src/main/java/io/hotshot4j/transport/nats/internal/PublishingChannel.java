@@ -171,11 +171,6 @@ final class PublishingChannel {
     wake();
   }
 
-  long unsentBytes() {
-    ServerLink current = link;
-    return outbox.bytes() + (current == null ? 0 : current.unwrittenBytes());
-  }
-
   /** Queues an item. Items wait while the channel moves to another server. */
   SendResult queue(OutgoingItem item) {
     if (unreachable) {

@@ -239,10 +239,6 @@ final class ServerLink {
     return unwritten.get() < WINDOW && failure.get() == null;
   }
 
-  long unwrittenBytes() {
-    return unwritten.get();
-  }
-
   /** Hands a message to the thread that writes the socket. */
   void publish(String subject, byte[] message) {
     // Count the bytes on the wire: PUB <subject> <length>\r\n<message>\r\n

@@ -50,9 +50,14 @@ class LimitsTest {
   }
 
   @Test
-  void aPeerOfAnEarlierReleaseSetsNoLimitAndAnAbsurdOneIsRaised() {
+  void anAbsurdLimitIsRaised() {
     PeerSession session = sender.peers.session(start(1, LARGE).id);
-    for (long[] pair : new long[][] {{0, LARGE}, {-1, LARGE}, {1, NatsEnvelope.MIN_MAX_PAYLOAD}}) {
+    for (long[] pair :
+        new long[][] {
+          {0, NatsEnvelope.MIN_MAX_PAYLOAD},
+          {-1, NatsEnvelope.MIN_MAX_PAYLOAD},
+          {1, NatsEnvelope.MIN_MAX_PAYLOAD}
+        }) {
       sender.peers.limit(Objects.requireNonNull(session), pair[0]);
       assertEquals(pair[1], largestMessage());
     }

@@ -112,7 +112,7 @@ public final class EventLoops extends AbstractEventExecutorGroup implements Even
   }
 
   @Override
-  @Deprecated
+  @SuppressWarnings("deprecation") // Netty still requires it.
   public ChannelFuture register(Channel channel, ChannelPromise promise) {
     return next().register(channel, promise);
   }
@@ -133,7 +133,7 @@ public final class EventLoops extends AbstractEventExecutorGroup implements Even
   }
 
   @Override
-  @Deprecated
+  @SuppressWarnings("deprecation") // Netty still requires it.
   public void shutdown() {
     shutdownGracefully();
   }

@@ -152,7 +152,7 @@ public final class CdnClientFuzz {
     frame(
         stream,
         CdnWireFormat.CHALLENGE,
-        new ControlMessages.Challenge(1, Samples.hash(1)).encoded());
+        new ControlMessages.Challenge(CdnWireFormat.MIN_VERSION, Samples.hash(1)).encoded());
     frame(stream, CdnWireFormat.ACCEPTED, new ControlMessages.Accepted(5).encoded());
     Bytes greeting = stream.toBytes();
     Map<String, byte[]> seeds = new LinkedHashMap<>();

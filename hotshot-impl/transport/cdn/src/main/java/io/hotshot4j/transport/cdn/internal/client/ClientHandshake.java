@@ -16,7 +16,7 @@ final class ClientHandshake {
   private ClientHandshake() {}
 
   /** Returns the version that both ends speak. */
-  static int version(ControlMessages.Challenge challenge) {
+  private static int version(ControlMessages.Challenge challenge) {
     return Math.min(CdnWireFormat.VERSION, challenge.version());
   }
 

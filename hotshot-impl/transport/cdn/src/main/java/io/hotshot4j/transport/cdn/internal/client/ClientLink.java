@@ -61,7 +61,6 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
   private final Channel channel;
   private final FrameDecoder decoder;
   private final SendQueue queue;
-  private int version = CdnWireFormat.MIN_VERSION;
   private @Nullable ChannelFuture lastAnswer;
 
   /** The hash of this client's TLS key, if the connection uses TLS. */
@@ -113,15 +112,6 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
    */
   InetAddress address() {
     return ((InetSocketAddress) channel.remoteAddress()).getAddress();
-  }
-
-  /** Returns the protocol version of this connection, once it is accepted. */
-  int version() {
-    return version;
-  }
-
-  boolean hasEpochs() {
-    return version >= CdnWireFormat.EPOCHS_VERSION;
   }
 
   SendQueue queue() {
@@ -204,13 +194,14 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
 
   private void answer(ControlMessages.Challenge challenge) {
     if (challenge.version() < CdnWireFormat.MIN_VERSION) {
-      String text = "the server uses protocol version %s, but this node uses %s";
+      String text =
+          "the server uses protocol version %s, but this node needs at least %s: upgrade the CDN server";
       close(
           new ConnectionRefusal(
-              CloseReason.VERSION, text.formatted(challenge.version(), CdnWireFormat.VERSION)));
+              CloseReason.VERSION, text.formatted(challenge.version(), CdnWireFormat.MIN_VERSION)));
       return;
     }
-    version = ClientHandshake.version(challenge);
+
     ClientHandshake.answer(options, challenge, tls, lane, session)
         .whenComplete((hello, failure) -> {
           if (failure == null) {

@@ -59,11 +59,6 @@ public final class RelayClient implements AutoCloseable {
     KEY_IN_USE,
     /** The server does not admit this key. The client keeps retrying. */
     NOT_ADMITTED,
-    /**
-     * A server of the first release has dropped this process in favour of another one with the same
-     * key.
-     */
-    REPLACED,
     OTHER
   }
 
@@ -100,13 +95,6 @@ public final class RelayClient implements AutoCloseable {
   private final Backoff backoff = new Backoff(100, 2_000);
   private final Backoff bulkBackoff = new Backoff(100, 2_000);
 
-  /**
-   * The long backoff after another process with the same key has replaced this one. A server of the
-   * first release keeps the newest connection of a key, so two processes that reconnected at once
-   * would displace each other constantly.
-   */
-  private final Backoff replacedBackoff = new Backoff(5_000, 300_000);
-
   private final KnownEpochEnds ends = new KnownEpochEnds();
   private final NamedKeys named = new NamedKeys();
 
@@ -118,7 +106,6 @@ public final class RelayClient implements AutoCloseable {
   private boolean hasRun;
   private boolean started;
   private boolean registered;
-  private boolean warnedOfServer;
   private long session;
   private @Nullable ClientLink control;
   private @Nullable ClientLink bulk;
@@ -135,7 +122,7 @@ public final class RelayClient implements AutoCloseable {
     this.loop = loops.next();
     this.dialer = sockets.dialer(loop, resolver);
     this.transport = new RelayTransport(this, options.signer().publicKey().toPeerId());
-    transport.carry(CdnWireFormat.maxPayload(CdnWireFormat.MIN_VERSION, genesis));
+    transport.carry(CdnWireFormat.maxPayload(CdnWireFormat.blockBytes(genesis)));
   }
 
   /** Begins to connect in the background. */
@@ -221,28 +208,12 @@ public final class RelayClient implements AutoCloseable {
     if (link == null || !registered || !transport.wantsFrames() || wanted.equals(subscribed)) {
       return;
     }
-    if (subscribed == null || link.hasEpochs()) {
-      subscribed = wanted;
-      link.send(CdnWireFormat.SUBSCRIBE, wanted.encoded());
-    } else if (!subscribed.topics().containsAll(wanted.topics())) {
-      // Reconnect to change the topics: a server of protocol version 1 accepts only the first
-      // subscription of a connection.
-      link.close(
-          new ConnectionRefusal(
-              CloseReason.SHUTDOWN, "reconnecting to change topics, because the server is older"));
-    }
+    subscribed = wanted;
+    link.send(CdnWireFormat.SUBSCRIBE, wanted.encoded());
   }
 
   private void announceEpoch(ClientLink link) {
-    Optional<EpochMessages.Latest> latest = ends.latest();
-    if (latest.isPresent() && link.hasEpochs()) {
-      link.send(CdnWireFormat.LATEST, latest.get().encoded());
-    } else if (latest.isPresent() && !warnedOfServer) {
-      warnedOfServer = true;
-      listener.onNotice(
-          Notice.OTHER,
-          "an epoch has ended, but this server knows only the members of the genesis and treats later ones as observers: upgrade the CDN server");
-    }
+    ends.latest().ifPresent(latest -> link.send(CdnWireFormat.LATEST, latest.encoded()));
   }
 
   private void connect() {
@@ -298,8 +269,7 @@ public final class RelayClient implements AutoCloseable {
         session = given;
         subscribed = null;
         sentNames = null;
-        warnedOfServer = false;
-        carry(link);
+        carry();
         announceEpoch(link);
         if (!options.memberData().isEmpty()) {
           link.send(CdnWireFormat.PING, options.memberData());
@@ -309,7 +279,7 @@ public final class RelayClient implements AutoCloseable {
       } else {
         bulk = link;
         bulkBackoff.reset();
-        carry(link);
+        carry();
         transport.connected(CdnTrafficLane.BULK, link.queue());
       }
     }
@@ -347,12 +317,12 @@ public final class RelayClient implements AutoCloseable {
   }
 
   /**
-   * Sets the maximum frame length and the capacity of the queue for large frames, from the link's
-   * protocol version and the genesis, if that is known.
+   * Sets the maximum frame length and the capacity of the queue for large frames, from the genesis,
+   * if that is known.
    */
-  private void carry(ClientLink link) {
-    transport.carry(CdnWireFormat.maxPayload(link.version(), genesis));
+  private void carry() {
     int blockBytes = CdnWireFormat.blockBytes(genesis);
+    transport.carry(CdnWireFormat.maxPayload(blockBytes));
     if (bulk != null && blockBytes > Genesis.DEFAULT_MAX_BLOCK_BYTES) {
       // Make the queue hold as many blocks as it does with the default block size: a leader may
       // queue a payload and all its erasure-coded shares at once.
@@ -442,7 +412,7 @@ public final class RelayClient implements AutoCloseable {
       started = true;
       genesis = Optional.of(offered);
       named.begin(offered.committee());
-      carry(link);
+      carry();
       hasRun = true;
       listener.onStart(start);
     }
@@ -482,8 +452,7 @@ public final class RelayClient implements AutoCloseable {
     } else if (reason.reason() == CloseReason.NOT_ADMITTED) {
       transport.unadmitted(Optional.of(reason.text()));
       retry(Notice.NOT_ADMITTED, reason.text(), backoff);
-    } else if (reason.reason() == CloseReason.REPLACED) {
-      retry(Notice.REPLACED, reason.text(), replacedBackoff);
+
     } else {
       // The close reason is the same for a duplicate key and a full server; only this text
       // distinguishes them.

@@ -62,7 +62,6 @@ final class RelayTransport implements ReportingTransport {
   private Optional<String> problem = Optional.of("not connected yet"); // Guarded by this.
   private @Nullable Consumer<Optional<String>> reports; // Guarded by this.
   private volatile int maxPayload = CdnWireFormat.MAX_PAYLOAD;
-  private volatile int carried = CdnWireFormat.MAX_PAYLOAD;
   private volatile boolean closed;
   private volatile Optional<String> unadmitted = Optional.empty();
   private volatile @Nullable SendQueue control;
@@ -164,7 +163,7 @@ final class RelayTransport implements ReportingTransport {
 
   private SendResult queue(int type, byte[] target, ByteBuffer frame) {
     SendQueue queue = queueFor(frame);
-    if (queue == null || frame.remaining() > carried) {
+    if (queue == null) {
       return SendResult.UNREACHABLE;
     }
     Outgoing outgoing = new Outgoing(type, key, target, frame.duplicate());
@@ -190,16 +189,6 @@ final class RelayTransport implements ReportingTransport {
     return maxPayload;
   }
 
-  @Deprecated
-  @Override
-  public long unsentBytes() {
-    return unsentBytes(control) + unsentBytes(bulk);
-  }
-
-  private static long unsentBytes(@Nullable SendQueue queue) {
-    return queue == null ? 0 : queue.unsentBytes();
-  }
-
   @Override
   public void close() {
     client.close();
@@ -220,13 +209,8 @@ final class RelayTransport implements ReportingTransport {
     }
   }
 
-  /**
-   * Sets the maximum payload length that the current server relays. The limit reported to the
-   * engine never decreases, so if an older server takes over, sending a longer frame returns {@code
-   * UNREACHABLE}.
-   */
+  /** Raises the maximum payload length. The limit reported to the engine never decreases. */
   void carry(int bytes) {
-    carried = bytes;
     maxPayload = Math.max(maxPayload, bytes);
   }
 

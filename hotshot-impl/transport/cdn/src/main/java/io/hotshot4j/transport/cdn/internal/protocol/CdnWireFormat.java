@@ -19,14 +19,11 @@ public final class CdnWireFormat {
   /** The first version with TLS, and in which members name the keys that the server admits. */
   public static final int ADMISSION_VERSION = 3;
 
-  /** The first version with epochs, and with subscriptions that change. */
-  public static final int EPOCHS_VERSION = 2;
-
   /** The maximum number of bytes that a member may contribute to the application's genesis data. */
   public static final int MAX_MEMBER_DATA = 1024;
 
   /** Lowest version that is still spoken. */
-  public static final int MIN_VERSION = 1;
+  public static final int MIN_VERSION = 2;
 
   /**
    * The default maximum payload length: a 4 MiB block plus 64 KiB for its header and certificates.
@@ -89,17 +86,11 @@ public final class CdnWireFormat {
   }
 
   /**
-   * Returns the maximum payload length on a connection of this protocol version. Version 1 sizes it
-   * for the genesis committee. Later versions size it for the largest possible committee, because a
-   * node must be able to carry the next committee's frames before it agrees to a change of members.
+   * Returns the maximum payload length on a connection. It suits the largest possible committee,
+   * because a node must be able to carry the next committee's frames before it agrees to a change.
    */
-  public static int maxPayload(int version, Optional<Genesis> genesis) {
-    if (version >= EPOCHS_VERSION) {
-      return maxPayload(blockBytes(genesis), Committee.MAX_MEMBERS);
-    }
-    return genesis
-        .map(known -> maxPayload(known.maxBlockBytes(), known.committee().size()))
-        .orElse(MAX_PAYLOAD);
+  public static int maxPayload(int blockBytes) {
+    return maxPayload(blockBytes, Committee.MAX_MEMBERS);
   }
 
   /**

@@ -14,11 +14,6 @@ public enum CloseReason {
   CHAIN_ID(4, true),
   /** The network has another genesis, or one of another size. */
   GENESIS(5, true),
-  /**
-   * The same key has connected again. Sent by servers of the first release, which keep only the
-   * newest connection of a key.
-   */
-  REPLACED(6, false),
   /** The server is at a connection or memory limit, or another process is using the key. */
   BUSY(7, false),
   /** Silence, or a handshake that takes too long. */

@@ -241,7 +241,7 @@ final class AcceptedClientConnection extends ChannelInboundHandlerAdapter
       authenticate(ControlMessages.Hello.decode(CdnWireFormat.body(frame)));
     } else if (state == State.REGISTER && type == CdnWireFormat.REGISTER) {
       register(ControlMessages.Register.decode(CdnWireFormat.body(frame)));
-    } else if (type == CdnWireFormat.LATEST && hasEpochs() && lane == CdnTrafficLane.CONTROL) {
+    } else if (type == CdnWireFormat.LATEST && lane == CdnTrafficLane.CONTROL) {
       onLatest(EpochMessages.Latest.decode(CdnWireFormat.body(frame)));
     } else if (type == CdnWireFormat.ENDS && handover != null) {
       handover.onEnds(EpochMessages.Ends.decode(CdnWireFormat.body(frame)));
@@ -271,10 +271,12 @@ final class AcceptedClientConnection extends ChannelInboundHandlerAdapter
 
   private void authenticate(ControlMessages.Hello claim) {
     if (claim.version() < CdnWireFormat.MIN_VERSION || claim.version() > CdnWireFormat.VERSION) {
-      String text = "protocol version %s is not supported; this server uses %s";
+      String text =
+          "protocol version %s is not supported; this server uses %s to %s, so upgrade the older side";
       refuse(
           new ConnectionRefusal(
-              CloseReason.VERSION, text.formatted(claim.version(), CdnWireFormat.VERSION)));
+              CloseReason.VERSION,
+              text.formatted(claim.version(), CdnWireFormat.MIN_VERSION, CdnWireFormat.VERSION)));
       return;
     }
     var verifier = hub.verifier();
@@ -293,7 +295,7 @@ final class AcceptedClientConnection extends ChannelInboundHandlerAdapter
       attach(claim);
       return;
     }
-    decoder.trust(() -> CdnWireFormat.limitAfter(maxPayload()));
+    decoder.trust(() -> CdnWireFormat.limitAfter(hub.maxPayload()));
     serve(hub.isMember(claim.key()));
     sessionId = Nonces.next().prefix();
     state = State.REGISTER;
@@ -306,7 +308,7 @@ final class AcceptedClientConnection extends ChannelInboundHandlerAdapter
       refuse(ConnectionRefusal.protocol("no control connection exists for this key and session"));
       return;
     }
-    decoder.trust(() -> CdnWireFormat.limitAfter(maxPayload()));
+    decoder.trust(() -> CdnWireFormat.limitAfter(hub.maxPayload()));
     session = owner;
     state = State.READY;
     hub.admissions().registered(this);
@@ -319,7 +321,7 @@ final class AcceptedClientConnection extends ChannelInboundHandlerAdapter
 
   /**
    * Stores the client's input to the application's genesis data, which a ping carries before
-   * registration. Older servers ignore a ping's body, so this needs no new protocol version.
+   * registration.
    */
   private void noteData(ByteBuf frame) throws DecodeException {
     if (frame.readableBytes() > CdnWireFormat.MAX_MEMBER_DATA + CdnWireFormat.LENGTH_BYTES + 1) {
@@ -379,19 +381,9 @@ final class AcceptedClientConnection extends ChannelInboundHandlerAdapter
     }
   }
 
-  /** Returns whether the client's protocol version has epochs. */
-  boolean hasEpochs() {
-    return version >= CdnWireFormat.EPOCHS_VERSION;
-  }
-
   /** Returns whether the client's protocol version has frames about admission. */
   boolean hasAdmission() {
     return version >= CdnWireFormat.ADMISSION_VERSION;
-  }
-
-  /** Returns the longest payload that the client sends and accepts. */
-  int maxPayload() {
-    return hub.maxPayload(version);
   }
 
   /**

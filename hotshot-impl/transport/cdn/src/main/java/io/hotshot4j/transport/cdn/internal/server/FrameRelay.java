@@ -45,7 +45,7 @@ final class FrameRelay {
   }
 
   private RelayHeader checked(ClientSession sender, ByteBuf frame) throws DecodeException {
-    RelayHeader header = RelayHeader.of(frame, sender.control().maxPayload());
+    RelayHeader header = RelayHeader.of(frame, hub.maxPayload());
     if (!header.isFrom(sender.key(), frame)) {
       throw new DecodeException("a frame claims to be from another peer, " + header.sender(frame));
     }
@@ -55,9 +55,8 @@ final class FrameRelay {
   private void pass(
       ByteBuf frame, RelayHeader header, ClientSession sender, ClientSession receiver) {
     @Nullable AcceptedClientConnection connection = receiver.connectionFor(frame, header, sender);
-    if (connection == null
-        || header.payloadLength() > connection.maxPayload()
-        || sender.isObserver() && !connection.outlet().hasRoomForObservers()) {
+    if (connection == null || sender.isObserver() && !connection.outlet().hasRoomForObservers()) {
+
       hub.counters().droppedFrames.increment();
       return;
     }

@@ -1,7 +1,6 @@
 package io.hotshot4j.transport.cdn.internal.server;
 
 import io.hotshot4j.api.crypto.Verifier;
-import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
@@ -64,7 +63,6 @@ final class SharedServerState {
   private volatile RoutingTable routingTable = RoutingTable.NONE;
   private volatile @Nullable EpochChainSummary chain;
   private volatile int members;
-  private volatile int genesisPayload;
   private volatile int blockBytes;
 
   // Guarded by this.
@@ -131,11 +129,9 @@ final class SharedServerState {
     return handovers;
   }
 
-  /** Returns the longest payload on a connection of this protocol version. */
-  int maxPayload(int version) {
-    return version >= CdnWireFormat.EPOCHS_VERSION
-        ? CdnWireFormat.maxPayload(blockBytes, Committee.MAX_MEMBERS)
-        : genesisPayload;
+  /** Returns the longest payload that a client sends and accepts. */
+  int maxPayload() {
+    return CdnWireFormat.maxPayload(blockBytes);
   }
 
   /** Returns the block size that buffers are made for. */
@@ -232,7 +228,7 @@ final class SharedServerState {
     }
     unadmitted.ifPresent(_ -> keys.logRefusal(session));
     connectionLimiter.registered(session.control());
-    if (session.control().hasEpochs() && bootstrap.mayResume(registrant)) {
+    if (bootstrap.mayResume(registrant)) {
       session
           .control()
           .post(CdnWireFormat.RESUME, new EpochMessages.Resume(options.timing()).encoded());
@@ -384,7 +380,6 @@ final class SharedServerState {
   private void assignRoles() {
     chain = bootstrap.chain();
     members = bootstrap.expected();
-    genesisPayload = CdnWireFormat.maxPayload(CdnWireFormat.MIN_VERSION, bootstrap.genesis());
     if (blockBytes != CdnWireFormat.blockBytes(bootstrap.genesis())) {
       blockBytes = CdnWireFormat.blockBytes(bootstrap.genesis());
       FrameMemory.shortage(PlatformDependent.maxDirectMemory(), blockBytes)

@@ -10,16 +10,13 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.Topic;
-import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.cdn.Await;
 import io.hotshot4j.transport.cdn.CdnClient;
 import io.hotshot4j.transport.cdn.CdnClientListener;
-import io.hotshot4j.transport.cdn.Ends;
 import io.hotshot4j.transport.cdn.Inbox;
 import io.hotshot4j.transport.cdn.TestServer;
 import io.hotshot4j.transport.cdn.internal.protocol.Burst;
 import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
-import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
 import io.hotshot4j.transport.cdn.internal.protocol.ControlMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.Nonces;
 import io.netty.buffer.ByteBufUtil;
@@ -34,7 +31,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -110,25 +106,15 @@ class OtherServersTest {
   }
 
   @Test
-  void aServerWithoutEpochsGetsNoEndsAndANewTopicByAReconnect()
-      throws IOException, DecodeException {
-    Transport transport = client.transport();
-    Topic all = new Topic("all");
-    Topic da = new Topic("da");
-    new Ends(0).then(1).then(2).all.forEach(end -> transport.onEpochEnd(end.encoded().toFrame()));
-    transport.start(Set.of(all), new Inbox());
-    try (Socket control = accept(1)) {
-      assertEquals(List.of(all), register(control));
-      assertEquals(CdnWireFormat.MAX_PAYLOAD, transport.maxFrameLength());
-      assertEquals(1, notices.stream().filter(text -> text.contains("upgrade the CDN")).count());
-      Socket bulk = accept(1); // Or it would be taken for the next control connection.
-      transport.subscribe(Set.of(all, da));
+  void aServerOfVersion1IsRefused() throws IOException {
+    try (Socket socket = listener.accept()) {
+      send(
+          socket,
+          CdnWireFormat.CHALLENGE,
+          new ControlMessages.Challenge(1, Nonces.next()).encoded());
       Await.until(
-          "the reconnect", () -> notices.stream().anyMatch(text -> text.contains("change topics")));
-      bulk.close();
-    }
-    try (Socket control = accept(1)) {
-      assertEquals(List.of(all, da), register(control));
+          "the refusal",
+          () -> notices.stream().anyMatch(text -> text.contains("upgrade the CDN server")));
     }
   }
 
@@ -185,19 +171,5 @@ class OtherServersTest {
     read(control, CdnWireFormat.REGISTER);
     send(control, CdnWireFormat.PROGRESS, new ControlMessages.Progress(1, 4).encoded());
     return ControlMessages.Subscribe.decode(read(control, CdnWireFormat.SUBSCRIBE)).topics();
-  }
-
-  /** Servers of the first release end the older connection of a key. */
-  @Test
-  @Tag("slow") // Waits for real timeouts.
-  void n14_clientThatWasReplacedComesBack() throws IOException, DecodeException {
-    try (Socket control = accept(1)) {
-      send(
-          control,
-          CdnWireFormat.CLOSE,
-          new ControlMessages.Close(CloseReason.REPLACED, "another one has taken over").encoded());
-    }
-    accept(1).close();
-    assertFalse(client.network().toCompletableFuture().isDone(), "it was refused");
   }
 }

@@ -181,8 +181,8 @@ class ControlMessagesTest {
     golden("0000000100000003aabbcc", peers, peers.encoded(), ControlMessages.Peers::decode);
     ControlMessages.Peer notice = new ControlMessages.Peer(peer, true);
     golden("00000003aabbcc01", notice, notice.encoded(), ControlMessages.Peer::decode);
-    ControlMessages.Close close = new ControlMessages.Close(CloseReason.REPLACED, "ab");
-    golden("06000000026162", close, close.encoded(), ControlMessages.Close::decode);
+    ControlMessages.Close close = new ControlMessages.Close(CloseReason.BUSY, "ab");
+    golden("07000000026162", close, close.encoded(), ControlMessages.Close::decode);
   }
 
   @Test

@@ -67,7 +67,7 @@ class HostilePeerTest {
       peer.send(
           CdnWireFormat.HELLO,
           new ControlMessages.Hello(
-                  1,
+                  CdnWireFormat.VERSION,
                   0,
                   right.key(),
                   CdnTrafficLane.CONTROL,
@@ -99,7 +99,13 @@ class HostilePeerTest {
       peer.send(
           CdnWireFormat.HELLO,
           new ControlMessages.Hello(
-                  1, 0, zero, CdnTrafficLane.CONTROL, 0, right.nonce(), right.signature())
+                  CdnWireFormat.VERSION,
+                  0,
+                  zero,
+                  CdnTrafficLane.CONTROL,
+                  0,
+                  right.nonce(),
+                  right.signature())
               .encoded());
       expect(CloseReason.AUTHENTICATION, "0000", peer);
     }
@@ -115,7 +121,7 @@ class HostilePeerTest {
 
   @Test
   void n13_versionThatTheServerDoesNotSpeak() throws IOException, DecodeException {
-    for (int version : new int[] {0, CdnWireFormat.VERSION + 1, -1}) {
+    for (int version : new int[] {0, 1, CdnWireFormat.VERSION + 1, -1}) {
       try (RawPeer peer = new RawPeer(server.port(), 1)) {
         ControlMessages.Hello right = peer.hello(CdnTrafficLane.CONTROL, 0);
         peer.send(
@@ -131,7 +137,7 @@ class HostilePeerTest {
                 .encoded());
         expect(
             CloseReason.VERSION,
-            "version " + version + " is not supported; this server uses 3",
+            "version " + version + " is not supported; this server uses 2 to 3",
             peer);
       }
     }
@@ -178,7 +184,7 @@ class HostilePeerTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 4259840", "2, 7488000"})
+  @CsvSource({"2, 7488000", "3, 7488000"})
   void lengthIsBoundedAfterAuthentication(int version, int longest)
       throws IOException, DecodeException {
     try (RawPeer peer = new RawPeer(server.port(), 1, version)) {
@@ -199,7 +205,7 @@ class HostilePeerTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 4259840", "2, 7488000"})
+  @CsvSource({"2, 7488000", "3, 7488000"})
   void payloadIsBoundedLikeTheTransportsFrames(int version, int longest)
       throws IOException, DecodeException {
     try (RawPeer peer = new RawPeer(server.port(), 1, version)) {

@@ -377,12 +377,6 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
     return components.longestFrame();
   }
 
-  @Deprecated
-  @Override
-  public long unsentBytes() {
-    return components.outbox().unsentBytes();
-  }
-
   public Endpoint endpoint() {
     return components.listener().endpoint();
   }

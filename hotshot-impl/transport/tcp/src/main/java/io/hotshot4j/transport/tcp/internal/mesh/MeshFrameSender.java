@@ -198,15 +198,4 @@ final class MeshFrameSender {
     balance -= bytes;
     return true;
   }
-
-  long unsentBytes() {
-    long bytes = 0;
-    for (Peer peer : recipients.members()) {
-      for (MeshTrafficLane lane : MeshTrafficLane.values()) {
-        MeshLink link = peer.link(lane);
-        bytes += link == null ? 0 : link.unsentBytes();
-      }
-    }
-    return bytes;
-  }
 }

@@ -131,8 +131,7 @@ final class MeshLink extends ChannelInboundHandlerAdapter implements ConnectionL
    * The state of a link whose peer is identified. Pieces of other members' broadcasts that this
    * node forwards have their own queue, so that they never displace this node's frames.
    */
-  private record Identified(
-      PeerId peer, int version, MeshTrafficLane lane, SendQueue own, SendQueue relayed) {}
+  private record Identified(PeerId peer, MeshTrafficLane lane, SendQueue own, SendQueue relayed) {}
 
   MeshLink(Shared shared, TlsSocket socket, Optional<Purpose> purpose) {
     this.shared = shared;
@@ -169,11 +168,6 @@ final class MeshLink extends ChannelInboundHandlerAdapter implements ConnectionL
 
   PeerId peer() {
     return identified().peer();
-  }
-
-  /** Returns the version that both ends speak. */
-  int version() {
-    return identified().version();
   }
 
   /** Counts a tick, and returns whether the peer's ping is overdue. */
@@ -313,6 +307,11 @@ final class MeshLink extends ChannelInboundHandlerAdapter implements ConnectionL
         || purpose.flatMap(Purpose::expected).filter(key -> !key.equals(hello.key())).isPresent()) {
       return Optional.of(RefusalReasons.OTHER_NODE);
     }
+    if (hello.version() < MeshWireFormat.MIN_VERSION) {
+      return Optional.of(
+          "version %d of the mesh protocol is no longer supported: upgrade the node that uses it"
+              .formatted(hello.version()));
+    }
     if (!identity.isOfThisNetwork(hello)) {
       return Optional.of(RefusalReasons.OTHER_GENESIS);
     }
@@ -334,7 +333,6 @@ final class MeshLink extends ChannelInboundHandlerAdapter implements ConnectionL
     identified =
         new Identified(
             hello.key(),
-            Math.min(MeshWireFormat.VERSION, hello.version()),
             lane,
             new SendQueue(socket, queued, isControl ? SHORTCUT_BYTES : -1, System::nanoTime),
             new SendQueue(socket, queued, -1, System::nanoTime));
@@ -365,10 +363,6 @@ final class MeshLink extends ChannelInboundHandlerAdapter implements ConnectionL
     return identified().relayed().offer(frame);
   }
 
-  long unsentBytes() {
-    return identified().own().unsentBytes();
-  }
-
   /** Sends a frame of the protocol, which is never dropped. */
   void write(int type, Bytes body) {
     write(type, List.of(body));
@@ -393,7 +387,8 @@ final class MeshLink extends ChannelInboundHandlerAdapter implements ConnectionL
 
   /** Returns the unsent bytes, including all of a frame that the socket has begun to send. */
   long heldBytes() {
-    return unsentBytes() + (socket.isActive() ? socket.bytesBeforeWritable() : 0);
+    return identified().own().unsentBytes()
+        + (socket.isActive() ? socket.bytesBeforeWritable() : 0);
   }
 
   boolean isWritable() {

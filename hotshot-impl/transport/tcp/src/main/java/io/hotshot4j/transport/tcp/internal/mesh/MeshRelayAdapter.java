@@ -12,7 +12,6 @@ import io.hotshot4j.transport.tcp.internal.relay.RelayPathMeshAccess;
 import io.hotshot4j.transport.tcp.internal.relay.RelayQueues;
 import io.hotshot4j.transport.tcp.internal.relay.RelayedPeerSession;
 import io.hotshot4j.transport.tcp.internal.wire.MeshTrafficLane;
-import io.hotshot4j.transport.tcp.internal.wire.MeshWireFormat;
 import io.hotshot4j.transport.tcp.internal.wire.OutgoingFrame;
 import java.security.SecureRandom;
 import java.util.Collection;
@@ -105,7 +104,7 @@ final class MeshRelayAdapter implements RelayPathMeshAccess, RelayQueues.Links {
   @Override
   public boolean isRelay(PeerId key) {
     Peer peer = parts.peers().get(key);
-    return peer != null && peer.isPresent && peer.relays() && isMember(key);
+    return peer != null && peer.isPresent && isMember(key);
   }
 
   private boolean isSettled(PeerId key) {
@@ -148,7 +147,7 @@ final class MeshRelayAdapter implements RelayPathMeshAccess, RelayQueues.Links {
   public boolean write(PeerId to, MeshTrafficLane lane, OutgoingFrame frame, Runnable then) {
     Peer peer = parts.peers().get(to);
     MeshLink link = peer == null || !peer.isMember ? null : peer.link(lane);
-    if (link == null || link.version() < MeshWireFormat.RELAY_VERSION) {
+    if (link == null) {
       onDropped();
       return false;
     }

@@ -143,12 +143,6 @@ final class Peer {
     return presentTicks == SETTLED_TICKS;
   }
 
-  /** Returns whether the peer's protocol version supports relaying frames between members. */
-  boolean relays() {
-    MeshLink link = control;
-    return link != null && link.version() >= MeshWireFormat.RELAY_VERSION;
-  }
-
   boolean isComplete() {
     return control != null && bulk != null && topics != null;
   }

@@ -328,8 +328,8 @@ final class PeerLinkManager implements MeshLink.Owner, MeshRelayAdapter.Owner {
   }
 
   /**
-   * Records the highest epoch that a rejected peer claims. A peer that states no epoch (0) is
-   * assumed to be one epoch ahead, because a node of release 3 cannot state its epoch.
+   * Records the highest epoch that a rejected peer claims. The accepting end states no epoch (0) if
+   * it admits this node, and may then be a member of the next one.
    */
   @Override
   public void onUnadmitted(long epoch) {
@@ -522,18 +522,11 @@ final class PeerLinkManager implements MeshLink.Owner, MeshRelayAdapter.Owner {
       case MeshWireFormat.WHOLE_REQUEST ->
           parts.splitter().onWholeRequest(peer.id, Bytes.wrap(body));
       case MeshWireFormat.RELAY ->
-          relayAdapter.onRelay(peer, link.lane(), addressed(link, type, body));
-      case MeshWireFormat.RELAYED -> relayAdapter.onRelayed(peer, addressed(link, type, body));
+          relayAdapter.onRelay(peer, link.lane(), RelayFrameBody.decode(Bytes.wrap(body)));
+      case MeshWireFormat.RELAYED ->
+          relayAdapter.onRelayed(peer, RelayFrameBody.decode(Bytes.wrap(body)));
       default -> throw new DecodeException("unknown frame type " + type);
     }
-  }
-
-  private static RelayFrameBody addressed(MeshLink link, int type, ByteBuffer body)
-      throws DecodeException {
-    if (link.version() < MeshWireFormat.RELAY_VERSION) {
-      throw new DecodeException("version " + link.version() + " has no frame of type " + type);
-    }
-    return RelayFrameBody.decode(Bytes.wrap(body));
   }
 
   private void learn(Peer from, AddressRecord record) {

@@ -17,7 +17,7 @@ public interface RelayPathMeshAccess {
   /** Returns whether this node and another are both members, and the other is not banned. */
   boolean isMember(PeerId peer);
 
-  /** Returns whether a member is connected directly, and its protocol version supports relaying. */
+  /** Returns whether a member is connected directly. */
   boolean isRelay(PeerId peer);
 
   /** Returns the relays to try, in a stable order. */

@@ -15,9 +15,9 @@ import java.util.Optional;
  * @param version the highest protocol version that the sender supports
  * @param signature of the sender's key over the {@linkplain #subject subject} of its TLS key
  * @param expected the peer that the sender wants to reach, if known
- * @param epoch the latest epoch that the sender knows, or 0. The dialing end always states it,
- *     unless it runs an earlier release. The accepting end states it only if the connection is a
- *     visit: one that only exchanges epoch ends before it is refused.
+ * @param epoch the latest epoch that the sender knows, or 0. The dialing end always states it. The
+ *     accepting end states it only if the connection is a visit: one that only exchanges epoch ends
+ *     before it is refused.
  */
 public record Hello(
     int version,

@@ -13,8 +13,8 @@ import io.netty.buffer.Unpooled;
 public final class MeshWireFormat {
   public static final int VERSION = 2;
 
-  /** The first version with the frames {@link #RELAY} and {@link #RELAYED}. */
-  public static final int RELAY_VERSION = 2;
+  /** The lowest version that is still spoken. */
+  public static final int MIN_VERSION = 2;
 
   public static final int HELLO = 1;
   public static final int CLOSE = 2;
