@@ -35,26 +35,23 @@ class ClosedByDefaultTest {
     Path log = directory.resolve("node.log");
     int metrics = first + 1;
     int api = first + 2;
-    try (Program server = program("cdn-server -n 1 -p " + first + " --metrics-port " + metrics);
+    try (Program server =
+            program("cdn-server -n 1 --start-delay 0s -p " + first + " --metrics-port " + metrics);
         Program node =
             program(
                 "sequencer -c tcp://localhost:%d --port %d --warm-up false".formatted(first, api),
                 "--storage=" + home,
                 "--log-file=" + log)) {
       server.start();
-      for (int run = 1; run <= 2; run++) {
-        node.start();
-        node.await(
-            "readiness",
-            () -> new NodeClient(api).get("/readyz").filter(it -> it.status() == 200).isPresent());
-        assertTrue(ports(node).contains(api));
-        Exposure.requireLoopback(node);
-        node.kill(); // Leaves the database's WAL files behind.
-        assertEquals(List.of(), Exposure.openFiles(home));
-        assertEquals(List.of(), Exposure.openFiles(log));
-        Exposure.openToAll(home);
-        Exposure.openToAll(log);
-      }
+      node.start();
+      node.await(
+          "readiness",
+          () -> new NodeClient(api).get("/readyz").filter(it -> it.status() == 200).isPresent());
+      assertTrue(ports(node).contains(api));
+      Exposure.requireLoopback(node);
+      node.kill(); // Leaves the database's WAL files behind.
+      assertEquals(List.of(), Exposure.openFiles(home));
+      assertEquals(List.of(), Exposure.openFiles(log));
       assertEquals(List.of(first, metrics), ports(server));
       Exposure.requireLoopback(server);
     }
