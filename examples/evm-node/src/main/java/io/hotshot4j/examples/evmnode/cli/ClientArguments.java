@@ -35,6 +35,7 @@ final class ClientArguments {
 
   @Option(
       names = "--engine-allow-plaintext",
+      fallbackValue = "true",
       description =
           "Allow an --engine-url with http:// on another machine or in another container. Anyone on"
               + " the path can copy its tokens. [default: only on loopback]")

@@ -66,6 +66,7 @@ final class CdnServerArguments {
 
   @Option(
       names = "--allow-plaintext",
+      fallbackValue = "true",
       description =
           "Accept connections without TLS from other machines too. Anyone on their path can read and"
               + " alter them. [default: only from loopback]")

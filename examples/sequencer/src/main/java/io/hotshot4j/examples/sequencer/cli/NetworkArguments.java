@@ -89,6 +89,7 @@ final class NetworkArguments extends Arguments {
 
   @Option(
       names = "--nats-allow-plaintext",
+      fallbackValue = "true",
       description =
           "Send a password or token to NATS servers on other machines without TLS. Anyone on the"
               + " path can read it. [default: only on loopback]")

@@ -17,6 +17,7 @@ public final class SubmitToken {
 
   @Option(
       names = ALLOW_PLAINTEXT,
+      fallbackValue = "true",
       description =
           "Send the token over http:// to other machines too. Anyone on the path can read it."
               + " [default: only over https:// or on loopback]")
