@@ -247,6 +247,8 @@ class QuestionsTest {
     "queries/Other, 404, NamesOf",
     "queries/NamesOf, 400, owner",
     "queries/NamesOf?args=, 400, NamesOf",
+    "queries/NamesOf?args=null, 400, NamesOf",
+    "queries/NamesOf?args=%7B%22owner%22:%5B%7B%7D%5D%7D, 400, NamesOf",
     "tables/names?order=up, 400, descending",
     "calls, 400, account or id",
     "calls?id=0x12, 400, 32 bytes",
