@@ -79,15 +79,15 @@ public record Token(int machineVersion) implements TypedMachine<Token.Call, Toke
   public Outcome<Remaining> execute(Store state, Call call, Account caller, BlockInfo block) {
     Account owner = call instanceof TransferFrom from ? from.owner : caller;
     BigInteger amount = call.amount();
-    if (call instanceof Approve) {
-      ALLOWANCES.put(state, new Pair(owner, call.to()), new Allowance(amount));
-    } else {
-      if (call instanceof TransferFrom && !spend(state, new Pair(owner, caller), amount)) {
-        return Outcome.never("no allowance for this amount");
+    switch (call) {
+      case Approve(var to, _) -> ALLOWANCES.put(state, new Pair(owner, to), new Allowance(amount));
+      case Transfer(var to, _) -> move(state, owner, to, amount);
+      case TransferFrom(_, var to, _) -> {
+        if (!spend(state, new Pair(owner, caller), amount)) {
+          return Outcome.never("no allowance for this amount");
+        }
+        move(state, owner, to, amount);
       }
-      add(state, owner, amount.negate()); // Storing a negative balance throws.
-      add(state, call.to(), amount);
-      Events.emit(state, new Moved(owner, call.to(), amount));
     }
     return Outcome.done(new Remaining(BALANCES.get(state, owner).orElse(BigInteger.ZERO)));
   }
@@ -96,6 +96,12 @@ public record Token(int machineVersion) implements TypedMachine<Token.Call, Toke
     var enough = ALLOWANCES.get(state, pair).filter(it -> it.amount.compareTo(amount) >= 0);
     enough.ifPresent(it -> ALLOWANCES.put(state, pair, new Allowance(it.amount.subtract(amount))));
     return enough.isPresent();
+  }
+
+  private static void move(Store state, Account from, Account to, BigInteger amount) {
+    add(state, from, amount.negate()); // Storing a negative balance throws.
+    add(state, to, amount);
+    Events.emit(state, new Moved(from, to, amount));
   }
 
   private static void add(Store state, Account account, BigInteger amount) {

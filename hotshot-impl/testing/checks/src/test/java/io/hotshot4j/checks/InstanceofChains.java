@@ -109,6 +109,7 @@ final class InstanceofChains {
     return switch (tree) {
       case IfTree it -> tests(it.getCondition());
       case ConditionalExpressionTree it -> tests(it.getCondition());
+      case BlockTree it -> it.getStatements().stream().limit(1).flatMap(this::tests);
       case ReturnTree it -> tests(it.getExpression());
       case ParenthesizedTree it -> tests(it.getExpression());
       case BinaryTree it -> Stream.concat(tests(it.getLeftOperand()), tests(it.getRightOperand()));

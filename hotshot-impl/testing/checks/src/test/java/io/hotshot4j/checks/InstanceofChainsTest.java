@@ -33,6 +33,7 @@ class InstanceofChainsTest {
       textBlock =
           """
           1 # if (s instanceof A) {} else if (s instanceof S.B b && ready) {}
+          1 # if (s instanceof A) {} else { if (s instanceof B) {} }
           1 # if (s instanceof A()) { return 1; } if (s instanceof B) { return 2; }
           1 # if (s instanceof A) { return 1; } B b = (B) s;
           1 # return s instanceof A ? 1 : s instanceof B ? 2 : 3;

@@ -22,6 +22,10 @@ import io.hotshot4j.core.rules.Ruleset;
 import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.core.safety.Unsigned;
+import io.hotshot4j.core.safety.Unsigned.UnsignedCommitVote;
+import io.hotshot4j.core.safety.Unsigned.UnsignedDaVote;
+import io.hotshot4j.core.safety.Unsigned.UnsignedProposal;
+import io.hotshot4j.core.safety.Unsigned.UnsignedReport;
 import io.hotshot4j.core.safety.Unsigned.UnsignedTimeout;
 import io.hotshot4j.core.safety.Unsigned.UnsignedVote;
 import java.util.ArrayDeque;
@@ -276,10 +280,14 @@ final class Conversation {
 
   private boolean isOf(Unsigned statement, long act) {
     boolean wanted =
-        Act.kind(act) == Act.VOTE
-            ? statement instanceof UnsignedVote vote
-                && vote.leaf().equals(evidence.leaves.block(Act.leaf(act)).commitment())
-            : statement instanceof UnsignedTimeout;
+        switch (statement) {
+          case UnsignedVote vote ->
+              Act.kind(act) == Act.VOTE
+                  && vote.leaf().equals(evidence.leaves.block(Act.leaf(act)).commitment());
+          case UnsignedTimeout _ -> Act.kind(act) != Act.VOTE;
+          case UnsignedProposal _, UnsignedCommitVote _, UnsignedDaVote _, UnsignedReport _ ->
+              false;
+        };
     return wanted && statement.view().value() == Act.view(act);
   }
 

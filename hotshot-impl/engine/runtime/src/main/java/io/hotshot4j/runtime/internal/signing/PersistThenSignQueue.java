@@ -18,10 +18,12 @@ import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.core.safety.SafetyRecord;
-import io.hotshot4j.core.safety.Unsigned;
+import io.hotshot4j.core.safety.Unsigned.UnsignedCommitVote;
+import io.hotshot4j.core.safety.Unsigned.UnsignedDaVote;
 import io.hotshot4j.core.safety.Unsigned.UnsignedProposal;
 import io.hotshot4j.core.safety.Unsigned.UnsignedReport;
 import io.hotshot4j.core.safety.Unsigned.UnsignedTimeout;
+import io.hotshot4j.core.safety.Unsigned.UnsignedVote;
 import io.hotshot4j.runtime.internal.context.ViewsAbandonedByRecovery;
 import io.hotshot4j.runtime.internal.lane.CompletionStages;
 import io.hotshot4j.runtime.internal.record.StartInstructions;
@@ -307,8 +309,10 @@ public final class PersistThenSignQueue {
    * for them.
    */
   private static boolean isDroppable(Pending each) {
-    Unsigned statement = each.effect.statement();
-    return !(statement instanceof UnsignedProposal || statement instanceof UnsignedReport);
+    return switch (each.effect.statement()) {
+      case UnsignedVote _, UnsignedCommitVote _, UnsignedDaVote _, UnsignedTimeout _ -> true;
+      case UnsignedProposal _, UnsignedReport _ -> false;
+    };
   }
 
   /**
