@@ -94,27 +94,24 @@ public final class NextStart {
    * rejoin on the same storage needs {@link #again}.
    */
   public void rejoin() {
-    Optional<StartPreparation> usable = usableState();
-    if (usable.filter(it -> it.found().equals(StoredSafety.EMPTY)).isPresent()) {
+    if (isEmpty()) {
       throw new HotShotException(
           "The storage is empty, so it has no safety record to discard. Check that it is the right"
               + " one. On an empty storage, a member rejoins by itself");
     }
-    discard(usable, (rules, _) -> rules.rejoin());
+    discard((rules, _) -> rules.rejoin());
   }
 
   /**
-   * Returns the state that a start would find. It is empty if the storage refuses its record, or
-   * has none and a new key, because a rejoin has a purpose in both cases.
+   * Returns whether a start would find neither a record nor a new key. Without blocks, a storage
+   * whose record is damaged looks empty too, but only once that record is discarded.
    */
-  private Optional<StartPreparation> usableState() {
+  private boolean isEmpty() {
     try (ConsensusStorage storage = opener.open()) {
-      RecoveredState state = storage.recover();
-      return StartPreparation.read(state)
-          .filter(found -> !(found.equals(StoredSafety.EMPTY) && storage.hasNewKey(true)))
-          .map(found -> new StartPreparation(found, decidedIn(state)));
+      return StartPreparation.read(storage.recover()).equals(Optional.of(StoredSafety.EMPTY))
+          && !storage.hasNewKey(true);
     } catch (IOException e) {
-      return Optional.empty();
+      return false;
     }
   }
 
@@ -127,17 +124,13 @@ public final class NextStart {
    * that knows later blocks stops.
    */
   public void forceRejoin(Genesis genesis, PublicKey key) {
-    discard(
-        usableState(),
-        (rules, storage) -> {
-          List<Bytes> ends = storage.ends();
-          Committee latest =
-              ends.isEmpty()
-                  ? genesis.committee()
-                  : EpochEnd.decode(ends.getLast()).next().committee();
-          ForcedRejoin.requireAllowed(latest, key);
-          return rules.forceRejoin(genesis.hash(), key);
-        });
+    discard((rules, storage) -> {
+      List<Bytes> ends = storage.ends();
+      Committee latest =
+          ends.isEmpty() ? genesis.committee() : EpochEnd.decode(ends.getLast()).next().committee();
+      ForcedRejoin.requireAllowed(latest, key);
+      return rules.forceRejoin(genesis.hash(), key);
+    });
   }
 
   /**
@@ -210,19 +203,14 @@ public final class NextStart {
     write(change, false);
   }
 
-  private void discard(Optional<StartPreparation> usable, Change change) {
-    usable.ifPresent(rules -> rules.requireNewRejoin(rejoinNumber));
+  private void discard(Change change) {
     write(
         (rules, storage) -> {
+          rules.requireNewRejoin(rejoinNumber);
           StoredSafety next = change.apply(rules, storage);
-          int number = Math.max(rejoinNumber, rules.found().instructions().rejoins());
-          return next.with(next.instructions().withRejoins(number));
+          return next.with(next.instructions().withRejoins(rejoinNumber));
         },
         true);
-  }
-
-  private static BlockHeight decidedIn(RecoveredState state) {
-    return state.lastDecided().orElse(BlockHeight.GENESIS);
   }
 
   private void write(Change change, boolean discards) {
@@ -237,7 +225,9 @@ public final class NextStart {
         throw new HotShotException(
             "The storage's safety record is missing or damaged: first use " + SettingName.REJOIN);
       }
-      var rules = new StartPreparation(found.orElse(UNREADABLE), decidedIn(state));
+      var rules =
+          new StartPreparation(
+              found.orElse(UNREADABLE), state.lastDecided().orElse(BlockHeight.GENESIS));
       StoredSafety next = change.apply(rules, storage);
       if (!next.equals(StoredSafety.EMPTY) || !rules.found().equals(StoredSafety.EMPTY)) {
         WriteBatch batch = WriteBatch.ofSafetyRecord(next.encoded());

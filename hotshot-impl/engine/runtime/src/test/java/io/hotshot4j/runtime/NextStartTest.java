@@ -21,6 +21,7 @@ import io.hotshot4j.storage.MemoryStorage;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -146,6 +147,32 @@ class NextStartTest {
     assertRefused("NextStart.again(2)", next::rejoin);
     next.again(2).rejoin();
     assertEquals(Optional.empty(), start().recovery());
+  }
+
+  @Test
+  void aLeftoverForceDoesNotChangeALaterRejoin() throws IOException {
+    found();
+    next.forceRejoin(network.genesis, key);
+    run();
+    next.again(2).rejoin();
+    assertRefused("NextStart.again(3)", () -> next.forceRejoin(network.genesis, key));
+    assertFalse(stored().instructions().forcesRejoin());
+  }
+
+  @Test
+  void aLeftoverRejoinIsRefusedEvenIfTheStorageOpensOnlyAtTheSecondTry() {
+    found();
+    next.forceRejoin(network.genesis, key);
+    run();
+    var isLocked = new AtomicBoolean(true);
+    NextStart script =
+        NextStart.of(() -> {
+          if (isLocked.getAndSet(false)) {
+            throw new IOException("the storage is in use");
+          }
+          return storage;
+        });
+    assertRefused("NextStart.again(2)", script::rejoin);
   }
 
   @Test

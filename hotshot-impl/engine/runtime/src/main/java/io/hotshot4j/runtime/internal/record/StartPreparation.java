@@ -50,14 +50,15 @@ public record StartPreparation(StoredSafety found, BlockHeight decided) {
   }
 
   /**
-   * Throws if a rejoin with this number has been asked for before, and would now discard something
+   * Throws if a later rejoin has been asked for, or this one has and would now discard something
    * newer. A copy of the storage looks like the original, so only the number shows that the
    * operator means a further rejoin, and has not left the call in a start script.
    */
   public void requireNewRejoin(int number) {
     int last = found.instructions().rejoins();
-    if (number <= last
-        && (found.recordEvenInDoubt().isPresent() || found.instructions().recovery().isPresent())) {
+    boolean discardsMore =
+        found.recordEvenInDoubt().isPresent() || found.instructions().recovery().isPresent();
+    if (number < last || number == last && discardsMore) {
       throw new HotShotException(
           ("Cannot rejoin: that has been done on this storage before, so remove the call from any"
                   + " start script or service definition. If the storage has again come from a copy,"
