@@ -1,5 +1,6 @@
 package io.hotshot4j.runtimesim.app;
 
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.ManagedApplication;
 import io.hotshot4j.api.app.Application;
@@ -43,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * verifier and be equal on all nodes, and the wiped node loses power while it downloads them.
  *
  * <p>A state machine runs with the memory backend, the newest state rules and its latest version.
- * The members take turns to sign its transactions. The simulation compares the state after the
+ * The members take turns to sign its transactions, unless {@link #clients} names others. The simulation compares the state after the
  * genesis and after every proposed block, and each outcome with its reason or class of exception.
  * It compares results that are strings, numbers, booleans, enums, UUIDs, {@code java.time} dates
  * and times, hashes or bytes, and lists, optionals and accessible records of these.
@@ -62,6 +63,7 @@ public final class ApplicationSimulation<A extends Application> {
   Optional<Function<A, ?>> state = Optional.empty();
   IntFunction<Transaction> transactions = number -> Transaction.ofUtf8("transaction " + number);
   Optional<LongFunction<L1Message>> l1Messages = Optional.empty();
+  Optional<IntFunction<PublicKey>> clients = Optional.empty();
   Hash initialState = Hash.ZERO;
   BiConsumer<A, HotShotNode> attach = (own, engine) -> {};
   Optional<BiConsumer<A, Transaction>> ownPool = Optional.empty();
@@ -125,7 +127,7 @@ public final class ApplicationSimulation<A extends Application> {
 
   /**
    * Returns a simulation of a state machine on 4 nodes that runs seeds 1 to 5. Each transaction is
-   * sent as a request that one of the members has signed. The network has the newest state rules
+   * sent as a request of a member, or of one of the {@link #clients}. The network has the newest state rules
    * and the machine's latest version. States and outcomes are always compared, so {@link
    * #initialState}, {@link #state} and {@link #restarted} throw an {@link IllegalStateException}.
    *
@@ -166,6 +168,22 @@ public final class ApplicationSimulation<A extends Application> {
    */
   public ApplicationSimulation<A> transactions(IntFunction<Transaction> byNumber) {
     transactions = Objects.requireNonNull(byNumber, "byNumber");
+    return this;
+  }
+
+  /**
+   * Sets the function that returns the client of each transaction, given its number. The machine
+   * sees that key as {@code BlockInfo.client()}. Any key will do, also an Ethereum address, because
+   * the simulation needs no secret to sign for it.
+   *
+   * @throws IllegalStateException unless this simulates a state machine
+   */
+  public ApplicationSimulation<A> clients(IntFunction<PublicKey> byNumber) {
+    if (machine.isEmpty()) {
+      throw new IllegalStateException(
+          "clients applies only to a state machine; sign an application's transactions yourself");
+    }
+    clients = Optional.of(byNumber);
     return this;
   }
 
@@ -298,5 +316,27 @@ public final class ApplicationSimulation<A extends Application> {
    */
   public List<Result> run() {
     return seeds.toRun().mapToObj(seed -> new Run<>(this, seed).play()).toList();
+  }
+
+  /**
+   * Runs the first seed of a simulation in five new JVMs, one after the other, and compares their
+   * states and outcomes. The JVMs differ in their locale, their time zone
+   * and the order in which {@code Map.of} and {@code Set.of} iterate. The nodes of one run cannot
+   * show a dependence on these, because they share a JVM.
+   *
+   * @param simulation a class with a constructor without parameters, which each JVM instantiates. It
+   *     must be on this JVM's class path or module path
+   * @throws AssertionError if a run fails, or two runs differ
+   */
+  public static void runInFreshJvms(
+      Class<? extends Supplier<? extends ApplicationSimulation<?>>> simulation) {
+    FreshJvms.compare(simulation);
+  }
+
+  /** Runs the first seed, and returns a line for each new outcome and state, in their order. */
+  List<String> observeFirstSeed() {
+    Run<A> run = new Run<>(this, seeds.toRun().findFirst().orElseThrow());
+    var unused = run.play();
+    return run.history.observed;
   }
 }

@@ -151,6 +151,9 @@ final class CheckedStateMachine<R> implements StateMachine<R> {
 
   private void compare(Hash call, Transaction transaction, BlockInfo block, String outcome) {
     Seen<String> first = history.outcomes.putIfAbsent(call, new Seen<>(member.index(), outcome));
+    if (first == null) {
+      history.observed.add("at height " + block.height() + ", " + transaction + " " + outcome);
+    }
     if (first != null && !first.value().equals(outcome)) {
       member.broke(
           Rule.DETERMINISM,

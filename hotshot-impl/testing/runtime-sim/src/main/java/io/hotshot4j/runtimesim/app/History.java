@@ -1,5 +1,7 @@
 package io.hotshot4j.runtimesim.app;
 
+import java.util.ArrayList;
+import java.util.List;
 import io.hotshot4j.api.app.BlockDraft;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.Verdict;
@@ -32,6 +34,10 @@ final class History {
   final Map<Hash, ProposedBlock> proposed = new HashMap<>();
   final Set<Transaction> submitted = new HashSet<>();
   final Set<Transaction> decided = new HashSet<>();
+
+  /** A description of each outcome and each applied block, for comparison with another run. */
+  final List<String> observed = new ArrayList<>();
+
   long height;
   long restarts;
   long restores;

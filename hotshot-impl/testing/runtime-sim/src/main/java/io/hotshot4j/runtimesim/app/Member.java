@@ -1,5 +1,7 @@
 package io.hotshot4j.runtimesim.app;
 
+import io.hotshot4j.api.crypto.Signer;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
@@ -94,12 +96,13 @@ final class Member<A extends Application> {
   private CheckedApplication nextMachine() {
     CheckedStateMachine<?> checked =
         new CheckedStateMachine<>(run.settings.machine.orElseThrow().get(), this, run.history);
+    CryptoSuite suite = run.settings.crypto.isPresent() ? crypto : PaddedSignatures.accepting(crypto);
     StateApplication<?> next =
         new StateApplication<>(
             checked,
             backend,
             run.genesis,
-            run.settings.crypto.isPresent() ? crypto : PaddedSignatures.accepting(crypto),
+            run.settings.clients.isPresent() ? AnyClient.accepting(suite) : suite,
             CACHE_BYTES,
             universe.time::nowNanos);
     // The backends lag by different amounts, so that a restart executes blocks again.
@@ -111,11 +114,13 @@ final class Member<A extends Application> {
     return checked.checking(next);
   }
 
-  /** Returns a transaction as this member's request, which does not expire within the run. */
+  /** Returns a transaction as a request that does not expire within the run. This member signs it, unless the simulation names clients. */
   Transaction request(int number, Transaction call) {
+    Signer client =
+        run.settings.clients.map(it -> AnyClient.signer(it.apply(number - 1))).orElse(crypto.signer());
     Instant expiry = Instant.ofEpochMilli(NodeClock.EPOCH_MILLIS).plus(Request.MAX_LIFETIME);
     return Transaction.of(
-        Request.sign(run.genesis, crypto.signer(), number, expiry, call).encoded());
+        Request.sign(run.genesis, client, number, expiry, call).encoded());
   }
 
   private void start(Application checked, SimProcess parts) {
@@ -315,6 +320,10 @@ final class Member<A extends Application> {
 
   void applied(DecidedBlock block) {
     reached(block.height().value());
+    if (height > run.history.height) {
+      Hash state = block.block().header().stateCommitment();
+      run.history.observed.add("block " + height + " has the state " + state);
+    }
     run.history.height = Math.max(run.history.height, height);
     Optional.ofNullable(machine)
         .flatMap(it -> it.hookFailures().latest())

@@ -1,5 +1,10 @@
 package io.hotshot4j.runtimesim.app;
 
+import java.util.function.Supplier;
+import java.util.Locale;
+import java.util.Map;
+import io.hotshot4j.state.LocalCluster;
+import io.hotshot4j.api.types.PublicKey;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -184,6 +189,75 @@ class StateMachineSimulationTest {
         Rule.NO_FAILURE,
         "beginBlock has failed at height 1: java.io.IOException: a bad row",
         ApplicationSimulation.ofStateMachine(Expiring::new));
+  }
+
+  @Test
+  @Tag("slow")
+  void theMachineSeesTheClientOfEachTransaction() {
+    PublicKey admin = LocalCluster.wallet("admin").publicKey();
+    PublicKey account = new PublicKey(Bytes.wrap(new byte[20]));
+    Set<PublicKey> seen = new HashSet<>();
+    StateMachine<Long> machine =
+        (state, call, block) -> {
+          assertEquals(call.utf8().equals("mint") ? admin : account, block.client());
+          seen.add(block.client());
+          return Outcome.done(0L);
+        };
+    // snippet:clients
+    ApplicationSimulation.ofStateMachine(machine)
+        .transactions(number -> Transaction.ofUtf8(number % 5 == 0 ? "mint" : "pay"))
+        .clients(number -> number % 5 == 0 ? admin : account)
+        .seed(1)
+        .run();
+    // end:clients
+    assertEquals(Set.of(admin, account), seen);
+  }
+
+  // snippet:supplier
+  static class Voting implements Supplier<ApplicationSimulation<?>> {
+    @Override
+    public ApplicationSimulation<?> get() {
+      return ApplicationSimulation.ofStateMachine(Votes::new);
+    }
+  }
+
+  // end:supplier
+
+  static class FirstOfAMap implements Supplier<ApplicationSimulation<?>> {
+    @Override
+    public ApplicationSimulation<?> get() {
+      return ApplicationSimulation.ofStateMachine((state, call, block) ->
+          Outcome.done(state.add(Map.of("a", 1, "b", 2).keySet().iterator().next(), 1)));
+    }
+  }
+
+  static class UpperCase implements Supplier<ApplicationSimulation<?>> {
+    @Override
+    public ApplicationSimulation<?> get() {
+      return ApplicationSimulation.ofStateMachine(
+          (state, call, block) -> Outcome.done("title".toUpperCase(Locale.getDefault())));
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void aDeterministicMachinePassesInFreshJvms() {
+    // snippet:fresh
+    ApplicationSimulation.runInFreshJvms(Voting.class);
+    // end:fresh
+  }
+
+  @Test
+  @Tag("slow")
+  void freshJvmsFindTheOrderOfAMapAndTheLocale() {
+    String map =
+        assertThrows(AssertionError.class, () -> ApplicationSimulation.runInFreshJvms(FirstOfAMap.class))
+            .toString();
+    assertTrue(map.contains("different results") && map.contains("has the state"), map);
+    String locale =
+        assertThrows(AssertionError.class, () -> ApplicationSimulation.runInFreshJvms(UpperCase.class))
+            .toString();
+    assertTrue(locale.contains("tr-TR") && locale.contains("[TITLE]"), locale);
   }
 
   @Test
