@@ -10,7 +10,9 @@ open module io.hotshot4j.spring {
   requires spring.boot.autoconfigure;
   requires spring.context;
   requires spring.core;
+  requires static jakarta.servlet;
   requires static spring.boot.health;
+  requires static spring.boot.sql;
   requires static spring.web;
 
   exports io.hotshot4j.spring;

@@ -31,6 +31,7 @@ final class HostRules {
             DescribedPredicate.not(
                 Types.named(
                     root + ".server.RollupProgram",
+                    root + ".spring.internal.KeepAlive",
                     root + ".program.internal.cli.Programs",
                     root + ".server.internal.log.CheckedStream",
                     root + ".server.internal.log.Hangup")))

@@ -205,7 +205,7 @@ enum Part {
       "hotshot-impl/embedding/spring",
       "spring..",
       List.of(API, TRANSPORT, STATE, L1, TRANSPORT_TCP, MICROMETER, ETHEREUM_SUPPORT),
-      List.of("org.springframework..", "io.micrometer.core..")),
+      List.of("org.springframework..", "io.micrometer.core..", "jakarta.servlet..")),
   SIM(
       "hotshot-impl/testing/sim",
       "sim..",

@@ -78,6 +78,12 @@ public final class HotShotAutoConfiguration {
     return new NodeLiveness(node, events);
   }
 
+  @Bean
+  @Lazy(false)
+  KeepAlive hotshotKeepAlive(ReplicatedState<?> node) {
+    return new KeepAlive(node);
+  }
+
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(name = "org.springframework.boot.health.contributor.HealthIndicator")
   static final class WithActuator {
@@ -94,6 +100,15 @@ public final class HotShotAutoConfiguration {
     @Bean
     HttpExceptionHandler hotshotRequestFailures() {
       return new HttpExceptionHandler();
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(name = {"org.springframework.http.ProblemDetail", "jakarta.servlet.http.HttpServletResponse"})
+  static final class WithServlets {
+    @Bean
+    AsyncTimeoutHandler hotshotAsyncTimeouts() {
+      return new AsyncTimeoutHandler();
     }
   }
 }

@@ -1,5 +1,9 @@
 package io.hotshot4j.spring.internal;
 
+import org.springframework.core.annotation.OrderUtils;
+import org.junit.jupiter.params.provider.ValueSource;
+import java.lang.reflect.Proxy;
+import jakarta.servlet.http.HttpServletResponse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -240,5 +244,20 @@ class HotShotAutoConfigurationTest {
       assertEquals(1, registry.get("hotshot.l1.following").gauge().value());
       assertEquals(0, registry.get("hotshot.l1.active").gauge().value());
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aTimeoutOfTheWebServerIsInDoubtUnlessAStreamHasBegun(boolean isCommitted) {
+    var response =
+        (HttpServletResponse)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {HttpServletResponse.class},
+                (proxy, method, arguments) -> isCommitted);
+    assertEquals(
+        isCommitted ? Optional.empty() : Optional.of(500),
+        Optional.ofNullable(new AsyncTimeoutHandler().describe(response)).map(it -> it.getStatus()));
+    assertTrue(OrderUtils.getOrder(AsyncTimeoutHandler.class, 0) < 0);
   }
 }
