@@ -21,6 +21,7 @@ import io.hotshot4j.state.internal.front.UntrustedQueryExecutor;
 import io.hotshot4j.state.internal.receipt.CallSearch;
 import io.hotshot4j.state.internal.receipt.Subscriptions;
 import io.hotshot4j.state.internal.store.StateVersion;
+import io.hotshot4j.state.internal.store.VersionedStore;
 import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.receipt.CallPage;
 import io.hotshot4j.state.receipt.ReceiptHandler;
@@ -207,6 +208,11 @@ final class CurrentRunStateNodeProxy<R> implements ReplicatedState<R>, Consisten
                 .filter(why -> !isClosed.get())
                 .map(why -> NodeReadiness.of(NodeReadiness.Reason.STALLED, why)))
         .orElseGet(this::readinessOfEngine);
+  }
+
+  /** Returns the latest and the retained states. */
+  VersionedStore versions() {
+    return runs.latest().application().decided().versions();
   }
 
   /** Returns why the machine's migration has failed, if it has and this node is not closed. */

@@ -207,6 +207,7 @@ final class PerRunComponentFactory<R> implements NodeExtension {
             machine, retrying, run.genesis(), run.crypto(), settings.cacheBytes(), time::nanoTime);
     run.own(application::close);
     divergence = Optional.of(new DivergenceReportWriter(run, application.reporter()));
+    run.file(HomeFileNames.DIVERGENCE + "view-").ifPresent(application.disagreements()::writeTo);
     if (!run.hasRun() && application.decided().height().equals(BlockHeight.GENESIS)) {
       warnAtFirstStart(run.genesis(), machine);
     }

@@ -2,6 +2,7 @@ package io.hotshot4j.state;
 
 import io.hotshot4j.api.DivergenceException;
 import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.app.SnapshotChunks;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.crypto.QuorumScheme;
 import io.hotshot4j.api.crypto.Verifier;
@@ -9,22 +10,27 @@ import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
-import io.hotshot4j.node.chain.ChainReport;
 import io.hotshot4j.node.chain.Progress;
 import io.hotshot4j.node.chain.Replay;
+import io.hotshot4j.node.chain.ReplayReport;
 import io.hotshot4j.node.members.Members;
+import io.hotshot4j.state.internal.app.DecidedStateReader;
 import io.hotshot4j.state.internal.app.StateApplication;
 import io.hotshot4j.state.internal.backend.JdbcBackend;
 import io.hotshot4j.state.internal.exec.BlockReport;
 import io.hotshot4j.state.internal.store.BackendBatchSettings;
+import io.hotshot4j.state.internal.store.DecidedHeader;
 import io.hotshot4j.state.internal.store.VersionedStore;
 import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 
 /** A {@link Replay} through a state machine, which can also report a block. Not thread-safe. */
 public final class StateReplay {
@@ -39,6 +45,9 @@ public final class StateReplay {
   private Optional<Members> members = Optional.empty();
   private Optional<BlockHeight> to = Optional.empty();
   private Optional<Path> report = Optional.empty();
+  private Optional<Function<Genesis, VersionedStore>> retained = Optional.empty();
+  private Optional<BlockHeight> from = Optional.empty();
+  private Progress progress = (step, done, total) -> {};
 
   private StateReplay(Path source, StateMachine<?> machine) {
     this.replay = Replay.of(source);
@@ -48,6 +57,33 @@ public final class StateReplay {
   /** Returns the replay of a home, whose node may be running, a backup or an export. */
   public static StateReplay of(Path source, StateMachine<?> machine) {
     return new StateReplay(source, machine);
+  }
+
+  /**
+   * Begins at the oldest state that a running node retains and whose later blocks are in the
+   * source, instead of at the genesis or the snapshot.
+   */
+  public StateReplay from(ReplicatedState<?> node) {
+    if (!(node instanceof CurrentRunStateNodeProxy<?> own)) {
+      throw new IllegalArgumentException("the node must be one that a StateBuilder has started");
+    }
+    retained = Optional.of(genesis -> own.versions());
+    return this;
+  }
+
+  /**
+   * Like {@link #from(ReplicatedState)}, with the backend of a stopped node, or a copy of it. The
+   * replay only reads it, and the caller closes it.
+   */
+  public StateReplay from(StateBackend stored) {
+    retained = Optional.of(genesis -> VersionedStore.ofAnyOwner(stored, genesis, CACHE_BYTES));
+    return this;
+  }
+
+  /** Makes {@code from} begin at the retained state after this block, instead of the oldest. */
+  public StateReplay after(BlockHeight height) {
+    from = Optional.of(height);
+    return this;
   }
 
   /** Ends the replay with the block at this height. The default is the last stored one. */
@@ -66,7 +102,7 @@ public final class StateReplay {
     return this;
   }
 
-  /** Declares that the network's nodes have this extension, as those of every rollup do. */
+  /** Declares that the network's nodes have this extension. By default, the chain tells. */
   public StateReplay members(Members extension) {
     members = Optional.of(extension);
     return this;
@@ -82,18 +118,21 @@ public final class StateReplay {
   /** Sets the receiver of progress reports. */
   public StateReplay progress(Progress receiver) {
     replay.progress(receiver);
+    progress = receiver;
     return this;
   }
 
   /**
-   * Executes the blocks on this thread, and returns their range. A pruned chain begins with its
-   * snapshot.
+   * Executes the blocks on this thread, and returns their range and the number of their calls. A
+   * pruned chain begins with its snapshot. If the machine has a higher version than the last state,
+   * that state is then migrated, and the new version's hooks run once.
    *
    * @param scratch an empty backend, such as {@link Backend#memory}, which this method closes
    * @throws DivergenceException for the first block whose state differs
-   * @throws HotShotException if the source cannot be replayed, or the backend is not empty
+   * @throws HotShotException if the source cannot be replayed, the backend is not empty, the blocks
+   *     have no call, or the migration fails
    */
-  public ChainReport run(StateBackend scratch) {
+  public ReplayReport run(StateBackend scratch) {
     try (scratch) {
       Optional<Path> file = report.map(Path::toAbsolutePath);
       if (file.filter(it -> Files.exists(it) || !Files.isDirectory(it.resolveSibling("")))
@@ -104,12 +143,13 @@ public final class StateReplay {
       if (scratch.head().isPresent()) {
         throw new HotShotException(scratch + " holds a state, but a replay needs an empty backend");
       }
-      AtomicReference<StateApplication<?>> opened = new AtomicReference<>();
+      Replay.Source source = replay.source();
+      StateApplication<?> state = open(source, scratch);
+      begin(source, state);
       try {
-        return replay.run(genesis -> opened.updateAndGet(none -> open(genesis, scratch)));
+        return finish(replay.run(genesis -> state), state);
       } catch (DivergenceException e) {
-        file.filter(Files::notExists)
-            .ifPresent(it -> Objects.requireNonNull(opened.get()).reporter().write(e, it));
+        file.filter(Files::notExists).ifPresent(it -> state.reporter().write(e, it));
         throw e;
       }
     } catch (IOException e) {
@@ -117,10 +157,55 @@ public final class StateReplay {
     }
   }
 
-  private StateApplication<?> open(Genesis genesis, StateBackend scratch) {
+  /** Copies the retained state at which the replay begins, if it begins at one. */
+  private void begin(Replay.Source source, StateApplication<?> state) {
+    if (retained.isEmpty()) {
+      if (from.isPresent()) {
+        throw new HotShotException(
+            "after needs a node or a backend with that state; call from too");
+      }
+      return;
+    }
+    VersionedStore versions = retained.get().apply(source.genesis());
+    long oldest = Math.max(versions.oldestHeight().value(), source.first().value());
+    // Try the next height too: a state that came from a snapshot is stored without its block.
+    for (BlockHeight height :
+        from.map(List::of).orElse(List.of(new BlockHeight(oldest), new BlockHeight(oldest + 1)))) {
+      VersionedStore.Pin pin = versions.pin(Optional.of(height));
+      try (SnapshotChunks chunks = DecidedStateReader.chunksOf(pin)) {
+        Optional<DecidedHeader> decision = pin.decision(height.value());
+        if (decision.isPresent()) {
+          state.restore(decision.get().block(), chunks).toCompletableFuture().join();
+          replay.from(height);
+          return;
+        }
+      } catch (CompletionException e) {
+        throw FailureText.explained("cannot copy the state at height " + height, e.getCause());
+      }
+    }
+    throw new HotShotException(
+        "the state at height %s is stored without its block; begin at another height"
+            .formatted(from.map(BlockHeight::value).orElse(oldest)));
+  }
+
+  private ReplayReport finish(ReplayReport blocks, StateApplication<?> state) {
+    state.migrateScratchState(step -> progress.at("migration steps", step, step + 1));
+    if (state.appliedCalls() == 0) {
+      throw new HotShotException(
+          ("the replay has tested nothing: blocks %s to %s have no call. Begin at an earlier state"
+                  + " with from, replay an older backup, or wait for more calls")
+              .formatted(blocks.first(), blocks.last()));
+    }
+    return new ReplayReport(blocks.first(), blocks.last(), blocks.bytes(), state.appliedCalls());
+  }
+
+  private StateApplication<?> open(Replay.Source source, StateBackend scratch) {
     var state =
-        new StateApplication<>(machine, scratch, genesis, crypto, CACHE_BYTES, System::nanoTime);
-    members.ifPresent(it -> state.readHeadersWith(it::applicationData));
+        new StateApplication<>(
+            machine, scratch, source.genesis(), crypto, CACHE_BYTES, System::nanoTime);
+    members
+        .or(() -> source.hasMembers() ? Optional.of(Members.create()) : Optional.empty())
+        .ifPresent(it -> state.readHeadersWith(it::applicationData));
     to.ifPresent(height -> report.ifPresent(file -> state.reportAt(height, file)));
     VersionedStore versions = state.decided().versions();
     versions.writeBehind(

@@ -16,10 +16,13 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.chain.ChainReport;
+import io.hotshot4j.node.chain.ReplayReport;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.state.internal.app.Driver;
+import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.state.machine.Store;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -27,6 +30,7 @@ import java.lang.management.ThreadMXBean;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -37,6 +41,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -279,24 +284,20 @@ class StateReplayTest {
     try (var node =
         node(home, MACHINE, Backend.memory())
             .with(Members.create())
-            .options(it -> it.withSnapshotEvery(20).withRetainedBlocks(5))
+            .options(it -> it.withSnapshotEvery(1_000).withRetainedBlocks(5))
             .start()) {
+      IntStream.range(0, 20).forEach(any -> call(node, "word"));
       while (ReplicatedState.chainTools(home).check(repair -> {}).first() == 1) {
         call(node, "word");
+        node.engine().takeSnapshot().toCompletableFuture().join();
       }
-      do {
-        call(node, "title");
-      } while (StateReplay.of(home, MACHINE)
-              .members(Members.create())
-              .run(Backend.memory())
-              .blocks()
-          < 4);
+      IntStream.range(0, 4).forEach(any -> call(node, "title"));
     }
     ReplicatedState.chainTools(home).backup(backup);
     ReplicatedState.chainTools(home).export(export, OptionalLong.empty(), OptionalLong.empty());
     Map<Path, Bytes> before = contents();
     for (Path source : List.of(home, backup, export)) {
-      StateReplay replay = StateReplay.of(source, MACHINE).members(Members.create());
+      StateReplay replay = StateReplay.of(source, MACHINE);
       ChainReport done = replay.run(Backend.memory());
       assertTrue(done.first() > 20 && done.blocks() >= 4, done.toString());
       assertRefused(
@@ -306,6 +307,119 @@ class StateReplayTest {
           () -> StateReplay.of(source, TURKISH).members(Members.create()).run(Backend.memory()));
     }
     assertEquals(before, contents());
+  }
+
+  @Test
+  @Tag("slow")
+  void aReplayWithoutCallsFailsAndCanBeginAtARetainedState() {
+    StateMachine<Long> machine = MACHINE;
+    BlockHeight title;
+    try (var node =
+        node(home, machine, sqlite("state.db"))
+            .options(it -> it.withSnapshotEvery(1_000).withRetainedBlocks(10))
+            .start()) {
+      do {
+        title = call(node, "title");
+        call(node, "title");
+        node.engine().takeSnapshot().toCompletableFuture().join();
+      } while (ReplicatedState.chainTools(home).check(repair -> {}).first() == 1);
+      node.read(Consistency.LINEARIZABLE, state -> true).join();
+      assertRefused("tested nothing", () -> StateReplay.of(home, TURKISH).run(Backend.memory()));
+      // snippet:from
+      ReplayReport done = StateReplay.of(home, machine).from(node).run(Backend.memory());
+      // end:from
+      assertTrue(done.first() > 1 && done.calls() >= 2, done::toString);
+      assertEquals(
+          1, StateReplay.of(home, machine).from(node).after(title).run(Backend.memory()).calls());
+      ((CurrentRunStateNodeProxy<Long>) node).versions().flush();
+    }
+    try (StateBackend stored = sqlite("state.db")) {
+      assertTrue(StateReplay.of(home, machine).from(stored).run(Backend.memory()).calls() >= 2);
+      assertThrows(
+          DivergenceException.class,
+          () -> StateReplay.of(home, TURKISH).from(stored).run(Backend.memory()));
+    }
+    assertRefused(
+        "has no state",
+        () -> StateReplay.of(home, machine).from(Backend.memory()).run(Backend.memory()));
+  }
+
+  /** Version 3, which needs three steps for each version, and has the fault that it names. */
+  private record Later(String fault) implements StateMachine<Long> {
+    @Override
+    public int machineVersion() {
+      return 3;
+    }
+
+    @Override
+    public Outcome<Long> execute(Store state, Transaction call, BlockInfo block) throws Exception {
+      return MACHINE.execute(state, call, block);
+    }
+
+    @Override
+    public boolean migrate(Store state, BlockInfo block) {
+      if (fault.equals("throws") && state.getLong("steps") == 5 && state.getLong("WORD") > 0) {
+        throw new IllegalStateException("a bad row");
+      }
+      return !fault.equals("endless") && state.add("steps", 1) % 3 == 0;
+    }
+
+    @Override
+    public void endBlock(Store state, BlockInfo block) {
+      if (fault.equals("hook") && state.machineVersion() == 3) {
+        throw new IllegalStateException("a bad row");
+      }
+    }
+  }
+
+  @Test
+  void aHigherVersionMigratesTheScratchState() {
+    decide("word", "title");
+    assertEquals(2, StateReplay.of(home, new Later("")).run(Backend.memory()).calls());
+    Map.of(
+            "throws", "migration to version 3 has failed",
+            "endless", "migration to version 2 does not end",
+            "hook", "after the migration, endBlock has failed")
+        .forEach((fault, why) ->
+            assertRefused(why, () -> StateReplay.of(home, new Later(fault)).run(Backend.memory())));
+  }
+
+  @Test
+  @Tag("slow")
+  void twoMembersAgainstTwoLeaveReportsOfTheCall() {
+    List<Path> homes = IntStream.range(0, 4).mapToObj(i -> directory.resolve("n" + i)).toList();
+    createHomes(homes);
+    List<ReplicatedState<Long>> nodes = new ArrayList<>();
+    Optional<String> common = Optional.empty();
+    try {
+      for (Path each : homes) {
+        nodes.add(
+            node(each, nodes.size() < 2 ? MACHINE : TURKISH, Backend.memory())
+                .options(it -> it.withViewTimeout(Duration.ofMillis(500)))
+                .start());
+      }
+      call(nodes.get(0), "word");
+      var unused = nodes.get(0).execute(Transaction.ofUtf8("title"));
+      while (common.isEmpty() || homes.stream().anyMatch(it -> reportsIn(it).isEmpty())) {
+        LockSupport.parkNanos(50_000_000);
+        common =
+            reportsIn(homes.get(0)).stream().filter(reportsIn(homes.get(3))::contains).findAny();
+      }
+    } finally {
+      nodes.forEach(ReplicatedState::close);
+    }
+    assertContains(
+        StateReplay.compare(homes.get(0).resolve(common.get()), homes.get(3).resolve(common.get()))
+            .orElseThrow(),
+        "\"title\"",
+        "put \"TITLE\"");
+    assertEquals(List.of(), ReplicatedState.chainTools(homes.get(0)).unknownFiles());
+  }
+
+  private static List<String> reportsIn(Path home) {
+    return Stream.of(home.toFile().list())
+        .filter(it -> it.matches("divergence-view-\\d+.txt"))
+        .toList();
   }
 
   @Test

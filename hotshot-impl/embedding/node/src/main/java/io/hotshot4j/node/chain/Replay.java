@@ -24,6 +24,7 @@ import java.util.function.Function;
 public final class Replay {
   private final Path source;
   private final ChainToolSettings settings = new ChainToolSettings();
+  private Optional<BlockHeight> from = Optional.empty();
   private Optional<BlockHeight> to = Optional.empty();
   private Optional<Members> members = Optional.empty();
 
@@ -38,13 +39,43 @@ public final class Replay {
     return new Replay(source);
   }
 
+  /**
+   * What a source holds.
+   *
+   * @param first the lowest height of a stored block
+   * @param hasMembers whether its headers have the data of {@link Members#create()}
+   */
+  public record Source(Genesis genesis, BlockHeight first, boolean hasMembers) {}
+
+  /**
+   * Reads what the source holds.
+   *
+   * @throws NodeException if it cannot be read
+   */
+  public Source source() {
+    return reading(
+        chain -> new Source(chain.genesis(), new BlockHeight(chain.first()), chain.hasMembers()));
+  }
+
+  /**
+   * Begins the replay after the stored block at this height, instead of at the genesis or the
+   * snapshot. The application must then start with a copy of the state after that block.
+   */
+  public Replay from(BlockHeight height) {
+    from = Optional.of(height);
+    return this;
+  }
+
   /** Ends the replay with the block at this height. The default is the last stored one. */
   public Replay to(BlockHeight height) {
     to = Optional.of(height);
     return this;
   }
 
-  /** Declares that the network's nodes have this extension, whose data is in their snapshots. */
+  /**
+   * Declares that the network's nodes have this extension, whose data is in their snapshots. That
+   * of {@link Members#create()} is recognized without this call.
+   */
   public Replay members(Members extension) {
     members = Optional.of(extension);
     return this;
@@ -67,21 +98,33 @@ public final class Replay {
    * Validates and applies the blocks on this thread. <b>All effects of {@code onDecide} happen
    * again.</b> A pruned chain begins with its snapshot.
    *
-   * @param scratch creates an application with a new, empty state. Only a pruned chain without a
-   *     snapshot takes a copy of a node's state
+   * @param scratch creates an application with a new, empty state. Only {@link #from}, or a pruned
+   *     chain without a snapshot, takes a copy of a node's state
    * @return the blocks that were replayed
    * @throws DivergenceException for the first block that the application rejects, or after which it
    *     has another state
-   * @throws NodeException if the source cannot be replayed, or the application fails
+   * @throws NodeException if the source cannot be replayed, the application fails, or the blocks
+   *     have no transaction, so that the replay has tested nothing
    */
-  public ChainReport run(Function<Genesis, ? extends Application> scratch) {
+  public ReplayReport run(Function<Genesis, ? extends Application> scratch) {
+    Optional<Members> extension =
+        members.or(() -> source().hasMembers() ? Optional.of(Members.create()) : Optional.empty());
+    return reading(chain -> {
+      Application application = Objects.requireNonNull(scratch.apply(chain.genesis()));
+      try (var replay = new ReplayRun(chain, application, settings, extension)) {
+        return replay.run(from, to);
+      }
+    });
+  }
+
+  private interface Reader<T> {
+    T read(ReplaySource chain) throws IOException;
+  }
+
+  private <T> T reading(Reader<T> reader) {
     // The files are only read, so a failure to close one loses nothing.
     try (CloseableStack files = new CloseableStack(e -> {})) {
-      ReplaySource chain = ReplaySource.open(source, settings, files);
-      Application application = Objects.requireNonNull(scratch.apply(chain.genesis()));
-      try (var replay = new ReplayRun(chain, application, settings, members)) {
-        return replay.run(to);
-      }
+      return reader.read(ReplaySource.open(source, settings, files));
     } catch (BlockPrunedException e) {
       throw new NodeException(e.getMessage() + ", or replay a backup", e);
     } catch (IOException e) {

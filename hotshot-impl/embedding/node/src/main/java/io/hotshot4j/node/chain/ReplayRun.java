@@ -64,8 +64,8 @@ final class ReplayRun implements AutoCloseable {
     this.members = members;
   }
 
-  ChainReport run(Optional<BlockHeight> to) throws IOException {
-    long start = begin(to);
+  ReplayReport run(Optional<BlockHeight> from, Optional<BlockHeight> to) throws IOException {
+    long start = begin(from, to);
     long last = to.map(BlockHeight::value).orElse(chain.last());
     if (start > 1 && start > chain.first()) {
       leaves.put(start - 1, chain.blocks().apply(start - 1).block().leaf());
@@ -77,6 +77,7 @@ final class ReplayRun implements AutoCloseable {
     }
     screening = call("screening", application::screening);
     long bytes = 0;
+    long transactions = 0;
     for (height = start + 1; height <= last; height++) {
       ChainBlock next = chain.blocks().apply(height);
       if (!next.block().leaf().isChildOf(parent.leaf())) {
@@ -88,9 +89,17 @@ final class ReplayRun implements AutoCloseable {
       apply(next, StateRef.of(parent.header().stateCommitment()));
       parent = next.block();
       bytes += next.bytes();
+      transactions += parent.header().transactionCount();
       settings.progress.at("blocks replayed", height - start, last - start);
     }
-    return new DefaultChainReport(start + 1, last, bytes);
+    if (transactions == 0) {
+      throw new NodeException(
+          ("the replay has tested nothing: it began after block %s, and found no transaction up to"
+                  + " block %s. Begin at an earlier state with from, replay an older backup, or wait"
+                  + " for more transactions")
+              .formatted(start, last));
+    }
+    return new ReplayReport(start + 1, last, bytes, transactions);
   }
 
   @Override
@@ -99,7 +108,7 @@ final class ReplayRun implements AutoCloseable {
   }
 
   /** Starts the application, restores the snapshot if one is needed, and returns the height. */
-  private long begin(Optional<BlockHeight> to) throws IOException {
+  private long begin(Optional<BlockHeight> from, Optional<BlockHeight> to) throws IOException {
     if (chain.genesis().availability().isDispersed()
         && !(application instanceof DispersedApplication)) {
       throw new NodeException("a chain with a DA committee needs a DispersedApplication");
@@ -113,11 +122,19 @@ final class ReplayRun implements AutoCloseable {
     Optional<StoredSnapshot> snapshot =
         chain
             .snapshot()
+            .filter(any -> from.isEmpty())
             .filter(it ->
                 it.file().isPresent()
                     ? application instanceof StreamingSnapshotApplication
                     : application instanceof SnapshotApplication);
-    if (chain.first() == 1 || snapshot.isPresent()) {
+    if (from.isPresent()) {
+      if (from.get().value() != kept || kept < chain.first() || kept > chain.last()) {
+        throw new NodeException(
+            ("cannot begin after block %s: the application is at height %s, and the stored blocks are"
+                    + " %s to %s")
+                .formatted(from.get(), kept, chain.first(), chain.last()));
+      }
+    } else if (chain.first() == 1 || snapshot.isPresent()) {
       if (kept > 0) {
         throw new NodeException(
             "the application is at height " + kept + ", but a replay needs a new, empty state");
@@ -237,8 +254,12 @@ final class ReplayRun implements AutoCloseable {
   private static DivergenceException diverged(Block block, String how, Optional<Hash> computed) {
     Hash expected = block.header().stateCommitment();
     return new DivergenceException(
-        "The replay differs at height %s: the network has decided the state %s, but this code %s"
-            .formatted(block.height(), expected, how),
+        "The replay differs at height %s: the network has decided the state %s, but this code %s. %s"
+            .formatted(
+                block.height(),
+                expected,
+                how,
+                FailureText.divergenceCauses(block.height().value())),
         block.height(),
         expected,
         computed);

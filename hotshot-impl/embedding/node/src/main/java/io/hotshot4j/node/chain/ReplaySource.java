@@ -1,11 +1,13 @@
 package io.hotshot4j.node.chain;
 
 import io.hotshot4j.api.crypto.Epochs;
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.chain.StoredChainView.WithSnapshot;
+import io.hotshot4j.node.members.ChainFormat;
 import io.hotshot4j.support.internal.lifecycle.CloseableStack;
 import java.io.IOException;
 import java.io.InputStream;
@@ -63,6 +65,18 @@ record ReplaySource(
           rest.skipTo(rest.last + 1);
           return rest::nextChunk;
         });
+  }
+
+  /** Returns whether the first block that an application has built has the data of members. */
+  boolean hasMembers() {
+    for (long height = first; height <= last; height++) {
+      Block block = blocks.apply(height).block();
+      if (!block.header().application().isEmpty() || block.header().payloadLength() > 0) {
+        int size = epochs.at(block.height()).committee().size();
+        return ChainFormat.GENERAL.hasMembersData(block, size);
+      }
+    }
+    return false;
   }
 
   private static ChainFileReader reader(Path path, ChainToolSettings settings, CloseableStack files)

@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.l1.internal.PositionWriter;
@@ -52,6 +53,23 @@ public enum ChainFormat {
       return HeaderPart.position(BLOCK_TREE, header);
     } catch (ChangeException e) {
       return Optional.empty();
+    }
+  }
+
+  /**
+   * Returns whether a block's header has well-formed membership data in this format.
+   *
+   * @param members the size of the block's committee
+   */
+  public boolean hasMembersData(Block block, int members) {
+    try {
+      if (block.header().end().isPresent()) {
+        var unused = HeaderPart.Ending.of(this, block.header());
+        return true;
+      }
+      return HeaderPart.summary(this, block, members).isPresent();
+    } catch (DecodeException | ChangeException e) {
+      return false;
     }
   }
 

@@ -104,7 +104,8 @@ public final class HotShotAutoConfiguration {
   }
 
   @Configuration(proxyBeanMethods = false)
-  @ConditionalOnClass(name = {"org.springframework.http.ProblemDetail", "jakarta.servlet.http.HttpServletResponse"})
+  @ConditionalOnClass(
+      name = {"org.springframework.http.ProblemDetail", "jakarta.servlet.http.HttpServletResponse"})
   static final class WithServlets {
     @Bean
     AsyncTimeoutHandler hotshotAsyncTimeouts() {

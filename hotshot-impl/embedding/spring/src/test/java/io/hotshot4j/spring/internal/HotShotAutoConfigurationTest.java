@@ -1,9 +1,5 @@
 package io.hotshot4j.spring.internal;
 
-import org.springframework.core.annotation.OrderUtils;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.lang.reflect.Proxy;
-import jakarta.servlet.http.HttpServletResponse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -29,6 +25,8 @@ import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import jakarta.servlet.http.HttpServletResponse;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -43,12 +41,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.BeansException;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.LivenessState;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.core.annotation.OrderUtils;
 import org.springframework.core.env.MapPropertySource;
 
 class HotShotAutoConfigurationTest {
@@ -257,7 +257,8 @@ class HotShotAutoConfigurationTest {
                 (proxy, method, arguments) -> isCommitted);
     assertEquals(
         isCommitted ? Optional.empty() : Optional.of(500),
-        Optional.ofNullable(new AsyncTimeoutHandler().describe(response)).map(it -> it.getStatus()));
+        Optional.ofNullable(new AsyncTimeoutHandler().describe(response))
+            .map(it -> it.getStatus()));
     assertTrue(OrderUtils.getOrder(AsyncTimeoutHandler.class, 0) < 0);
   }
 }

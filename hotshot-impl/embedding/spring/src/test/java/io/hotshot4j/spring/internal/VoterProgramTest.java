@@ -75,7 +75,8 @@ class VoterProgramTest {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     String classes = System.getProperty("java.class.path");
     Process voter =
-        new ProcessBuilder(java, "-XX:TieredStopAtLevel=1", "-cp", classes, Voter.class.getName(), "" + home)
+        new ProcessBuilder(
+                java, "-XX:TieredStopAtLevel=1", "-cp", classes, Voter.class.getName(), "" + home)
             .redirectErrorStream(true)
             .start();
     try {

@@ -1,11 +1,11 @@
 package io.hotshot4j.runtimesim.app;
 
-import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.ManagedApplication;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.l1.L1Message;
@@ -44,10 +44,11 @@ import org.jspecify.annotations.Nullable;
  * verifier and be equal on all nodes, and the wiped node loses power while it downloads them.
  *
  * <p>A state machine runs with the memory backend, the newest state rules and its latest version.
- * The members take turns to sign its transactions, unless {@link #clients} names others. The simulation compares the state after the
- * genesis and after every proposed block, and each outcome with its reason or class of exception.
- * It compares results that are strings, numbers, booleans, enums, UUIDs, {@code java.time} dates
- * and times, hashes or bytes, and lists, optionals and accessible records of these.
+ * The members take turns to sign its transactions, unless {@link #clients} names others. The
+ * simulation compares the state after the genesis and after every proposed block, and each outcome
+ * with its reason or class of exception. It compares results that are strings, numbers, booleans,
+ * enums, UUIDs, {@code java.time} dates and times, hashes or bytes, and lists, optionals and
+ * accessible records of these.
  *
  * @param <A> the application type
  */
@@ -127,9 +128,10 @@ public final class ApplicationSimulation<A extends Application> {
 
   /**
    * Returns a simulation of a state machine on 4 nodes that runs seeds 1 to 5. Each transaction is
-   * sent as a request of a member, or of one of the {@link #clients}. The network has the newest state rules
-   * and the machine's latest version. States and outcomes are always compared, so {@link
-   * #initialState}, {@link #state} and {@link #restarted} throw an {@link IllegalStateException}.
+   * sent as a request of a member, or of one of the {@link #clients}. The network has the newest
+   * state rules and the machine's latest version. States and outcomes are always compared, so
+   * {@link #initialState}, {@link #state} and {@link #restarted} throw an {@link
+   * IllegalStateException}.
    *
    * @param machine returns a new state machine for each start of a node
    */
@@ -320,12 +322,12 @@ public final class ApplicationSimulation<A extends Application> {
 
   /**
    * Runs the first seed of a simulation in five new JVMs, one after the other, and compares their
-   * states and outcomes. The JVMs differ in their locale, their time zone
-   * and the order in which {@code Map.of} and {@code Set.of} iterate. The nodes of one run cannot
-   * show a dependence on these, because they share a JVM.
+   * states and outcomes. The JVMs differ in their locale, their time zone and the order in which
+   * {@code Map.of} and {@code Set.of} iterate. The nodes of one run cannot show a dependence on
+   * these, because they share a JVM.
    *
-   * @param simulation a class with a constructor without parameters, which each JVM instantiates. It
-   *     must be on this JVM's class path or module path
+   * @param simulation a class with a constructor without parameters, which each JVM instantiates.
+   *     It must be on this JVM's class path or module path
    * @throws AssertionError if a run fails, or two runs differ
    */
   public static void runInFreshJvms(

@@ -15,8 +15,9 @@ final class FreshJvm {
   private FreshJvm() {}
 
   /**
-   * Runs a simulation, and writes this JVM's order of {@code Map.of} and the observations to a file.
-   * It leaves the file empty if that order is excluded, and writes a failure there before it throws.
+   * Runs a simulation, and writes this JVM's order of {@code Map.of} and the observations to a
+   * file. It leaves the file empty if that order is excluded, and writes a failure there before it
+   * throws.
    *
    * @param arguments the simulation's class, the file, and the excluded orders
    */

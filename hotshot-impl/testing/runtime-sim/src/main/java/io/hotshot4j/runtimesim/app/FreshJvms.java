@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 /** Starts a {@link FreshJvm} for each locale, and compares what they observe. */
 final class FreshJvms {
   /**
-   * Each has a trait that breaks careless code: the dotless i, other digits, a decimal comma, another
-   * calendar, or an offset that changes the date. There are five, because the JDK has eight orders
-   * for a map of two entries, and any five of them include both outcomes.
+   * Each has a trait that breaks careless code: the dotless i, other digits, a decimal comma,
+   * another calendar, or an offset that changes the date. There are five, because the JDK has eight
+   * orders for a map of two entries, and any five of them include both outcomes.
    */
   private static final List<Place> PLACES =
       List.of(
@@ -83,7 +83,8 @@ final class FreshJvms {
           %s: %s
           %s: %s
         Look for the default locale or time zone, and for loops over Map.of or \
-        Set.of, in your code and in the function that creates the transactions."""
+        Set.of, in your code and in the function that creates the transactions.\
+        """
             .formatted(PLACES.getFirst(), lineOf(first, line), place, lineOf(other, line)));
   }
 
@@ -127,7 +128,8 @@ final class FreshJvms {
       int status = jvm.waitFor();
       String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
       if (status != 0) {
-        throw new AssertionError("The simulation has failed in the JVM with " + place + ":\n" + text);
+        throw new AssertionError(
+            "The simulation has failed in the JVM with " + place + ":\n" + text);
       }
       return text.lines().toList();
     } finally {

@@ -1,16 +1,16 @@
 package io.hotshot4j.runtimesim.app;
 
-import java.util.ArrayList;
-import java.util.List;
 import io.hotshot4j.api.app.BlockDraft;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 

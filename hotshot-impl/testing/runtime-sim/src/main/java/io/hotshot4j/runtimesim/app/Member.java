@@ -1,7 +1,5 @@
 package io.hotshot4j.runtimesim.app;
 
-import io.hotshot4j.api.crypto.Signer;
-import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
@@ -12,7 +10,9 @@ import io.hotshot4j.api.app.DurableApplication;
 import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.app.StreamingSnapshotApplication;
 import io.hotshot4j.api.crypto.CryptoSuite;
+import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.storage.StateBackend;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.runtimesim.disk.Platter;
@@ -96,7 +96,8 @@ final class Member<A extends Application> {
   private CheckedApplication nextMachine() {
     CheckedStateMachine<?> checked =
         new CheckedStateMachine<>(run.settings.machine.orElseThrow().get(), this, run.history);
-    CryptoSuite suite = run.settings.crypto.isPresent() ? crypto : PaddedSignatures.accepting(crypto);
+    CryptoSuite suite =
+        run.settings.crypto.isPresent() ? crypto : PaddedSignatures.accepting(crypto);
     StateApplication<?> next =
         new StateApplication<>(
             checked,
@@ -114,13 +115,18 @@ final class Member<A extends Application> {
     return checked.checking(next);
   }
 
-  /** Returns a transaction as a request that does not expire within the run. This member signs it, unless the simulation names clients. */
+  /**
+   * Returns a transaction as a request that does not expire within the run. This member signs it,
+   * unless the simulation names clients.
+   */
   Transaction request(int number, Transaction call) {
     Signer client =
-        run.settings.clients.map(it -> AnyClient.signer(it.apply(number - 1))).orElse(crypto.signer());
+        run.settings
+            .clients
+            .map(it -> AnyClient.signer(it.apply(number - 1)))
+            .orElse(crypto.signer());
     Instant expiry = Instant.ofEpochMilli(NodeClock.EPOCH_MILLIS).plus(Request.MAX_LIFETIME);
-    return Transaction.of(
-        Request.sign(run.genesis, client, number, expiry, call).encoded());
+    return Transaction.of(Request.sign(run.genesis, client, number, expiry, call).encoded());
   }
 
   private void start(Application checked, SimProcess parts) {

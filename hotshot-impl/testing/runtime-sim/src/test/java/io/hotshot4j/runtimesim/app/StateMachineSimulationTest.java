@@ -1,20 +1,17 @@
 package io.hotshot4j.runtimesim.app;
 
-import java.util.function.Supplier;
-import java.util.Locale;
-import java.util.Map;
-import io.hotshot4j.state.LocalCluster;
-import io.hotshot4j.api.types.PublicKey;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.runtimesim.app.ApplicationSimulation.Result;
 import io.hotshot4j.sim.kit.Dice;
+import io.hotshot4j.state.LocalCluster;
 import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
@@ -24,9 +21,12 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -251,11 +251,13 @@ class StateMachineSimulationTest {
   @Tag("slow")
   void freshJvmsFindTheOrderOfAMapAndTheLocale() {
     String map =
-        assertThrows(AssertionError.class, () -> ApplicationSimulation.runInFreshJvms(FirstOfAMap.class))
+        assertThrows(
+                AssertionError.class, () -> ApplicationSimulation.runInFreshJvms(FirstOfAMap.class))
             .toString();
     assertTrue(map.contains("different results") && map.contains("has the state"), map);
     String locale =
-        assertThrows(AssertionError.class, () -> ApplicationSimulation.runInFreshJvms(UpperCase.class))
+        assertThrows(
+                AssertionError.class, () -> ApplicationSimulation.runInFreshJvms(UpperCase.class))
             .toString();
     assertTrue(locale.contains("tr-TR") && locale.contains("[TITLE]"), locale);
   }

@@ -133,7 +133,11 @@ public final class DecidedStateReader<R> {
   }
 
   SnapshotChunks openSnapshot() {
-    VersionedStore.Pin pin = versions.pin();
+    return chunksOf(versions.pin());
+  }
+
+  /** Returns a pinned version as the chunks of a snapshot. Closing them releases the pin. */
+  public static SnapshotChunks chunksOf(VersionedStore.Pin pin) {
     SnapshotChunkWriter writer = new SnapshotChunkWriter(pin.version().trie());
     return new SnapshotChunks() {
       @Override

@@ -155,6 +155,31 @@ final class SpeculativeExecutor<R> {
     return layer;
   }
 
+  /**
+   * Executes a proposal's messages and requests once more, for a report, and changes nothing. Like
+   * a voter, it begins no call beyond the block's work limit.
+   */
+  SpeculativeState<R> repeat(
+      Block block, BlockContext blockContext, Payload payload, Function<BlockHeader, Bytes> ownData)
+      throws DecodeException {
+    BitSet skipped = BitSet.valueOf(ownData.apply(block.header()).toByteArray());
+    List<Transaction> requests = L1EntryCodec.requests(payload.transactions());
+    BlockExecutor<R> run = begin(blockContext, () -> false);
+    Optional<String> objection = L1EntryCodec.entry(payload.transactions()).flatMap(run::deliver);
+    for (int i = 0; objection.isEmpty() && i < requests.size(); i++) {
+      IntPredicate skips = i == requests.size() - 1 ? skipped::get : call -> false;
+      SignedRequest request = signatures.open(requests.get(i));
+      objection =
+          run.isOverLimit() && !request.calls().isEmpty()
+              ? Optional.of(request + " exceeds the block's work limit")
+              : run.add(request, call -> skips.test(call) || run.isOverLimit());
+    }
+    if (objection.isPresent()) {
+      throw new DecodeException(objection.get());
+    }
+    return run.finish();
+  }
+
   private SpeculativeState<R> switchRules(
       BlockContext blockContext, int rules, Bytes header, boolean isProposal)
       throws DecodeException {

@@ -66,6 +66,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -106,6 +107,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   private final RulesUpgradeProposer upgradeProposer = new RulesUpgradeProposer();
   private final BlockReporter reporter = new BlockReporter();
   private final HookFailures hookFailures = new HookFailures();
+  private final DisagreementReporter disagreements = new DisagreementReporter(reporter);
   private final FailureStackLog stacks = new FailureStackLog();
   private final StateMachine<R> machine;
   private final Verifier verifier;
@@ -123,6 +125,9 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   private volatile @Nullable Host<R> host;
   private volatile @Nullable ReadAhead readAhead;
   private volatile boolean isAhead;
+
+  /** The number of calls and L1 messages in the blocks that this instance has applied. */
+  private long appliedCalls;
 
   /** Finds this application's data in a header. */
   private Function<BlockHeader, Bytes> ownData = BlockHeader::application;
@@ -245,6 +250,26 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     return new BlockExecutor<>(machine, verifier, parent, next, List::of, hasMembers, isAbandoned);
   }
 
+  /** Returns the number of calls and L1 messages that this instance has applied. */
+  public long appliedCalls() {
+    return appliedCalls;
+  }
+
+  /**
+   * Migrates the state to the machine's own version without any block, after which it is only fit
+   * to be discarded.
+   *
+   * @throws HotShotException if the migration or a hook of the new version fails
+   */
+  public void migrateScratchState(LongConsumer onStep) {
+    TrialMigration.run(
+        machine,
+        versions,
+        Objects.requireNonNull(epochs).at(decided.height().next()),
+        (parent, next) -> simulation(parent, next, () -> false),
+        onStep);
+  }
+
   /** Enables {@link ReadAhead}, which runs only if the node has spare threads. */
   public void enableReadAhead() {
     readAhead = new ReadAhead(this::mayReadAhead, this::simulateAhead);
@@ -296,6 +321,10 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
 
   public HookFailures hookFailures() {
     return hookFailures;
+  }
+
+  public DisagreementReporter disagreements() {
+    return disagreements;
   }
 
   public BlockReporter reporter() {
@@ -547,15 +576,27 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
       reporter.write(block, again, report);
       reports = Map.of();
     }
+    Consumer<Boolean> onVerdict =
+        agrees -> {
+          if (!agrees) {
+            reporter.onDisputed(block, again);
+          }
+          if (budget != null) {
+            disagreements.onProposal(
+                block,
+                payload,
+                agrees,
+                nanoTime.getAsLong(),
+                () -> speculation.repeat(block, blockContext, payload, ownData));
+          }
+        };
     try {
       SpeculativeState<R> after =
           speculation.execute(block, blockContext, payload, ownData, budget);
-      if (!after.trie().commitment().equals(block.header().stateCommitment())) {
-        reporter.onDisputed(block, again);
-      }
+      onVerdict.accept(after.trie().commitment().equals(block.header().stateCommitment()));
       return after;
     } catch (DecodeException e) {
-      reporter.onDisputed(block, again);
+      onVerdict.accept(false);
       throw e;
     }
   }
@@ -609,6 +650,10 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
         DivergenceDetector.check(block, () -> execute(block, decision.payload(), Optional.empty()));
     upgradeProposer.onDecided(layer);
     hookFailures.add(layer.failedHooks());
+    for (ExecutedRequest<R> request : layer.executed()) {
+      appliedCalls += request.results().size();
+    }
+    appliedCalls += layer.delivery().map(it -> it.batch().messages().size()).orElse(0);
     decided.remember(layer.executed());
     ExecutionVersions before = regime();
     regime.expect(block.height(), layer.regime());

@@ -221,6 +221,11 @@ public final class BlockExecutor<R> {
     }
   }
 
+  /** Switches to the next version after this block, as the members' consent would. */
+  public void switchToNextVersion() {
+    nextRegime = regime.next();
+  }
+
   /** Switches to other state rules after this block, or returns why it cannot. */
   public Optional<String> switchRules(int rules) {
     if (!MemberUpgradeOrSkipConsent.allowRules(

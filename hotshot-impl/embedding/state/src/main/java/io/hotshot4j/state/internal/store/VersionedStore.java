@@ -169,6 +169,36 @@ public final class VersionedStore {
     }
   }
 
+  /**
+   * Opens the state of whichever node has written a backend, with all its past versions, to read
+   * them.
+   *
+   * @throws HotShotException if it cannot be read, is empty, or belongs to another chain
+   */
+  public static VersionedStore ofAnyOwner(StateBackend backend, Genesis genesis, long cacheBytes) {
+    try {
+      Bytes stored =
+          backend
+              .head()
+              .orElseThrow(
+                  () -> new BackendException(backend + " has no state; check its address"));
+      PublicKey owner =
+          BackendHeadRecord.decode(stored, ref -> Objects.requireNonNull(ref.unsaved())).owner();
+      VersionedStore store = new VersionedStore(backend, genesis, owner, cacheBytes);
+      store.retain(new VersionRetention(Long.MAX_VALUE, Long.MAX_VALUE));
+      return store;
+    } catch (IOException | DecodeException e) {
+      throw new BackendException("Cannot open " + backend + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Returns the lowest height that can be pinned. Any thread. */
+  public BlockHeight oldestHeight() {
+    synchronized (lock) {
+      return history.oldest().map(VersionHistory.Entry::version).orElse(current).height();
+    }
+  }
+
   private void requireOwn(String kind, String name, Object found, Object own) {
     if (!found.equals(own)) {
       throw new BackendException(
@@ -265,14 +295,12 @@ public final class VersionedStore {
   }
 
   private RequestException notRetained(BlockHeight height) {
-    BlockHeight oldest =
-        history.oldest().map(VersionHistory.Entry::version).orElse(current()).height();
     return new RequestException(
         RequestException.Reason.NOT_RETAINED,
         false,
         ("the state at height %s is not retained: the oldest height at this node is %s, and the"
                 + " latest %s. StateBuilder.history sets how much is kept")
-            .formatted(height, oldest, current().height()));
+            .formatted(height, oldestHeight(), current().height()));
   }
 
   /**
@@ -412,7 +440,7 @@ public final class VersionedStore {
     switchTo(StateVersion.after(block, trie, Optional.empty()), head.nextId(), replacingAll());
   }
 
-  /** Stores a trie that was derived from the current one, before the first commit. */
+  /** Stores a trie that was derived from the current one, while no commit is unflushed. */
   public void amend(Trie trie, List<SubtreeRef> replaced) {
     UnflushedChanges changes = new UnflushedChanges();
     drop(replaced, changes);

@@ -1,7 +1,7 @@
 package io.hotshot4j.server.internal.program;
 
 import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.node.chain.ChainReport;
+import io.hotshot4j.node.chain.ReplayReport;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.cli.LogLevel;
@@ -26,7 +26,8 @@ import picocli.CommandLine.Parameters;
     description =
         "Executes a stored chain with this program's code, on a database in the temporary directory."
             + " Needs no key or network, and only reads the source. Exits with 0 if every state is the"
-            + " network's; otherwise names the first block that differs and exits with 1.")
+            + " network's. Exits with 1 if a block differs, there is no call, or a migration to this"
+            + " program's version fails.")
 final class ReplayProgram extends Subcommand {
   private final StateMachine<?> machine;
 
@@ -65,11 +66,10 @@ final class ReplayProgram extends Subcommand {
     Optional.ofNullable(report).ifPresent(replay::report);
     try (Scratch scratch = Scratch.create()) {
       String database = "jdbc:sqlite:" + scratch.path().resolve("state.db").toUri();
-      ChainReport done = replay.run(Backend.jdbc(database + "?synchronous=OFF"));
-      if (done.blocks() == 0) {
-        throw new ProgramException("there is no block to replay after height " + done.last());
-      }
-      say("good: blocks %s to %s have the network's states".formatted(done.first(), done.last()));
+      ReplayReport done = replay.run(Backend.jdbc(database + "?synchronous=OFF"));
+      say(
+          "good: blocks %s to %s, with %s calls, have the network's states"
+              .formatted(done.first(), done.last(), done.calls()));
     }
   }
 
