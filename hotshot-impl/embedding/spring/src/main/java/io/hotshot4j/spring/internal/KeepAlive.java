@@ -1,5 +1,7 @@
 package io.hotshot4j.spring.internal;
 
+import org.springframework.util.ClassUtils;
+import java.util.stream.Stream;
 import io.hotshot4j.state.ReplicatedState;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
@@ -13,13 +15,20 @@ import org.springframework.context.ConfigurableApplicationContext;
 record KeepAlive(ReplicatedState<?> node) implements ApplicationListener<ApplicationStartedEvent> {
   @Override
   public void onApplicationEvent(ApplicationStartedEvent event) {
-    if (event.getSpringApplication().getWebApplicationType() == WebApplicationType.NONE) {
+    if (!hasWebServer(event.getApplicationContext())) {
       Thread starter = Thread.currentThread();
       Thread.ofPlatform()
           .daemon(false)
           .name("hotshot-keep-alive")
           .start(() -> awaitEnd(event.getApplicationContext(), starter));
     }
+  }
+
+  /** Compares by name, because an application without a web server may lack that interface. */
+  private static boolean hasWebServer(ConfigurableApplicationContext application) {
+    return ClassUtils.getAllInterfacesAsSet(application).stream()
+        .flatMap(type -> Stream.concat(Stream.of(type), Stream.of(type.getInterfaces())))
+        .anyMatch(type -> type.getSimpleName().equals("WebServerApplicationContext"));
   }
 
   private void awaitEnd(ConfigurableApplicationContext application, Thread starter) {
