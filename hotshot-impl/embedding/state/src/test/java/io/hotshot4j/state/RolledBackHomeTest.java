@@ -18,9 +18,10 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A home that is older than its database may lack votes, so its member must not sign. */
 @Tag("slow")
@@ -45,8 +46,10 @@ class RolledBackHomeTest {
     }
   }
 
-  @Test
-  void theSafetyRecordIsInDoubtWithThatDatabaseAndWithAnyOther() throws IOException {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theSafetyRecordIsInDoubtWithThatDatabaseAndWithAnyOther(boolean hasSnapshotInBetween)
+      throws IOException {
     Path home = directory.resolve("home");
     Path older = directory.resolve("older");
     Committee only = Committee.ofEqualStake(List.of(NodeHome.of(home).publicKey()));
@@ -58,6 +61,18 @@ class RolledBackHomeTest {
       }
     }
     count(home, 2);
+    if (hasSnapshotInBetween) {
+      try (var node = start(home, "state.db")) {
+        node.read(Consistency.LINEARIZABLE, state -> true).join();
+        node.engine().takeSnapshot().toCompletableFuture().join();
+      }
+      try (var files = Files.newDirectoryStream(home.resolve("consensus"), "snapshot*")) {
+        for (Path file : files) {
+          Files.copy(
+              file, older.resolve(home.relativize(file)), StandardCopyOption.REPLACE_EXISTING);
+        }
+      }
+    }
     count(home, 3);
     for (String database : List.of("state.db", "empty.db")) {
       try (var node = start(older, database)) {

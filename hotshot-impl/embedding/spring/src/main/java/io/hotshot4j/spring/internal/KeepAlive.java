@@ -1,12 +1,11 @@
 package io.hotshot4j.spring.internal;
 
-import org.springframework.util.ClassUtils;
-import java.util.stream.Stream;
 import io.hotshot4j.state.ReplicatedState;
-import org.springframework.boot.WebApplicationType;
+import java.util.stream.Stream;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.util.ClassUtils;
 
 /**
  * Keeps an application without a web server running until its node ends, because the node's threads

@@ -156,7 +156,7 @@ public final class ApplicationStartup {
    * height: the stored snapshot is at or above it, and the log may skip to it. An unreadable one
    * shows nothing.
    */
-  private boolean mayBeRestoredUpTo(BlockHeight height, BlockHeight last) {
+  boolean mayBeRestoredUpTo(BlockHeight height, BlockHeight last) {
     return snapshots.load().map(SnapshotWithBlockRecord::block).stream()
         .anyMatch(own -> !height.isAfter(own.height()) && skips.allowsStored(last, own));
   }

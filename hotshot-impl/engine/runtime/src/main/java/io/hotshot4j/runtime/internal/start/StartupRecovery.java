@@ -169,7 +169,8 @@ public final class StartupRecovery {
                 .readable(last)
                 .map(stored -> stored.record().block().view())
                 .orElse(record.get().floor());
-    return !record.get().floor().isAfter(reached) && !startup.wasSwitchingToSnapshot(last);
+    return !record.get().floor().isAfter(reached)
+        && !startup.mayBeRestoredUpTo(components.databaseHeight(), last);
   }
 
   /** Returns whether the key can have signed nothing that is lost. */
