@@ -219,7 +219,9 @@ final class PerRunComponentFactory<R> implements NodeExtension {
     if (application.outdated().isEmpty()) {
       // Also without a home, so that a type which the codec lacks fails the start.
       SchemaChangeCheck types = new SchemaChangeCheck(machine, settings.tables());
-      run.file(HomeFileNames.MACHINE_SCHEMA).ifPresent(file -> types.update(file, run.hasRun()));
+      run.file(HomeFileNames.MACHINE_SCHEMA)
+          .ifPresent(
+              file -> types.update(file, run.hasRun(), application.regime().hasFourthRules()));
     }
     application.keepReceipts(settings.receiptBytes(), subscriptions::wake);
     application.decided().retain(settings.history());

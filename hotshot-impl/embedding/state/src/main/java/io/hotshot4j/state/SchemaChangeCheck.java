@@ -26,6 +26,8 @@ import java.util.TreeMap;
  * both implement, or nodes would diverge.
  */
 final class SchemaChangeCheck {
+  private static final String RESULTS = "the results of version ";
+
   private final int version;
 
   /**
@@ -40,7 +42,7 @@ final class SchemaChangeCheck {
       codecs.put("the calls", Codec.of(typed.callType()));
     }
     for (int each = 1; each <= version; each++) {
-      String name = "the results of version " + each;
+      String name = RESULTS + each;
       machine.resultType(each).ifPresent(type -> codecs.put(name, Codec.of(type)));
     }
     for (Table<?, ?> table : tables) {
@@ -53,12 +55,10 @@ final class SchemaChangeCheck {
    * Compares the current types with those in the file, and then writes the current ones to it.
    *
    * @param hasRun whether the node may have used the file's types
+   * @param coversResults whether the commitment covers the results of a declared type
    * @throws HotShotException if they conflict
    */
-  void update(Path file, boolean hasRun) {
-    if (codecs.isEmpty()) {
-      return;
-    }
+  void update(Path file, boolean hasRun, boolean coversResults) {
     try {
       Map<String, Json> types = new TreeMap<>();
       for (var each : codecs.entrySet()) {
@@ -70,7 +70,11 @@ final class SchemaChangeCheck {
         if (Arrays.equals(stored, content)) {
           return;
         }
-        compare(Json.parse("it", stored), types, file);
+        Json before = Json.parse("it", stored);
+        if (coversResults) {
+          requireSameDeclarations(before, file);
+        }
+        compare(before, types, file);
       }
       DurableFiles.write(file, content);
     } catch (IOException e) {
@@ -78,6 +82,21 @@ final class SchemaChangeCheck {
           "Cannot update %s: %s. If the file is damaged, delete it"
               .formatted(file, FailureText.describe(e)),
           e);
+    }
+  }
+
+  /** Throws if a version that both starts have declares its results in only one of them. */
+  private void requireSameDeclarations(Json stored, Path file) throws IOException {
+    long shared = Math.min(version, stored.field("version").integer());
+    for (int each = 1; each <= shared; each++) {
+      boolean isDeclared = codecs.containsKey(RESULTS + each);
+      if (isDeclared != stored.field("types").has(RESULTS + each)) {
+        throw new HotShotException(
+            ("resultType(%d) %s, unlike at this node's last start. The node would diverge. Keep it"
+                    + " as it was up to version %d, raise the machine's version, and change it from"
+                    + " there on. If the last start had the wrong code, delete %s")
+                .formatted(each, isDeclared ? "declares a type" : "is empty", shared, file));
+      }
     }
   }
 

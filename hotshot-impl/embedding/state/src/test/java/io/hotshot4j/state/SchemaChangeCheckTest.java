@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Outcome;
+import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.Store;
 import io.hotshot4j.state.typed.Account;
 import io.hotshot4j.state.typed.Positive;
@@ -109,5 +111,36 @@ class SchemaChangeCheckTest {
 
     Files.writeString(home.resolve("machine-schema.json"), "{");
     assertRefused("delete it", First.class, 1, Row.class);
+  }
+
+  /** Declares its results from a version on. */
+  private record Declaring(int machineVersion, int since) implements StateMachine<Long> {
+    @Override
+    public Optional<Class<? extends Long>> resultType(int version) {
+      return version >= since ? Optional.of(Long.class) : Optional.empty();
+    }
+
+    @Override
+    public Outcome<Long> execute(Store state, Transaction call, BlockInfo block) {
+      return Outcome.done(1L);
+    }
+  }
+
+  @Test
+  void underRules4OnlyANewVersionMayBeginOrEndTheDeclarationOfResults() {
+    update(new Declaring(1, 9), true);
+    assertThrows(HotShotException.class, () -> update(new Declaring(1, 1), true));
+    Driver.mentions(
+        assertThrows(HotShotException.class, () -> update(new Declaring(2, 1), true)),
+        "resultType(1) declares a type");
+    update(new Declaring(2, 2), true);
+    Driver.mentions(
+        assertThrows(HotShotException.class, () -> update(new Declaring(2, 9), true)),
+        "resultType(2) is empty");
+    update(new Declaring(2, 1), false);
+  }
+
+  private void update(StateMachine<?> machine, boolean coversResults) {
+    new SchemaChangeCheck(machine, List.of()).update(home.resolve("types"), true, coversResults);
   }
 }

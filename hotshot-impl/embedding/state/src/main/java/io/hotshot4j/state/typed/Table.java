@@ -8,12 +8,12 @@ import io.hotshot4j.state.machine.Store;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * A sorted map in the state, under the keys that start with its name and a slash. It holds no data
- * itself, so it can be a constant. Each operation costs the same work as that of the {@link Store}.
+ * itself, so it can be a constant. Each operation costs the same work as that of the {@link Store},
+ * but a scan over strings adds a unit for each space or punctuation mark in a key.
  *
  * <p>A key is a number, boolean, string, instant, {@link Bytes}, {@link Account} or enum, or a
  * record of those. Records sort by their first component first, numbers by value, strings as {@link
@@ -130,11 +130,11 @@ public sealed class Table<K, V> permits Counters {
    */
   public Stream<Map.Entry<Bytes, Bytes>> storeEntries(
       StateView state, Bytes prefix, Optional<Bytes> bound, boolean isBackward) {
-    Function<Bytes, Stream<Map.Entry<Bytes, Bytes>>> asBytes =
-        key -> isBackward ? state.scanBackward(prefix, key) : state.scan(prefix, key);
+    TableScan.ByteScan asBytes =
+        (key, backward) -> backward ? state.scanBackward(prefix, key) : state.scan(prefix, key);
     if (!form.hasString() || EarlierRules.apply()) {
       return bound
-          .map(asBytes)
+          .map(key -> asBytes.scan(key, isBackward))
           .orElseGet(() -> isBackward ? state.scanBackward(prefix) : state.scan(prefix));
     }
     // The writes of a view that a user has implemented are unknown, so any row may follow one.

@@ -219,18 +219,20 @@ public class ReadOnlyStateView implements StateView, TableScan.View {
       Bytes prefix, Optional<Bytes> bound, boolean isBackward) {
     overlay.requireOpen();
     Bytes whole = KeySpace.APPLICATION.key(prefix);
-    return metered(
+    Stream<Map.Entry<Bytes, Bytes>> rows =
         TableScan.of(
             whole,
             bound.map(KeySpace.APPLICATION::key),
             isBackward,
-            key ->
-                isBackward
-                    ? overlay.scanBackward(whole, Optional.of(key))
-                    : overlay.scan(whole, key),
-            overlay::changes),
-        prefix,
-        bound.orElse(prefix));
+            (key, backward) ->
+                backward ? overlay.scanBackward(whole, Optional.of(key)) : overlay.scan(whole, key),
+            overlay::changes);
+    meter.charge(bound.map(TableScan::extraWork).orElse(0));
+    return metered(rows, prefix, bound.orElse(prefix))
+        .map(row -> {
+          meter.charge(TableScan.extraWork(row.getKey()));
+          return row;
+        });
   }
 
   private Stream<Map.Entry<Bytes, Bytes>> metered(

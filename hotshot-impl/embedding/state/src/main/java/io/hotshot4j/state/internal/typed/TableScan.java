@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -42,11 +41,17 @@ public final class TableScan extends Spliterators.AbstractSpliterator<Map.Entry<
           // In UTF-16, characters above U+FFFF come before those from U+E000.
           new Swap(Bytes.ofHex("ee"), Bytes.ofHex("f0"), HIGHEST));
 
-  /** A view of the state that charges such a scan only for the rows that it returns. */
+  /** A view of the state that charges such a scan only for its bound and its rows. */
   public interface View {
     /** Returns the rows of a scan, with the parameters of {@link TableScan#of}. */
     Stream<Map.Entry<Bytes, Bytes>> scanTable(
         Bytes prefix, Optional<Bytes> bound, boolean isBackward);
+  }
+
+  /** Scans the store in the order of bytes. */
+  public interface ByteScan {
+    /** Returns the entries from a key on, or backward those before it. */
+    Stream<Map.Entry<Bytes, Bytes>> scan(Bytes key, boolean isBackward);
   }
 
   /** The keys from middle to end come before those from start to middle. */
@@ -67,7 +72,7 @@ public final class TableScan extends Spliterators.AbstractSpliterator<Map.Entry<
   private final Bytes prefix;
   private final Optional<Bytes> bound;
   private final boolean isBackward;
-  private final Function<Bytes, Stream<Map.Entry<Bytes, Bytes>>> store;
+  private final ByteScan store;
   private final LongSupplier writes;
 
   /** The ranges that remain, in the order in which their rows are returned. */
@@ -81,7 +86,7 @@ public final class TableScan extends Spliterators.AbstractSpliterator<Map.Entry<
       Bytes prefix,
       Optional<Bytes> bound,
       boolean isBackward,
-      Function<Bytes, Stream<Map.Entry<Bytes, Bytes>>> store,
+      ByteScan store,
       LongSupplier writes) {
     super(Long.MAX_VALUE, Spliterator.ORDERED);
     this.prefix = prefix;
@@ -95,7 +100,6 @@ public final class TableScan extends Spliterators.AbstractSpliterator<Map.Entry<
    * Returns the rows whose stored keys start with a prefix, lazily.
    *
    * @param bound the key at which a forward scan begins, or before which a backward scan does
-   * @param store scans the store in the same direction, from such a bound
    * @param writes a count that grows with each write, after which rows that were read ahead are
    *     read again
    */
@@ -103,7 +107,7 @@ public final class TableScan extends Spliterators.AbstractSpliterator<Map.Entry<
       Bytes prefix,
       Optional<Bytes> bound,
       boolean isBackward,
-      Function<Bytes, Stream<Map.Entry<Bytes, Bytes>>> store,
+      ByteScan store,
       LongSupplier writes) {
     return StreamSupport.stream(new TableScan(prefix, bound, isBackward, store, writes), false);
   }
@@ -145,7 +149,7 @@ public final class TableScan extends Spliterators.AbstractSpliterator<Map.Entry<
       push(low, high);
       return;
     }
-    for (Swap swap : swapsAround(key, shared(key, prefix), key.length())) {
+    for (Swap swap : swapsAround(key, shared(key, prefix))) {
       if (isBackward) {
         push(low, min(high, swap.start()));
         low = max(low, swap.isInUpperHalf(key) ? swap.middle() : swap.start());
@@ -180,11 +184,12 @@ public final class TableScan extends Spliterators.AbstractSpliterator<Map.Entry<
         range.continueFrom(empty);
       }
       if (range.peek(0) != null) {
-        return;
+        break;
       }
-      ranges.remove(range);
+      range.isEmpty = true;
       empty = range;
     }
+    ranges.removeIf(range -> range.isEmpty);
   }
 
   /** Splits the first range if another of its rows may come before the one with this key. */
@@ -194,42 +199,82 @@ public final class TableScan extends Spliterators.AbstractSpliterator<Map.Entry<
       return false;
     }
     // A swap after a prefix that the following row lacks has no other row, and changes nothing.
-    for (Swap swap : swapsAround(key, prefix.length(), shared(key, following.getKey()) + 1)) {
-      if (swap.isInUpperHalf(key) == isBackward && range.spans(swap.middle())) {
-        ranges.pop();
-        Bytes low = range.low;
-        Bytes high = range.high;
-        if (isBackward) {
-          push(low, swap.start());
-          range.low = swap.middle();
-          ranges.push(range);
-          push(max(low, swap.start()), swap.middle());
-        } else {
-          push(swap.end(), high);
-          range.high = swap.middle();
-          ranges.push(range);
-          push(swap.middle(), min(high, swap.end()));
+    int last = Math.min(shared(key, following.getKey()), key.length() - 1);
+    Bytes farEnd = isBackward ? range.low : range.high;
+    int sharedWithEnd = shared(key, farEnd);
+    for (int at = prefix.length(); at <= last; at++) {
+      for (Swap swap : startsSwap(key.get(at)) ? SWAPS : List.<Swap>of()) {
+        Bytes rest = from(key, at);
+        if (swap.contains(rest)
+            && swap.isInUpperHalf(rest) == isBackward
+            && (at > sharedWithEnd || isBefore(swap.middle(), from(farEnd, at)))) {
+          if (range.isLoose) {
+            range.tighten();
+          } else {
+            split(range, swap.after(key.slice(0, at)));
+          }
+          return true;
         }
-        return true;
       }
     }
     return false;
   }
 
-  /** Returns the swaps that contain a key, outermost first, for a range of lengths of prefixes. */
-  private static List<Swap> swapsAround(Bytes key, int from, int to) {
+  private boolean isBefore(Bytes one, Bytes other) {
+    return isBackward ? one.compareTo(other) > 0 : one.compareTo(other) < 0;
+  }
+
+  /**
+   * Replaces the first range with the swap's half that comes first, its other half and the rest.
+   */
+  private void split(Range range, Swap swap) {
+    ranges.pop();
+    Bytes low = range.low;
+    Bytes high = range.high;
+    range.isLoose = true;
+    if (isBackward) {
+      push(low, swap.start());
+      range.low = swap.middle();
+      ranges.push(range);
+      push(max(low, swap.start()), swap.middle());
+    } else {
+      push(swap.end(), high);
+      range.high = swap.middle();
+      ranges.push(range);
+      push(swap.middle(), min(high, swap.end()));
+    }
+  }
+
+  /** Returns the swaps that contain a key, outermost first, from a length of the prefix on. */
+  private static List<Swap> swapsAround(Bytes key, int from) {
     List<Swap> around = new ArrayList<>();
-    for (int at = from; at < Math.min(to, key.length()); at++) {
-      int next = Byte.toUnsignedInt(key.get(at));
-      if (next <= '/' || next >= 0xee) {
-        for (Swap swap : SWAPS) {
-          if (swap.contains(key.slice(at, key.length() - at))) {
-            around.add(swap.after(key.slice(0, at)));
-          }
+    for (int at = from; at < key.length(); at++) {
+      for (Swap swap : startsSwap(key.get(at)) ? SWAPS : List.<Swap>of()) {
+        if (swap.contains(from(key, at))) {
+          around.add(swap.after(key.slice(0, at)));
         }
       }
     }
     return around;
+  }
+
+  private static boolean startsSwap(byte next) {
+    return Byte.toUnsignedInt(next) <= '/' || Byte.toUnsignedInt(next) >= 0xee;
+  }
+
+  /**
+   * Returns the work that a scan's row or bound costs besides its read: 1 for each possible swap.
+   */
+  public static int extraWork(Bytes key) {
+    int count = 0;
+    for (int at = 0; at < key.length(); at++) {
+      count += startsSwap(key.get(at)) ? 1 : 0;
+    }
+    return count;
+  }
+
+  private static Bytes from(Bytes key, int at) {
+    return key.slice(at, key.length() - at);
   }
 
   private void push(Bytes low, Bytes high) {
@@ -270,6 +315,11 @@ public final class TableScan extends Spliterators.AbstractSpliterator<Map.Entry<
     List<Map.Entry<Bytes, Bytes>> ahead = new ArrayList<>(2);
     Bytes low;
     Bytes high;
+    boolean isEmpty;
+
+    /** Whether a split has moved the far end, which may now lie far beyond the last row. */
+    boolean isLoose;
+
     private @Nullable Iterator<Map.Entry<Bytes, Bytes>> rows;
 
     Range(Bytes low, Bytes high) {
@@ -277,8 +327,19 @@ public final class TableScan extends Spliterators.AbstractSpliterator<Map.Entry<
       this.high = high;
     }
 
-    boolean spans(Bytes key) {
-      return low.compareTo(key) < 0 && key.compareTo(high) < 0;
+    /**
+     * Moves the far end to the last row. Otherwise the range would be split at each swap of a long
+     * prefix, although all its rows share that.
+     */
+    void tighten() {
+      isLoose = false;
+      Bytes last =
+          store.scan(isBackward ? low : high, !isBackward).findFirst().orElseThrow().getKey();
+      if (isBackward) {
+        low = last;
+      } else {
+        high = concat(last, LOWEST);
+      }
     }
 
     /**
@@ -299,7 +360,7 @@ public final class TableScan extends Spliterators.AbstractSpliterator<Map.Entry<
     /** Returns the row that is so many places ahead, or null if the range ends before it. */
     Map.@Nullable Entry<Bytes, Bytes> peek(int places) {
       if (rows == null) {
-        rows = store.apply(isBackward ? high : low).iterator();
+        rows = store.scan(isBackward ? high : low, isBackward).iterator();
       }
       while (ahead.size() <= places) {
         if (!rows.hasNext()) {

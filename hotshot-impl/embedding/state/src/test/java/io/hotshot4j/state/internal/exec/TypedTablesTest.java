@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.state.internal.typed.EarlierRules;
 import io.hotshot4j.state.machine.Store;
 import io.hotshot4j.state.typed.Counters;
 import io.hotshot4j.state.typed.Table;
@@ -42,7 +43,8 @@ class TypedTablesTest {
 
       long before = state.workUsed();
       Key last = BOOK.scanBackward(state).findFirst().orElseThrow().getKey();
-      assertEquals(20, state.workUsed() - before);
+      // Rules 4 add a unit for each of the key's two slashes.
+      assertEquals(EarlierRules.apply() ? 20 : 22, state.workUsed() - before);
       assertEquals(Optional.of("é"), BOOK.get(state, last));
       BOOK.delete(state, last);
       assertEquals(Optional.empty(), BOOK.get(state, last));

@@ -40,6 +40,7 @@ import java.security.MessageDigest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 
@@ -140,18 +141,21 @@ record OperatorRoutes(Rollup<?> rollup, KeyPair key, String nonce) implements Me
   private void eventDigest(Context context) throws IOException, InterruptedException {
     var from = new BlockHeight(Parameters.height(context, "from"));
     var to = new BlockHeight(Parameters.height(context, "to"));
+    CompletableFuture<EventDigest> digest;
     try {
-      var digest = EventDigest.of(rollup.state(), from, to).orTimeout(15, SECONDS);
-      Json.write(context, digest.get().toString());
+      digest = EventDigest.of(rollup.state(), from, to);
     } catch (IllegalArgumentException | IllegalStateException | HotShotException e) {
       throw ApiError.of(409, "refused", FailureText.message(e));
-    } catch (ExecutionException e) {
+    }
+    try {
+      Json.write(context, digest.get(15, SECONDS).toString());
+    } catch (TimeoutException e) {
       throw ApiError.of(
-          409,
-          "refused",
-          e.getCause() instanceof TimeoutException
-              ? "the node cannot read so many blocks in 15 s; split the range"
-              : FailureText.describe(e.getCause()));
+          409, "refused", "the node cannot read so many blocks in 15 s; split the range");
+    } catch (ExecutionException e) {
+      throw ApiError.of(409, "refused", FailureText.describe(e.getCause()));
+    } finally {
+      digest.cancel(false);
     }
   }
 

@@ -93,7 +93,7 @@ class CommandsTest {
 
   @Test
   void everyCommandHasHelpInTheProgramsOwnWords() {
-    assertEquals(1 + 22 + 5 + 7, checkHelp(""));
+    assertEquals(1 + 23 + 5 + 7, checkHelp(""));
   }
 
   /** Returns the number of commands that it has checked. */
