@@ -272,7 +272,8 @@ public final class Seat {
       case Effect.CancelTimer cancel -> timers[cancel.timer().ordinal()] = OFF;
       case Effect.Trace trace -> run.watch().onTrace(this, trace.event());
       case Effect.Halt halt -> {
-        if (honest) {
+        // A mutant goes on, so that the checker for its defect has to find it.
+        if (honest && run.mutant() == Mutant.NONE) {
           throw Violation.halted(index, halt);
         }
       }

@@ -349,7 +349,8 @@ public final class Incarnation {
       case Effect.NextProposer next -> onNextProposer(next);
       case Effect.Trace trace -> onTrace(trace);
       case Effect.Halt halt -> {
-        if (!byzantine) {
+        // A mutant goes on, so that the checker for its defect has to find it.
+        if (!byzantine && world.config.mutant() == Mutant.NONE) {
           throw Violation.halted(node.index, halt);
         }
       }
