@@ -30,7 +30,7 @@ const baseOf = (url) => new URL(url).href.replace(/\/$/, "");
 
 /** Returns whether a URL is HTTPS or on loopback. @param {URL} url */
 const isSafeForToken = ({ protocol, hostname }) =>
-  protocol === "https:" || /^((.+\.)?localhost\.?|127(\.\d+){3}|\[::1\])$/.test(hostname);
+  protocol === "https:" || /^(localhost|127(\.\d+){3}|\[::1\])$/.test(hostname);
 
 export class Nodes {
   /** @type {string[]} */

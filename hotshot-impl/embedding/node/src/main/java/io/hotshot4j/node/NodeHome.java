@@ -11,7 +11,6 @@ import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.ethereum.internal.shared.HomeFileNames;
 import io.hotshot4j.node.internal.NodeAdviceNames;
-import io.hotshot4j.node.internal.SettlementTreeFiles;
 import io.hotshot4j.node.internal.StorageOwnershipCheck;
 import io.hotshot4j.runtime.NextStart;
 import io.hotshot4j.storage.FileStorage;
@@ -52,8 +51,12 @@ public final class NodeHome implements AutoCloseable {
   private static final List<String> PARTS =
       List.of("key.pem", "genesis.json", "consensus", "query", "accepted.log");
 
-  private static final List<String> SUBDIRECTORIES =
-      List.of("consensus", "query", "extensions", SettlementTreeFiles.NAME);
+  /** The beginnings of the names that any kind of node writes into its data directory. */
+  private static final String OWN_NAMES =
+      "key.pem genesis.json consensus query extensions exits settlement-tree accepted. block-tree"
+          + " executed-block-tree latest-tree tree-from-peer tree-confirmed end-signatures"
+          + " light-clients signed-states new-key machine-state.db machine-schema.json divergence-"
+          + " peers timing.json gas-budget unfinished-import lock .api-port .native";
 
   private static final List<String> NO_CONTENTS = List.of("lost+found", "lock", "lock.jvm");
 
@@ -127,7 +130,7 @@ public final class NodeHome implements AutoCloseable {
 
   /** Closes to other users what an earlier release, a copy or a mount has left open to them. */
   private void restrict() {
-    PrivateFiles.restrictDirectory(directory, SUBDIRECTORIES.toArray(String[]::new));
+    PrivateFiles.restrictDirectory(directory, OWN_NAMES.split(" "));
   }
 
   private void create() throws IOException {

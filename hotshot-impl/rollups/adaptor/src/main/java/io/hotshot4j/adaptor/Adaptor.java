@@ -150,7 +150,7 @@ public final class Adaptor implements AutoCloseable {
 
   private static DirectoryLock lock(Path directory) throws IOException {
     DurableFiles.createDirectories(directory);
-    PrivateFiles.restrictDirectory(directory);
+    PrivateFiles.restrictDirectory(directory, "outbox.");
     return DirectoryLock.tryLock(directory, "outbox.lock")
         .orElseThrow(() -> new IOException("another adaptor is using " + directory));
   }

@@ -42,6 +42,7 @@ class UrlSecretsTest {
   @ValueSource(
       strings = {
         "a.invalid",
+        "a.localhost",
         "localhost.invalid:1",
         "localhost@a.invalid",
         "a_b:1",

@@ -17,7 +17,6 @@ import io.hotshot4j.query.ChainReader;
 import io.hotshot4j.query.Pruner;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.support.internal.file.DurableFiles;
-import io.hotshot4j.support.internal.file.PrivateFiles;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.time.LongWaitLogger;
 import java.io.IOException;
@@ -85,7 +84,6 @@ public final class Exits implements Pruner.Guard {
    */
   public Exits(Path home, Supplier<ChainReader> stored, Supplier<Optional<Bytes>> named) {
     this.directory = home.resolve("exits");
-    PrivateFiles.restrictDirectory(directory);
     this.paths = new KeptPaths(directory);
     this.stored = stored;
     this.named = named;

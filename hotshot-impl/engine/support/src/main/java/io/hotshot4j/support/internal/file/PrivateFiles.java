@@ -79,25 +79,26 @@ public final class PrivateFiles {
   }
 
   /**
-   * Restricts a data directory and the files directly in it, and returns whether the directory is
-   * now private. Of its subdirectories, it restricts only the named ones, because a user may have
-   * chosen a directory that holds other things. It leaves a directory open that other users share,
-   * such as {@code /tmp} or {@code /var/lib}.
+   * Restricts a data directory, and returns whether it is now private. Of its entries, it restricts
+   * only those whose names start with one of {@code ownNames}, with their contents, because a user
+   * may have chosen a directory that holds other things. It changes nothing in a directory that
+   * other users share, such as {@code /tmp} or {@code /var/lib}.
    */
-  public static boolean restrictDirectory(Path directory, String... subdirectories) {
+  public static boolean restrictDirectory(Path directory, String... ownNames) {
     if (!isPosix(directory)) {
       return true;
     }
-    Stream.of(subdirectories).map(directory::resolve).forEach(PrivateFiles::restrictTree);
     try (Stream<Path> listed = Files.list(directory)) {
-      if (isSticky(directory)) {
+      List<Path> entries = listed.toList();
+      if (isSticky(directory) || hasOtherUsers(directory, entries)) {
         return false;
       }
-      List<Path> entries = listed.toList();
-      entries.stream()
-          .filter(entry -> Files.isRegularFile(entry, NOFOLLOW_LINKS))
-          .forEach(PrivateFiles::restrict);
-      return !hasOtherUsers(directory, entries) && restrict(directory);
+      for (Path entry : entries) {
+        if (Stream.of(ownNames).anyMatch(entry.getFileName().toString()::startsWith)) {
+          restrictTree(entry);
+        }
+      }
+      return restrict(directory);
     } catch (IOException | UncheckedIOException e) {
       return false;
     }
@@ -120,12 +121,14 @@ public final class PrivateFiles {
     return false;
   }
 
-  /** Restricts a directory and everything in it, without following links inside it. */
+  /**
+   * Restricts a file, or a directory and its contents. Follows no link, which may lead anywhere.
+   */
   private static void restrictTree(Path root) {
-    try (Stream<Path> tree = Files.walk(root.toRealPath())) {
+    try (Stream<Path> tree = Files.walk(root)) {
       tree.filter(path -> !Files.isSymbolicLink(path)).forEach(PrivateFiles::restrict);
     } catch (IOException | UncheckedIOException e) {
-      // The directory is missing, or its user reports that it cannot be read.
+      // It has been deleted meanwhile, or its user reports that it cannot be read.
     }
   }
 }

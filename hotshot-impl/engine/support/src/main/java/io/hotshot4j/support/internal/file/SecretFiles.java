@@ -46,6 +46,16 @@ public final class SecretFiles {
     require(file, true, Files::setPosixFilePermissions);
   }
 
+  /** Like {@link #requirePrivate}, but repairs nothing, for a file that may not be a secret. */
+  public static void requireAlreadyPrivate(Path file) throws IOException {
+    require(
+        file,
+        false,
+        (_, _) -> {
+          throw new IOException("the file must stay as it is");
+        });
+  }
+
   /** Changes a file's permissions. */
   interface Chmod {
     void set(Path file, Set<PosixFilePermission> permissions) throws IOException;
@@ -66,7 +76,7 @@ public final class SecretFiles {
       return;
     }
     throw new IOException(
-        ("other users have access to it (%s), and this process cannot change that: run 'chmod %s'"
+        ("other users have access to it (%s): if it is the right file, run 'chmod %s'"
                 + " on it as its owner. For a Kubernetes secret, set defaultMode: 0400 and fsGroup")
             .formatted(PosixFilePermissions.toString(found), keepsGroup ? "640" : "600"));
   }

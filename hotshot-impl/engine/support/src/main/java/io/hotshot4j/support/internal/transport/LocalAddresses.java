@@ -40,9 +40,12 @@ public final class LocalAddresses {
     }
   }
 
-  /** Returns whether a host name or address literal means loopback. Resolves nothing. */
+  /**
+   * Returns whether a host is {@code localhost} or a loopback address. Resolves nothing. A name
+   * below {@code localhost} does not count, because it may go to a name server or a proxy.
+   */
   public static boolean isLoopback(String host) {
-    if (host.matches("(?i)(.+\\.)?localhost\\.?")) {
+    if (host.equalsIgnoreCase("localhost")) {
       return true;
     }
     try {

@@ -61,13 +61,13 @@ class PrivateFilesTest {
   void aDirectoryIsRestrictedWithItsOwnFilesOnly() throws IOException {
     Path own = file("664", "home/own");
     Path nested = file("644", "home/named/deep/file");
-    Path unrelated = file("644", "home/project/file");
+    Path unrelated = file("644", "home/notes.txt");
     Path outside = file("644", "outside");
     Path home = chmod("755", directory.resolve("home"));
-    Files.createSymbolicLink(home.resolve("link"), outside);
+    Files.createSymbolicLink(home.resolve("own-link"), outside);
     Files.createSymbolicLink(home.resolve("named/link"), outside);
 
-    assertTrue(PrivateFiles.restrictDirectory(home, "named", "missing"));
+    assertTrue(PrivateFiles.restrictDirectory(home, "own", "named", "missing"));
 
     assertEquals(
         List.of("700", "600", "600", "644", "644"),
@@ -78,7 +78,7 @@ class PrivateFilesTest {
   void aDirectoryThatUsersShareStaysOpen() throws IOException {
     Path other = file("644", "tmp/other");
     Path shared = chmod("1777", directory.resolve("tmp"));
-    assertFalse(PrivateFiles.restrictDirectory(shared));
+    assertFalse(PrivateFiles.restrictDirectory(shared, "other"));
     assertEquals(List.of("1777", "644"), List.of(mode(shared), mode(other)));
   }
 

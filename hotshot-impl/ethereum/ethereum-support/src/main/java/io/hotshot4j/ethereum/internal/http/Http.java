@@ -213,6 +213,14 @@ public final class Http implements AutoCloseable {
     if (!ProviderUrls.isHttp(url)) {
       throw new RpcException("the URL must start with http:// or https:// and name a valid host");
     }
+    if (token.isEmpty()
+        && ProviderUrls.credentials(url).isPresent()
+        && isPlainTextBeyondLoopback(url)
+        && !"allow-plaintext".equals(url.getFragment())) {
+      throw new RpcException(
+          "the URL's password would travel unencrypted: use https or, on a network that you trust,"
+              + " end the URL with #allow-plaintext");
+    }
     Map<String, String> headers = new TreeMap<>(Map.of("Content-Type", "application/json"));
     token
         .map("Bearer "::concat)

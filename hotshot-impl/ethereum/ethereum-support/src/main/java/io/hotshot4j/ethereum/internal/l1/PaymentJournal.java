@@ -124,7 +124,7 @@ public final class PaymentJournal {
       Optional<DirectoryLock> lock;
       try {
         DurableFiles.createDirectories(place);
-        PrivateFiles.restrictDirectory(place);
+        PrivateFiles.restrictDirectory(place, FILE, "id-0x", "lock");
         lock = DirectoryLock.tryLock(place, "lock");
       } catch (IOException e) {
         throw unwritable(place, e);

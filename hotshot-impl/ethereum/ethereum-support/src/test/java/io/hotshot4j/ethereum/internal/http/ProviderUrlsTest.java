@@ -49,6 +49,24 @@ class ProviderUrlsTest {
     assertTrue(message.contains("must start with http") && !message.contains("secret"), message);
   }
 
+  @Test
+  void aPasswordLeavesThisMachineInPlainTextOnlyWithConsent() throws IOException {
+    HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    server.start();
+    // The wildcard address reaches this machine, but does not count as loopback.
+    String url = "http://u:p@0.0.0.0:" + server.getAddress().getPort();
+    try (Http http = Http.withoutProxy("test", 1000)) {
+      Rpc refused = new JsonRpc(http, URI.create(url), Duration.ofMinutes(1));
+      String message = assertThrows(RpcException.class, () -> refused.call("m")).toString();
+      assertTrue(message.contains("unencrypted") && message.contains("#allow-plaintext"), message);
+      URI consenting = ProviderUrls.parse(url + "#allow-plaintext").getFirst();
+      Rpc allowed = new JsonRpc(http, consenting, Duration.ofMinutes(1));
+      assertEquals(404, assertThrows(RpcException.class, () -> allowed.call("m")).status());
+    } finally {
+      server.stop(0);
+    }
+  }
+
   /** As with an underscore, {@link URI} finds no host in "127.1", which needs no name server. */
   @ParameterizedTest
   @ValueSource(strings = {"127.0.0.1", "127.1"})

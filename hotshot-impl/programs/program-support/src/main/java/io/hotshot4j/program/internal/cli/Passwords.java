@@ -56,7 +56,11 @@ public final class Passwords {
   public static String text(String what, Path file) {
     try {
       String text = TextFileDecoder.read(existing(what, file), MAX_BYTES);
-      SecretFiles.requirePrivate(file);
+      if (text.strip().lines().count() == 1) {
+        SecretFiles.requirePrivate(file);
+      } else {
+        SecretFiles.requireAlreadyPrivate(file); // A wrong path may name a file that others need.
+      }
       return text;
     } catch (IOException e) {
       throw new ProgramException(

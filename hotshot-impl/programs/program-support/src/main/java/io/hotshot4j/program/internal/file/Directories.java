@@ -24,7 +24,7 @@ public final class Directories {
       UnmountedDiskDetector.SYSTEM.requireMounted(directory);
     }
     DurableFiles.createDirectories(directory);
-    PrivateFiles.restrictDirectory(directory);
+    PrivateFiles.restrictDirectory(directory, "outbox.");
   }
 
   /** Stores one line in a file of a data directory, or throws {@link IllegalArgumentException}. */

@@ -55,7 +55,9 @@ public final class LoopbackHostCheck extends Handler.Wrapper {
 
   /** Returns whether the value of a {@code Host} header names loopback. */
   public static boolean namesLoopback(@Nullable String header) {
-    return header != null && LocalAddresses.isLoopback(host(header));
+    String host = header == null ? "" : host(header);
+    // No web page can own a name below localhost.
+    return host.matches("(?i)(.+\\.)?localhost\\.?") || LocalAddresses.isLoopback(host);
   }
 
   /** Returns a header's value without the port, or the empty string if it is malformed. */

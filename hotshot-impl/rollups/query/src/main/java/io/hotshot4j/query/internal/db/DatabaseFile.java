@@ -107,7 +107,7 @@ final class DatabaseFile implements Pool {
   /** Creates the directory if it is missing, and locks it. */
   private static DirectoryLock lock(Path directory) throws IOException {
     DurableFiles.createDirectories(directory);
-    PrivateFiles.restrictDirectory(directory);
+    PrivateFiles.restrictDirectory(directory, "chain.");
     // A second FileIndex would miss the entries of the first, and delete its new files.
     return DirectoryLock.tryLock(directory, "chain.lock").orElseThrow(() -> inUse(directory));
   }
