@@ -60,6 +60,7 @@ class ClosedByDefaultTest {
   private static List<Integer> ports(Program program) {
     return Exposure.listeners(program.pid().orElseThrow()).stream()
         .map(InetSocketAddress::getPort)
+        .distinct()
         .sorted()
         .toList();
   }
