@@ -40,7 +40,8 @@ record InboundFrameAdmission(
       return Admission.BANNED;
     }
     Bytes bytes = Bytes.wrap(frame);
-    if (WireCodec.isSnapshotResponse(bytes) && snapshotSync.takes(from, bytes)
+    if (WireCodec.isOfLaterKind(bytes)
+        || WireCodec.isSnapshotResponse(bytes) && snapshotSync.takes(from, bytes)
         || WireCodec.isRangeResponse(bytes) && net.takesRange(from, bytes)) {
       return Admission.ACCEPTED;
     }

@@ -7,6 +7,7 @@ import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Turn;
+import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.PeerId;
@@ -127,6 +128,9 @@ final class StartupLoop implements InboundHandler {
       return Admission.BANNED;
     }
     Bytes bytes = Bytes.wrap(frame);
+    if (WireCodec.isOfLaterKind(bytes)) {
+      return Admission.ACCEPTED;
+    }
     if (isRequest(bytes)) {
       node.net().outbound().send(from, SnapshotResponse.NONE);
     } else {

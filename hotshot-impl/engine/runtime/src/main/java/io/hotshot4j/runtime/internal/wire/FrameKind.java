@@ -4,7 +4,7 @@ import io.hotshot4j.api.types.DecodeException;
 
 /**
  * The type of a frame. The code is sent on the wire and never reused. {@link
- * EpochChangeMessageCodec} uses the codes 19 to 21.
+ * EpochChangeMessageCodec} uses the codes 19 to 21. The constants are in the order of their codes.
  */
 enum FrameKind {
   PROPOSAL(1, 8, false),
@@ -42,6 +42,11 @@ enum FrameKind {
     this.code = code;
     this.maxFields = maxFields;
     this.hasTail = hasTail;
+  }
+
+  /** Returns whether a code is above those of this release. */
+  static boolean isLater(int code) {
+    return code > ALL[ALL.length - 1].code;
   }
 
   static FrameKind of(int code) throws DecodeException {

@@ -50,6 +50,11 @@ public final class WireCodec {
     return ByteBuffer.wrap(FrameEncoder.encode(message));
   }
 
+  /** Returns whether a frame has a kind that only a later release knows. It is not invalid. */
+  public static boolean isOfLaterKind(Bytes frame) {
+    return frame.length() > 1 && frame.get(0) == VERSION && FrameKind.isLater(frame.get(1) & 0xff);
+  }
+
   /** Returns whether a frame claims to hold a snapshot response, without decoding it. */
   public static boolean isSnapshotResponse(Bytes frame) {
     return frame.length() > 1 && frame.get(1) == FrameKind.SNAPSHOT_RESPONSE.code;

@@ -1,6 +1,7 @@
 package io.hotshot4j.runtime.internal.wire;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -15,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Tag;
@@ -159,6 +161,16 @@ class WireCodecTest {
   void unknownKindsAreNamed() {
     assertRefused(new byte[] {1, 0, 0, 0, 0, 0}, "unknown frame kind 0");
     assertRefused(new byte[] {1, -1, 0, 0, 0, 0}, "unknown frame kind 255");
+  }
+
+  @Test
+  void onlyKindsAboveAllKnownOnesAreLater() {
+    int highest = Stream.of(FrameKind.values()).mapToInt(kind -> kind.code).max().orElseThrow();
+    for (int code = 0; code < 256; code++) {
+      assertEquals(
+          code > highest, WireCodec.isOfLaterKind(Bytes.wrap(new byte[] {1, (byte) code})));
+    }
+    assertFalse(WireCodec.isOfLaterKind(Bytes.wrap(new byte[] {2, -1})), "another frame version");
   }
 
   private void assertRefused(byte[] frame, String message) {
