@@ -157,7 +157,8 @@ class SettingsAndLifecycleTest {
             .filter(
                 each -> !before.contains(each) && each.getName().matches("(hotshot|HttpClient).*"))
             .toList();
-    assertTrue(threads.size() >= 5, threads.toString());
+    // The callers of both calls, and the selector. The exchanges run on unlisted virtual threads.
+    assertTrue(threads.size() >= 3, threads.toString());
 
     member.application.close();
     member.connection.close();
