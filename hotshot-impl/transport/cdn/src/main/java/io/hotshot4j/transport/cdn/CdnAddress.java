@@ -52,8 +52,9 @@ public record CdnAddress(String host, int port, Optional<PublicKey> serverKey) {
       String at = authority(host, port);
       throw new IllegalArgumentException(
           ("tcp://%s is not encrypted, so it is only for localhost: use the URL that the server"
-                  + " prints, tls://KEY@%s. To send everything unencrypted, write plaintext://%s")
-              .formatted(at, at, at));
+                  + " logs, which begins with tls and names its key. To send everything"
+                  + " unencrypted, write plaintext://%s")
+              .formatted(at, at));
     }
   }
 

@@ -44,7 +44,7 @@ class CdnAddressTest {
     IllegalArgumentException failure =
         assertThrows(
             IllegalArgumentException.class, () -> CdnAddress.parse("tcp://" + host + ":7"));
-    assertTrue(String.valueOf(failure.getMessage()).contains("tls://KEY@" + host + ":7"));
+    assertTrue(String.valueOf(failure.getMessage()).contains("plaintext://" + host + ":7"));
   }
 
   @ParameterizedTest
