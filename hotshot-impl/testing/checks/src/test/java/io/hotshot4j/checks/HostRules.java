@@ -158,6 +158,8 @@ final class HostRules {
         // A simulated faulty member.
         || name.equals(root + ".runtimesim.internal.rollup.Liar")
         || name.startsWith(root + ".testkit.")
+        // A CDN server's key is no member's, and signs only its TLS key.
+        || name.equals(root + ".transport.cdn.internal.server.ServerTls")
         // A request to a state machine counts nowhere in consensus.
         || name.equals(root + ".state.internal.wire.SignedRequest")
         // An operator's approval of a change of members is not a vote.

@@ -204,7 +204,7 @@ enum Part {
   SPRING(
       "hotshot-impl/embedding/spring",
       "spring..",
-      List.of(API, TRANSPORT, STATE, L1, TRANSPORT_TCP, MICROMETER, ETHEREUM_SUPPORT),
+      List.of(API, TRANSPORT, NODE, STATE, L1, TRANSPORT_TCP, MICROMETER, ETHEREUM_SUPPORT),
       List.of("org.springframework..", "io.micrometer.core..", "jakarta.servlet..")),
   SIM(
       "hotshot-impl/testing/sim",
