@@ -26,7 +26,8 @@ import java.util.stream.Stream;
  * process's locks on it.
  */
 public final class PrivateFiles {
-  private static final Set<PosixFilePermission> OWNER = Set.copyOf(PosixFilePermissions.fromString("rwx------"));
+  private static final Set<PosixFilePermission> OWNER =
+      Set.copyOf(PosixFilePermissions.fromString("rwx------"));
   private static final int STICKY = 1 << 9;
 
   private PrivateFiles() {}

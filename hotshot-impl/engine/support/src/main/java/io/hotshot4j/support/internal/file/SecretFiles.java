@@ -20,8 +20,10 @@ import java.util.Set;
  * systemd's credentials and Debian's {@code ssl-cert} give a secret to a service.
  */
 public final class SecretFiles {
-  private static final Set<PosixFilePermission> OWNER = Set.copyOf(PosixFilePermissions.fromString("rwx------"));
-  private static final Set<PosixFilePermission> GROUP = Set.copyOf(PosixFilePermissions.fromString("rwxr-x---"));
+  private static final Set<PosixFilePermission> OWNER =
+      Set.copyOf(PosixFilePermissions.fromString("rwx------"));
+  private static final Set<PosixFilePermission> GROUP =
+      Set.copyOf(PosixFilePermissions.fromString("rwxr-x---"));
 
   /** The file systems that can show one mode for all files, which then says nothing about one. */
   private static final Set<String> WITHOUT_PERMISSIONS =
