@@ -8,7 +8,7 @@ import io.hotshot4j.state.machine.StateMachine;
 
 void main() {
   StateMachine<Long> counter =
-      (state, tx, block) -> Outcome.done(state.add("n", Long.parseLong(tx.utf8())));
+      (state, tx, _) -> Outcome.done(state.add("n", Long.parseLong(tx.utf8())));
   try (var cluster = LocalCluster.start(4, counter)) {
     IO.println(cluster.node(0).execute(Transaction.ofUtf8("+100")).join().result());
     IO.println(cluster.node(1).execute(Transaction.ofUtf8("-58")).join().result());

@@ -46,7 +46,7 @@ Node.Builder builder(String... args) {
   return Node.builder(NodeHome.of(Path.of(args[1])))
       .genesis(Path.of(args[2]))
       .transport(run -> CdnClient.connect(run, args[3]))
-      .application(run -> new MyApplication());
+      .application(_ -> new MyApplication());
 }
 
 class MyApplication implements Application {

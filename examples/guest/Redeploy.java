@@ -73,7 +73,7 @@ final class Redeploy {
     for (File descriptor : Objects.requireNonNullElse(DESCRIPTORS.listFiles(), new File[0])) {
       try {
         sockets.add(Files.readSymbolicLink(descriptor.toPath()).toString());
-      } catch (NoSuchFileException e) {
+      } catch (NoSuchFileException _) {
         // The descriptor of the listing itself is closed by now.
       }
     }
@@ -97,7 +97,7 @@ final class Redeploy {
   private static void sleep(long millis) {
     try {
       Thread.sleep(millis);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -62,7 +62,7 @@ public final class RollupNode {
             .genesis(Path.of(args[2]))
             .transport(
                 run -> MeshTransport.open(run, Integer.parseInt(args[3]), args[4].split(",")))
-            .application(run -> new Tally())
+            .application(_ -> new Tally())
             .with(members)
             .with(settlement)
             .start()) {

@@ -95,7 +95,7 @@ public final class Guest {
         Thread.sleep(20);
       }
       clients.forEach(CdnClient::close);
-      nodes.get(0).submit(Transaction.ofUtf8(text));
+      nodes.getFirst().submit(Transaction.ofUtf8(text));
       for (int i = 0; i < MEMBERS; i++) {
         String got = decided.poll(30, TimeUnit.SECONDS);
         if (!text.equals(got)) {

@@ -32,7 +32,7 @@ public record Ratio(int numerator, int denominator) {
       if (parts.length == 2) {
         return new Ratio(Integer.parseInt(parts[0].trim()), Integer.parseInt(parts[1].trim()));
       }
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       // Falls through to the exception below, which names the expected format.
     }
     throw new IllegalArgumentException(

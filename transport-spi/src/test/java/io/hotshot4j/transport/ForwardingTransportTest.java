@@ -38,7 +38,7 @@ class ForwardingTransportTest {
 
   private ForwardingTransport wrap(Class<? extends Transport> type) {
     InvocationHandler recorder =
-        (proxy, method, arguments) -> {
+        (_, method, _) -> {
           called.add(method);
           return RESULTS.get(method.getReturnType());
         };

@@ -134,6 +134,6 @@ public interface DispersedApplication extends Application {
   @NullUnmarked
   default CompletionStage<Void> onDecide(DecidedBlock block) {
     return onDecideHeader(block.block(), block.proof())
-        .thenCompose(done -> onPayload(block.height(), effective(block.payload())));
+        .thenCompose(_ -> onPayload(block.height(), effective(block.payload())));
   }
 }

@@ -50,7 +50,7 @@ public final class Epochs implements EpochHistory {
   public Epochs(Genesis genesis, QuorumScheme quorums, int highestVersion) {
     this.quorums = quorums;
     this.highestVersion = highestVersion;
-    parents = child -> Optional.empty();
+    parents = _ -> Optional.empty();
     ends = new CopyOnWriteArrayList<>();
     memberships = new CopyOnWriteArrayList<>(List.of(Membership.of(genesis)));
   }
@@ -254,7 +254,7 @@ public final class Epochs implements EpochHistory {
 
   @Override
   public Membership latest() {
-    return memberships.get(memberships.size() - 1);
+    return memberships.getLast();
   }
 
   @Override

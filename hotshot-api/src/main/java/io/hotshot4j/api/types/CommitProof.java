@@ -47,7 +47,7 @@ public record CommitProof(List<Leaf> path, Leaf child, QuorumCertificate childQc
     }
     return new CommitProof(
         path,
-        path.get(path.size() - 1),
+        path.getLast(),
         new QuorumCertificate(
             certificate.leaf(),
             certificate.view(),
@@ -89,12 +89,12 @@ public record CommitProof(List<Leaf> path, Leaf child, QuorumCertificate childQc
    * ancestors final.
    */
   public Leaf directlyDecided() {
-    return path.get(path.size() - 1);
+    return path.getLast();
   }
 
   /** Returns the leaf that this proves final. */
   public Leaf subject() {
-    return path.get(0);
+    return path.getFirst();
   }
 
   /**

@@ -75,7 +75,7 @@ public final class Payload {
   public static Payload parse(Bytes bytes) {
     try {
       return decode(bytes, Integer.MAX_VALUE);
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       return EMPTY;
     }
   }

@@ -34,7 +34,7 @@ public record TimeoutCertificate(
    * leader may not extend a lower certificate.
    */
   public View highestSignedView() {
-    return groups.isEmpty() ? View.GENESIS : groups.get(groups.size() - 1).highQcView();
+    return groups.isEmpty() ? View.GENESIS : groups.getLast().highQcView();
   }
 
   /** Returns the statement that the members of a group signed. */

@@ -79,7 +79,7 @@ class EpochsTest {
   @Test
   void anEndNeedsAQuorumOfItsOwnCommittee() {
     EpochEnd end = end(FIRST, OTHERS, 1);
-    Leaf child = end.closing().get(0);
+    Leaf child = end.closing().getFirst();
     assertRefused(
         "not from a quorum", epochs.add(with(end, certify(FIRST, FIRST.committee(), child, 2))));
     assertRefused(

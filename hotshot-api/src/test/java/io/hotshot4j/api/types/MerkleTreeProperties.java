@@ -91,7 +91,7 @@ class MerkleTreeProperties {
     ByteArrayOutputStream node = new ByteArrayOutputStream();
     if (transactions.size() == 1) {
       node.write(0);
-      node.writeBytes(transactions.get(0).toByteArray());
+      node.writeBytes(transactions.getFirst().toByteArray());
     } else {
       // The largest power of two below the size.
       int split = Integer.highestOneBit(transactions.size() - 1);

@@ -52,7 +52,7 @@ class Sha256BatchTest {
   void hashesStayInTheOrderOfTheMessages(int count) throws Exception {
     for (IntUnaryOperator length :
         List.<IntUnaryOperator>of(
-            i -> 64, i -> random.nextInt(200), i -> i % 50 == 7 ? 5_000 + i : random.nextInt(99))) {
+            _ -> 64, _ -> random.nextInt(200), i -> i % 50 == 7 ? 5_000 + i : random.nextInt(99))) {
       Bytes[] messages = messages(count, length);
       assertArrayEquals(expected(1, messages), batch.hash(messages), "seed " + SEED);
     }
@@ -144,7 +144,7 @@ class Sha256BatchTest {
 
   private void hashGroup(long nanos) throws Exception {
     stopwatch.step = nanos;
-    Bytes[] messages = messages(FEWEST, i -> 10);
+    Bytes[] messages = messages(FEWEST, _ -> 10);
     assertArrayEquals(expected(1, messages), batch.hash(messages), "seed " + SEED);
   }
 

@@ -83,7 +83,7 @@ class StatementProperties {
         Fixed.QC.statement(domain));
     assertEquals(
         Statement.timeout(domain, Epoch.FIRST, new View(12), new View(9)),
-        Fixed.TC.statement(domain, Fixed.TC.groups().get(0)));
+        Fixed.TC.statement(domain, Fixed.TC.groups().getFirst()));
     assertEquals(new View(10), Fixed.TC.highestSignedView());
     assertEquals(SignerSet.of(0, 1, 8), Fixed.TC.signers());
   }

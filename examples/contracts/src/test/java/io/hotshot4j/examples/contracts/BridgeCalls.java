@@ -231,7 +231,10 @@ final class BridgeCalls {
     call.address(
         any.oneOf(
             List.of(
-                lightClient.address(), bridge.address(), EthereumAddress.ZERO, any.users.get(0))));
+                lightClient.address(),
+                bridge.address(),
+                EthereumAddress.ZERO,
+                any.users.getFirst())));
     call.number(any.usually(1024, 0, 1025, -1))
         .number(any.usually(30 * 86_400, 0, 30 * 86_400 + 1));
     any.construct("StateBridge", call.number(ModelL1.CHAIN_ID + any.below(2)));

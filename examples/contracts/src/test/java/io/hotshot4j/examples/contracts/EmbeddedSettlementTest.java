@@ -82,7 +82,7 @@ class EmbeddedSettlementTest {
   private Node.Builder builder(NodeHome home, Genesis genesis) {
     return Node.builder(home)
         .genesis(genesis)
-        .application(run -> new AcceptAll())
+        .application(_ -> new AcceptAll())
         .transport(run -> network.endpoint(run.id()));
   }
 

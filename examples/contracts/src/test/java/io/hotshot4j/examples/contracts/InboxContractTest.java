@@ -172,7 +172,7 @@ class InboxContractTest {
         assertEquals(
             Optional.of(InboxContract.confirm(chain.prove(expected))), calls.next(l1.rpc()));
         return;
-      } catch (IOException e) {
+      } catch (IOException _) {
         if (fault.equals("pruned") && round == 5) {
           expected = chain.deliver(inbox, 1);
         }

@@ -51,7 +51,7 @@ class L1WalletTest {
       String bridge = Rollup.deploy(l1.url(), PAYER, genesis);
       try (ProxyProvider down = new ProxyProvider(l1);
           L1Wallet wallet = L1Wallet.connect(List.of(down.url(), l1.url()), bridge, PAYER)) {
-        down.set((request, next) -> ProxyProvider.error(-32005, "over quota"));
+        down.set((_, _) -> ProxyProvider.error(-32005, "over quota"));
         String refusal = assertThrows(IOException.class, () -> wallet.deposit(5, DATA)).toString();
         assertTrue(refusal.contains("not open yet"), refusal);
       }

@@ -94,7 +94,7 @@ class ProofVectorsTest {
   private void addAssembled() {
     NamespaceTree tree = NamespaceTree.of(payload("1a 1b 7c 9d"));
     List<NamespaceProof.Located> entries =
-        LongStream.of(1, 7, 9).mapToObj(each -> tree.prove(each).entries().get(0)).toList();
+        LongStream.of(1, 7, 9).mapToObj(each -> tree.prove(each).entries().getFirst()).toList();
     List<NamespaceProof> proofs = new ArrayList<>();
     for (int size = 0; size <= entries.size(); size++) {
       proofs.add(new NamespaceProof(0, size, List.of()));
@@ -196,7 +196,7 @@ class ProofVectorsTest {
   private static boolean isRight(byte[] proof, Verdict verdict) {
     try {
       return verdict.of(new CanonicalReader(Bytes.wrap(proof)));
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       return false;
     }
   }

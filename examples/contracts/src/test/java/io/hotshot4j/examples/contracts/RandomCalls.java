@@ -114,7 +114,7 @@ final class RandomCalls {
 
   void view(Target to, String function, AbiWriter arguments) throws IOException {
     chains.call(
-        users.get(0),
+        users.getFirst(),
         to,
         mostlyIntact(arguments.call(function)),
         oneIn(30) ? GWEI : BigInteger.ZERO);
@@ -146,7 +146,7 @@ final class RandomCalls {
             .raw(ContractCode.code(contract))
             .raw(mostlyIntact(arguments.toBytes()));
     chains.call(
-        users.get(0),
+        users.getFirst(),
         new Target(contract, EthereumAddress.ZERO),
         code.toBytes(),
         mostly(BigInteger.ZERO, GWEI));
@@ -159,9 +159,9 @@ final class RandomCalls {
             .raw(PaymentRunner.creation(ContractCode.code(contract), arguments))
             .toBytes();
     Target proxy = new Target(contract, BridgeCreation.PROXY);
-    Bytes address = chains.call(users.get(0), proxy, data, BigInteger.ZERO).orElseThrow();
-    assertTrue(chains.transact(users.get(0), proxy, data, BigInteger.ZERO));
-    assertFalse(chains.transact(users.get(0), proxy, data, BigInteger.ZERO));
+    Bytes address = chains.call(users.getFirst(), proxy, data, BigInteger.ZERO).orElseThrow();
+    assertTrue(chains.transact(users.getFirst(), proxy, data, BigInteger.ZERO));
+    assertFalse(chains.transact(users.getFirst(), proxy, data, BigInteger.ZERO));
     return new Target(contract, new EthereumAddress(address));
   }
 }

@@ -89,14 +89,14 @@ final class SettledChain implements Confirmations.Chain {
             1_800_000_000_000L + height,
             executed,
             part);
-    Hash parent = height == 0 ? Hash.ZERO : blocks.get(blocks.size() - 1).commitment();
+    Hash parent = height == 0 ? Hash.ZERO : blocks.getLast().commitment();
     Leaf leaf =
         new Leaf(
             new View(height), Epoch.FIRST, new BlockHeight(height), parent, header.commitment());
     blocks.add(new Block(leaf, header));
     rootBelowTop = tree.root();
     tree = tree.append(leaf.commitment());
-    return blocks.get(blocks.size() - 1);
+    return blocks.getLast();
   }
 
   /** Posts the state of the latest block. */
@@ -117,7 +117,7 @@ final class SettledChain implements Confirmations.Chain {
   }
 
   private FinalizedState state() {
-    return FinalizedState.at(blocks.get(blocks.size() - 1), rootBelowTop, COMMITTEE.hash());
+    return FinalizedState.at(blocks.getLast(), rootBelowTop, COMMITTEE.hash());
   }
 
   @Override

@@ -115,7 +115,7 @@ class StakeTableTest {
     StakeTable lagging = withLateSeats();
     table.register(key, 14, "http://node.example");
     lagging.register(key, 15);
-    assertEquals("http://node.example", table.list().get(0).url());
+    assertEquals("http://node.example", table.list().getFirst().url());
     table.register(key, 15, "http://node.example");
     assertEquals(15, balanceGwei());
     assertEquals(
@@ -334,12 +334,12 @@ class StakeTableTest {
 
   /** Starts a node's API that reports one seat for every epoch. */
   private URI node(List<Seat> one) throws IOException {
-    String seat = new EthereumAddress(one.get(0).address().orElseThrow()).toString();
+    String seat = new EthereumAddress(one.getFirst().address().orElseThrow()).toString();
     byte[] body =
         Json.write(
             Map.of(
                 "committee",
-                List.of(Map.of("address", seat, "stake", one.get(0).member().stake()))));
+                List.of(Map.of("address", seat, "stake", one.getFirst().member().stake()))));
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
     server.createContext(

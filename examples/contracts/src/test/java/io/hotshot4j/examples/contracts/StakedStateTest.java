@@ -161,7 +161,7 @@ class StakedStateTest {
 
     newcomer.state().execute(Transaction.of(Bytes.ofHex(account))).join();
     Eventually.retryUntil("a claim", () -> !newcomer.claims(account, 0).isEmpty());
-    assertTrue(wallet.claim(newcomer.claims(account, 0).get(0)));
+    assertTrue(wallet.claim(newcomer.claims(account, 0).getFirst()));
   }
 
   @Test

@@ -156,7 +156,7 @@ class StateGasTest {
             .call("debug_traceCall", request, "latest", Map.of("disableStack", true))
             .field("structLogs")
             .items();
-    long execution = gasBefore(steps.get(0)) - gasBefore(steps.get(steps.size() - 1));
+    long execution = gasBefore(steps.getFirst()) - gasBefore(steps.getLast());
     int calldata = IntStream.range(0, call.length()).map(i -> call.get(i) == 0 ? 4 : 16).sum();
     long total = l1.send(request).field("gasUsed").counter();
     assertEquals(21_000 + Math.max(calldata + execution, calldata / 4 * 10), total, name);

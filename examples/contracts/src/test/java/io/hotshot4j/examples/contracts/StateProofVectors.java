@@ -74,7 +74,7 @@ final class StateProofVectors {
   }
 
   static Trie trie(SortedMap<Bytes, Optional<Bytes>> content) {
-    return new Trie(ref -> Objects.requireNonNull(ref.unsaved()), null).with(content, none -> {});
+    return new Trie(ref -> Objects.requireNonNull(ref.unsaved()), null).with(content, _ -> {});
   }
 
   /** Returns the proof for a key that starts with the byte of its space. */
@@ -171,7 +171,7 @@ final class StateProofVectors {
       addChain("key", key, List.of(leaf(stored(0, key))));
       List<Bytes> chain = new ArrayList<>(List.of(leaf));
       while (chain.size() < 515 + over) {
-        chain.add(0, branch(2, chain.get(0), 0));
+        chain.add(0, branch(2, chain.getFirst(), 0));
       }
       addChain("count", Bytes.EMPTY, chain);
     }
@@ -194,7 +194,10 @@ final class StateProofVectors {
   private void addRooted(String name, Bytes key, List<Bytes> nodes, List<Bytes> regime) {
     long size = random.nextLong();
     Hash commitment =
-        CanonicalWriter.tagged("hotshot4j/state", 40).raw(hash(nodes.get(0))).i64(size).sha256();
+        CanonicalWriter.tagged("hotshot4j/state", 40)
+            .raw(hash(nodes.getFirst()))
+            .i64(size)
+            .sha256();
     add(name, commitment, key, encoded(new StateProof(size, nodes, regime)));
   }
 
@@ -229,7 +232,7 @@ final class StateProofVectors {
       StateProof proof = StateProof.read(reader);
       reader.end();
       return Verdict.of(proof.machineVersion(header), proof.verify(header, key));
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       return Verdict.INVALID;
     }
   }

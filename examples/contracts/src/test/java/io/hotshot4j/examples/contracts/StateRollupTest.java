@@ -231,7 +231,7 @@ class StateRollupTest {
               node.state().execute(Transaction.ofUtf8("load")).join();
               return Duration.ofMillis(30);
             },
-            failure -> POLL);
+            _ -> POLL);
     load.start();
     return own(load);
   }
@@ -263,7 +263,7 @@ class StateRollupTest {
     credit(wallet, third, 1_000);
     String bob = "0x" + "b0".repeat(20);
     withdraw(third, bob, 300);
-    Claim early = awaitClaims(third, bob, 1).get(0);
+    Claim early = awaitClaims(third, bob, 1).getFirst();
 
     Change change =
         third
@@ -310,7 +310,7 @@ class StateRollupTest {
       wallet.claim(claim);
     }
     // end:claim
-    Claim refund = rollup.claims(wallet.address(), 0).get(0);
+    Claim refund = rollup.claims(wallet.address(), 0).getFirst();
     assertEquals(OptionalLong.of(failed), refund.withdrawal().refundOf());
     assertTrue(wallet.isPaid(refund));
     assertEquals(500, gweiOf(bridge));

@@ -91,7 +91,7 @@ final class TwinChains {
     Outcome outcome = Outcome.of(real, request);
     assertEquals(outcome, Outcome.of(modelled, request), () -> to + " " + request);
     reach(to, outcome.reverts() ? Bytes.ofHex(outcome.output()) : data);
-    return Optional.of(Bytes.ofHex(outcome.output())).filter(any -> !outcome.reverts());
+    return Optional.of(Bytes.ofHex(outcome.output())).filter(_ -> !outcome.reverts());
   }
 
   private record Outcome(boolean reverts, String output) {
@@ -144,7 +144,7 @@ final class TwinChains {
     BigInteger price = receipt.field("effectiveGasPrice").quantity();
     realFees.merge(from, receipt.field("gasUsed").quantity().multiply(price), BigInteger::add);
     for (Json log : receipt.field("logs").items()) {
-      reach(to, log.field("topics").items().get(0).bytes());
+      reach(to, log.field("topics").items().getFirst().bytes());
     }
     return receipt.field("status").counter() == 1;
   }

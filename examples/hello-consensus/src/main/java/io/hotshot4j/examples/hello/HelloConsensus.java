@@ -57,7 +57,7 @@ public final class HelloConsensus {
               .options(NodeOptions.defaults().withViewTimeout(Duration.ofMillis(500)))
               .start()); // returns once the node is running
     }
-    nodes.get(0).submit(Transaction.ofUtf8("hello, consensus"));
+    nodes.getFirst().submit(Transaction.ofUtf8("hello, consensus"));
     return nodes;
   }
 }

@@ -112,7 +112,7 @@ public final class Pkcs11Signer implements Signer {
   private byte[] signOnToken(byte[] message) throws TokenException {
     try {
       return token.sign(new Mechanism(CKM_EDDSA), privateKey, message);
-    } catch (TokenException e) {
+    } catch (TokenException _) {
       // Sessions and key handles do not survive a restart of the HSM.
       token.closeAllSessions();
       privateKey = findPrivateKey();

@@ -53,7 +53,7 @@ public record Order(long sequence, PublicKey key, long stake) {
       reader.end();
       return Optional.of(order)
           .filter(signed -> verifier.verify(administrator, signed.statement(domain), signature));
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       return Optional.empty();
     }
   }

@@ -110,7 +110,7 @@ public final class UnixTransport implements Transport {
     }
     try {
       threads.awaitTermination(10, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt(); // A callback that closes does not wait for itself.
     }
   }

@@ -21,7 +21,7 @@ record Order(PublicKey from, PublicKey to, long nonce, long amount, Bytes memo) 
       var order = new Order(from, to, in.counter("nonce"), in.i64(), in.bytes(1_024, "memo"));
       boolean hasSignature = in.remaining() > 0 && in.remaining() <= Signature.MAX_LENGTH;
       return kind == 1 && order.amount > 0 && hasSignature ? Optional.of(order) : Optional.empty();
-    } catch (DecodeException | IllegalArgumentException e) {
+    } catch (DecodeException | IllegalArgumentException _) {
       return Optional.empty();
     }
   }

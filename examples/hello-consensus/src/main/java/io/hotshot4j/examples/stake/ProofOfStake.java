@@ -44,7 +44,7 @@ public final class ProofOfStake implements DurableApplication, ManagedApplicatio
   @Override
   public synchronized void attach(HotShotNode node) {
     engine = node;
-    channel = node.openChannel(0, 100_000, (from, bytes) -> add(Transaction.of(bytes)));
+    channel = node.openChannel(0, 100_000, (_, bytes) -> add(Transaction.of(bytes)));
     pool.values().forEach(this::submit); // These arrived while the node was starting.
   }
 

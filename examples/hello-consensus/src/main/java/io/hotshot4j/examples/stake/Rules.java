@@ -78,11 +78,11 @@ record Rules(EpochHistory epochs, Verifier verifier) {
       return epochs
           .membership(proof.epoch()) // Empty for an epoch that does not exist.
           .filter(epoch -> epoch.epoch().compareTo(current) <= 0) // Not all nodes know later ones.
-          .filter(epoch -> proof.view().value() > ledger.pardonedView)
+          .filter(_ -> proof.view().value() > ledger.pardonedView)
           .filter(epoch -> proof.objectionTo(epoch, verifier).isEmpty())
-          .map(epoch -> proof.culprit())
+          .map(_ -> proof.culprit())
           .filter(key -> ledger.stakes.getOrDefault(key, 0L) > 0 && ledger.members().size() > 1);
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       return Optional.empty();
     }
   }

@@ -50,7 +50,7 @@ final class Validator {
 
   static void run(Node.Builder builder, String file) throws Exception {
     var ledger = new ProofOfStake(Secp256k1.verifier(), System.out::println, Database.open(file));
-    try (Node node = builder.application(run -> ledger).start()) {
+    try (Node node = builder.application(_ -> ledger).start()) {
       for (var lines = new Scanner(System.in, "UTF-8"); lines.hasNextLine(); ) {
         try (var in = new Scanner(lines.nextLine())) {
           var signer = Secp256k1.signer(key(in.next()));

@@ -17,7 +17,7 @@ class AccountsSimulationTest {
     ApplicationSimulation.of(() -> new Accounts(BALANCES))
         .initialState(Accounts.initialState(BALANCES))
         .transactions(number -> Transaction.ofUtf8("alice " + (number + 1) + " bob 1"))
-        .transactionCost(transaction -> Duration.ofMillis(10))
+        .transactionCost(_ -> Duration.ofMillis(10))
         .commitTime(Duration.ofMillis(300))
         .run();
     // end:costs

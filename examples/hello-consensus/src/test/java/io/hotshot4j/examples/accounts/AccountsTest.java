@@ -113,7 +113,7 @@ class AccountsTest {
     assertEquals(
         "unknown account; the accounts are [alice, bob, carol]", refusal("alice 1 dave 70"));
     assertEquals(SubmitResult.ACCEPTED, submit(0, "alice 1 bob 70"));
-    await("bob is paid", () -> accounts.get(0).balance("bob") == 70);
+    await("bob is paid", () -> accounts.getFirst().balance("bob") == 70);
   }
 
   /** Both transfers may be valid on arrival. Once one is decided, the pools evict the other. */
@@ -121,9 +121,9 @@ class AccountsTest {
   void aDoubleSpendLeavesNothingBehind() {
     nodes.get(0).submit(Transaction.ofUtf8("alice 1 bob 70"));
     nodes.get(1).submit(Transaction.ofUtf8("alice 1 carol 60"));
-    await("one transfer is applied", () -> accounts.get(0).balance("alice") < 100);
+    await("one transfer is applied", () -> accounts.getFirst().balance("alice") < 100);
     awaitEmptyPools();
-    long others = accounts.get(0).balance("bob") + accounts.get(0).balance("carol");
+    long others = accounts.getFirst().balance("bob") + accounts.getFirst().balance("carol");
     assertTrue(others == 70 || others == 60, "bob and carol have " + others);
   }
 
@@ -132,7 +132,7 @@ class AccountsTest {
   void whatMayBecomeValidWaits() {
     assertEquals(SubmitResult.ACCEPTED, submit(0, "bob 1 carol 50"));
     assertEquals(SubmitResult.ACCEPTED, submit(0, "alice 1 bob 70"));
-    await("carol is paid", () -> accounts.get(0).balance("carol") == 50);
+    await("carol is paid", () -> accounts.getFirst().balance("carol") == 50);
     awaitEmptyPools();
   }
 
@@ -144,6 +144,6 @@ class AccountsTest {
     Receipt receipt = engine.submitForReceipt(transfer).toCompletableFuture().get(30, SECONDS);
     // end:receipt
     assertTrue(receipt.isDecided());
-    assertEquals(70, accounts.get(0).balance("bob"));
+    assertEquals(70, accounts.getFirst().balance("bob"));
   }
 }

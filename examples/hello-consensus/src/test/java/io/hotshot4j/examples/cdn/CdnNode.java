@@ -16,8 +16,8 @@ record CdnNode(int port, Genesis genesis, CryptoSuite crypto, Path directory) {
         .genesis(genesis)
         .crypto(crypto) // without this, the node uses the key in its home
         .transport(run -> CdnClient.connect(run, "tcp://127.0.0.1:" + port))
-        .application(run -> application)
-        .options(defaults -> options)
+        .application(_ -> application)
+        .options(_ -> options)
         .start(); // waits for the start signal
   }
 }

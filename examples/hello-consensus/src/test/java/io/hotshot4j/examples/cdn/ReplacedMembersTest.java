@@ -190,7 +190,7 @@ class ReplacedMembersTest {
   }
 
   private void decide(String text, List<Integer> members) {
-    node(members.get(0)).submit(Transaction.ofUtf8(text));
+    node(members.getFirst()).submit(Transaction.ofUtf8(text));
     await(text, () -> nodes.keySet().stream().allMatch(seed -> decided.contains(seed + text)));
   }
 

@@ -89,7 +89,7 @@ class CreditsTest {
     // snippet:simulation
     ApplicationSimulation.ofStateMachine(() -> new Credits(CONTRACT))
         .l1Messages(index -> new L1Message(index, CONTRACT, 0, 0, Bytes.ofUtf8("alice 5")))
-        .transactions(number -> Transaction.ofUtf8("alice"))
+        .transactions(_ -> Transaction.ofUtf8("alice"))
         .seed(1)
         .run();
     // end:simulation
@@ -125,7 +125,7 @@ class CreditsTest {
     node.subscribe(BlockHeight.GENESIS, block -> arrived.addAll(block.l1Messages()));
 
     long index = l1.send("0x" + "77".repeat(20), 0, Bytes.ofUtf8("mallory 9").toByteArray());
-    IntStream.range(0, 20).forEach(i -> l1.send(0, Bytes.ofUtf8("alice 5").toByteArray()));
+    IntStream.range(0, 20).forEach(_ -> l1.send(0, Bytes.ofUtf8("alice 5").toByteArray()));
     long finalized = l1.finalizeAll();
     for (int i = 0; i <= 20; i++) {
       MessageReceipt receipt = arrived.take();

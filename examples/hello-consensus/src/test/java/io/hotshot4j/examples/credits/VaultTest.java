@@ -57,7 +57,7 @@ class VaultTest {
       long index = node.execute(Transaction.of(SENDER)).join().result();
       List<Withdrawal> sent =
           node.read(Consistency.LINEARIZABLE, it -> it.withdrawals(SENDER, index).toList()).join();
-      assertEquals(90, sent.get(0).gwei());
+      assertEquals(90, sent.getFirst().gwei());
     }
     // end:cluster
   }

@@ -193,7 +193,7 @@ class JavaClientTest {
     assertEquals(done, other.execute(request));
     var receipt = new CompletableFuture<BlockReceipt>();
     own(rollup.state().subscribe(done.height(), receipt::complete));
-    assertEquals(wallet.client(), receipt.get(60, TimeUnit.SECONDS).calls().get(0).client());
+    assertEquals(wallet.client(), receipt.get(60, TimeUnit.SECONDS).calls().getFirst().client());
     RollupClient trusting = own(builder.agreeingNodes(1).build());
     assertFalse(
         assertThrows(RequestException.class, () -> trusting.execute(other.sign(call))).isInDoubt());
@@ -201,7 +201,7 @@ class JavaClientTest {
     List<Long> amounts = new ArrayList<>();
     wallet.follow(
         done.height(),
-        (height, events) -> amounts.add(events.get(0).data().toLong()) && amounts.size() < 2);
+        (_, events) -> amounts.add(events.getFirst().data().toLong()) && amounts.size() < 2);
     assertEquals(List.of(300L, 20L), amounts);
 
     Claim foreign =
@@ -235,7 +235,7 @@ class JavaClientTest {
     Members members = Members.create();
     try (var state =
         node(genesis).with(members).with(Settlement.builder().members(members).build()).start()) {
-      state.read(Consistency.LINEARIZABLE, any -> true).join();
+      state.read(Consistency.LINEARIZABLE, _ -> true).join();
       Change change =
           members.propose(Duration.ofHours(1), next -> next.stake(new Member(key.publicKey(), 2)));
       assertTrue(members.submit(change.approvedBy(Ed25519.signer(key))));

@@ -7,6 +7,6 @@ import io.hotshot4j.testkit.ApplicationTck;
 class GreeterTckTest extends ApplicationTck {
   @Override
   protected Application application() {
-    return new Greeter(greeting -> {});
+    return new Greeter(_ -> {});
   }
 }

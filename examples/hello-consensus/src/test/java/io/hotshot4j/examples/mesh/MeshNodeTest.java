@@ -95,7 +95,7 @@ class MeshNodeTest {
   }
 
   private void transfer() {
-    var unused = node(0).submit(Transaction.ofUtf8("alice " + ++transfers + " bob 1"));
+    var _ = node(0).submit(Transaction.ofUtf8("alice " + ++transfers + " bob 1"));
     await(
         "transfer " + transfers,
         i -> Objects.requireNonNull(accounts.get(i)).balance("bob") == transfers);

@@ -45,14 +45,14 @@ class SpiNetworkTest {
             Node.builder(NodeHome.of(home))
                 .genesis(genesis)
                 .options(it -> it.withViewTimeout(Duration.ofMillis(500)))
-                .application(run -> new Accounts(BALANCES));
+                .application(_ -> new Accounts(BALANCES));
         // snippet:plug
         builder.transport(run -> new UnixTransport(run.id(), directory, name));
         builder.storage(() -> new SqliteStorage(home.resolve("consensus.db")));
         // end:plug
         nodes.add(builder.start());
       }
-      var receipt = nodes.get(0).engine().submitForReceipt(Transaction.ofUtf8(transfer));
+      var receipt = nodes.getFirst().engine().submitForReceipt(Transaction.ofUtf8(transfer));
       assertTrue(receipt.toCompletableFuture().get(60, TimeUnit.SECONDS).isDecided());
     } finally {
       nodes.forEach(Node::close);

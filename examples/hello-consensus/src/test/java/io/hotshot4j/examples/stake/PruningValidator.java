@@ -32,7 +32,7 @@ public final class PruningValidator implements NodeExtension {
         Proxy.newProxyInstance(
             getClass().getClassLoader(),
             new Class<?>[] {DurableApplication.class},
-            (self, method, arguments) ->
+            (_, method, arguments) ->
                 method.getName().equals("oldestNeededBlock")
                     ? Optional.of(new BlockHeight(4))
                     : method.invoke(application, arguments));

@@ -94,7 +94,7 @@ class RequestedBlocksTest {
   @ParameterizedTest(name = "left out by the engine: {0}")
   @ValueSource(booleans = {false, true})
   void fallsIdleIfNoBlockTakesATransaction(boolean isWithheld) {
-    members.get(0).submit(isWithheld ? WITHHELD : TOO_LARGE);
+    members.getFirst().submit(isWithheld ? WITHHELD : TOO_LARGE);
     assertIdleSoon();
 
     decidePromptly(0, "at the same member");
@@ -114,7 +114,7 @@ class RequestedBlocksTest {
   void worksOffABacklog() {
     List<Transaction> backlog =
         IntStream.range(0, 10).mapToObj(i -> payment(i + "x".repeat(600))).toList();
-    backlog.forEach(members.get(0)::submit);
+    backlog.forEach(members.getFirst()::submit);
     run(PROMPTLY.multipliedBy(4));
     backlog.forEach(this::assertDecided);
   }
@@ -123,7 +123,7 @@ class RequestedBlocksTest {
   void keepsAskingForATransactionOfAnAbandonedBlock() {
     Transaction transaction = payment("abandoned");
     abandoned = List.of(Payload.of(List.of(transaction)));
-    members.get(0).submit(transaction);
+    members.getFirst().submit(transaction);
     run(PROMPTLY);
     assertEquals(List.of(), abandoned);
     assertDecided(transaction);
@@ -154,7 +154,7 @@ class RequestedBlocksTest {
   }
 
   private long height() {
-    return members.get(0).ledger.height;
+    return members.getFirst().ledger.height;
   }
 
   private void run(Duration duration) {
@@ -169,13 +169,13 @@ class RequestedBlocksTest {
   private Application withholding(ProofOfStake member) {
     return proxy(
         Application.class,
-        (self, method, arguments) -> {
+        (_, method, arguments) -> {
           if (!method.getName().equals("build")) {
             return method.invoke(member, arguments);
           }
           BlockStamp stamp = (BlockStamp) arguments[1];
           List<Payload> undecided = new ArrayList<>(stamp.undecided().orElseThrow());
-          if (member.equals(members.get(0))) {
+          if (member.equals(members.getFirst())) {
             undecided.addAll(abandoned);
             abandoned = List.of();
           }
@@ -186,7 +186,7 @@ class RequestedBlocksTest {
   private static BlockStamp withholding(BlockStamp stamp, List<Payload> undecided) {
     return proxy(
         BlockStamp.class,
-        (self, method, arguments) ->
+        (_, method, arguments) ->
             switch (method.getName()) {
               case "undecided" -> Optional.of(undecided);
               case "withoutUndecided" -> {
@@ -202,9 +202,9 @@ class RequestedBlocksTest {
   private static HotShotNode withoutGossip(HotShotNode node) {
     return proxy(
         HotShotNode.class,
-        (self, method, arguments) ->
+        (_, method, arguments) ->
             method.getName().equals("openChannel")
-                ? node.openChannel((int) arguments[0], (int) arguments[1], (from, bytes) -> {})
+                ? node.openChannel((int) arguments[0], (int) arguments[1], (_, _) -> {})
                 : method.invoke(node, arguments));
   }
 

@@ -24,7 +24,8 @@ class RulesTest {
   private final Rules rules = new Rules(firstEpoch(), Wallets.verifier(Secp256k1.verifier()));
   private final Ledger ledger = rules.begin(Wallets.funded(), new View(1));
   private final Transaction evidence =
-      Transaction.of(ProofOfStakeTest.proof(genesis, Wallets.KEYS.get(0), Wallets.signer(0), 5));
+      Transaction.of(
+          ProofOfStakeTest.proof(genesis, Wallets.KEYS.getFirst(), Wallets.signer(0), 5));
 
   private EpochHistory firstEpoch() {
     Membership first = Membership.of(genesis);
@@ -32,9 +33,9 @@ class RulesTest {
         Proxy.newProxyInstance(
             getClass().getClassLoader(),
             new Class<?>[] {EpochHistory.class},
-            (self, method, arguments) ->
+            (_, method, arguments) ->
                 method.getName().equals("membership")
-                    ? Optional.of(first).filter(any -> Epoch.FIRST.equals(arguments[0]))
+                    ? Optional.of(first).filter(_ -> Epoch.FIRST.equals(arguments[0]))
                     : first);
   }
 

@@ -63,16 +63,16 @@ class SharedPoolTest {
   @Test
   void decidesWhatWasLostAndThenSendsNothing() {
     startAll();
-    net.tap = (from, to, frame) -> Optional.of(frame).filter(any -> from != OBSERVER);
+    net.tap = (from, _, frame) -> Optional.of(frame).filter(_ -> from != OBSERVER);
     submit(0, "x".repeat(1_000));
     run(5, () -> false);
     assertEquals(0, decided());
 
-    net.tap = (from, to, frame) -> Optional.of(frame);
+    net.tap = (_, _, frame) -> Optional.of(frame);
     assertDecided(1);
     run(2, () -> false);
     net.tap =
-        (from, to, frame) -> {
+        (from, _, frame) -> {
           assertTrue(from != OBSERVER || frame.remaining() < 1_000, "sent after its decision");
           return Optional.of(frame);
         };
@@ -121,7 +121,7 @@ class SharedPoolTest {
   private void start(int node, boolean attaches) {
     universe.faults.only(List.of(), dice);
     Optional.ofNullable(processes.get(node)).ifPresent(SimProcess::kill);
-    var next = new ProofOfStake(Wallets.verifier(crypto), line -> {});
+    var next = new ProofOfStake(Wallets.verifier(crypto), _ -> {});
     next.ledger = applications.containsKey(node) ? application(node).ledger : Wallets.funded();
     applications.put(node, next);
     var clock = new NodeClock(universe, dice.split());

@@ -80,7 +80,7 @@ class NodeGuideTest {
             .map(it -> CompletableFuture.supplyAsync(it::start, task -> new Thread(task).start()))
             .toList();
     try {
-      Node node = starts.get(0).join();
+      Node node = starts.getFirst().join();
       while (!node.readiness().isReady() && !Thread.currentThread().isInterrupted()) {
         LockSupport.parkNanos(10_000_000);
       }
@@ -92,7 +92,7 @@ class NodeGuideTest {
       // end:use
       assertTrue(readiness.isReady(), readiness::detail);
     } finally {
-      starts.forEach(start -> start.thenAccept(Node::close).exceptionally(any -> null).join());
+      starts.forEach(start -> start.thenAccept(Node::close).exceptionally(_ -> null).join());
     }
   }
 
@@ -118,7 +118,7 @@ class NodeGuideTest {
 
   @Test
   void fourMembersStartAndRestartOnTheMesh() {
-    int[] ports = IntStream.range(0, 4).map(any -> FreePorts.next()).toArray();
+    int[] ports = IntStream.range(0, 4).map(_ -> FreePorts.next()).toArray();
     String peers = "127.0.0.1:" + ports[0] + ",127.0.0.1:" + ports[1];
     decideOnce(i -> member(i, ports[i], peers), "first");
     decideOnce(i -> member(i, ports[i], peers), "second");
@@ -133,7 +133,7 @@ class NodeGuideTest {
             .withGenesis(GenesisFile.read(genesis))
             .withTiming(timing)
             .withStartDelay(Duration.ZERO);
-    int[] ports = IntStream.range(0, 4).map(any -> FreePorts.next()).toArray();
+    int[] ports = IntStream.range(0, 4).map(_ -> FreePorts.next()).toArray();
     String url;
     try (CdnServer server = CdnServer.start(options, Ed25519.verifier())) {
       url = "tcp://127.0.0.1:" + server.port();

@@ -69,7 +69,7 @@ class StateStartTest {
     Committee next =
         Committee.ofEqualStake(homes.stream().skip(1).map(StateStartTest::keyOf).toList());
     machine =
-        (state, tx, block) -> {
+        (state, tx, _) -> {
           if (tx.utf8().equals("approve")) {
             state.approveCommittee(next);
           }
@@ -96,7 +96,7 @@ class StateStartTest {
   @Tag("slow")
   void memory() throws Exception {
     MemoryNetwork network = MemoryNetwork.create();
-    exercise((builder, index) -> {
+    exercise((builder, _) -> {
       // snippet:memory
       builder.transport(run -> network.endpoint(run.id()));
       // end:memory
@@ -123,7 +123,7 @@ class StateStartTest {
   void cdn() throws Exception {
     try (CdnServer server = cdnServer()) {
       String url = "tcp://127.0.0.1:" + server.port();
-      exercise((builder, index) -> {
+      exercise((builder, _) -> {
         // snippet:cdn
         builder.transport(run -> CdnClient.connect(run, url));
         // end:cdn
@@ -138,18 +138,18 @@ class StateStartTest {
       Genesis other = GenesisFile.read(genesisFile).withChainId(8);
       assertThrows(
           TransportException.class,
-          builder(homes.get(0)).genesis(other).transport(node -> CdnClient.connect(node, url))
+          builder(homes.getFirst()).genesis(other).transport(node -> CdnClient.connect(node, url))
               ::start);
       assertThrows(
           TransportException.class,
-          builder(homes.get(0))
+          builder(homes.getFirst())
                   .transport(node -> {
                     Thread.currentThread().interrupt();
                     return CdnClient.connect(node, url);
                   })
               ::start);
       assertTrue(Thread.interrupted());
-      FileStorage.open(homes.get(0).resolve("consensus")).close(); // The lock was released.
+      FileStorage.open(homes.getFirst().resolve("consensus")).close(); // The lock was released.
     }
   }
 
@@ -178,7 +178,7 @@ class StateStartTest {
             .start();
     try {
       String url = "nats://127.0.0.1:" + port;
-      exercise((builder, index) -> {
+      exercise((builder, _) -> {
         // snippet:nats
         builder.transport(run -> NatsTransport.open(run, url));
         // end:nats

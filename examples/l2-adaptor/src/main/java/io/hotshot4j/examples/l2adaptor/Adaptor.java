@@ -73,7 +73,7 @@ public final class Adaptor implements AutoCloseable {
    * @throws IllegalArgumentException with a message for the operator if a component cannot start
    */
   public Adaptor(AdaptorSettings settings, Optional<Checkpoint> checkpoint, RollupNode node) {
-    this(settings, checkpoint, any -> node, false);
+    this(settings, checkpoint, _ -> node, false);
   }
 
   private Adaptor(
@@ -190,7 +190,7 @@ public final class Adaptor implements AutoCloseable {
       if (urls.get().isEmpty()) {
         urls.poll(); // The first requests of a process may time out on a busy machine.
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
     return urls.start();

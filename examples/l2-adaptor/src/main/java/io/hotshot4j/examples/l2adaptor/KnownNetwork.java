@@ -56,7 +56,7 @@ public final class KnownNetwork {
               .formatted(told.get(), file.get(), kept.get()));
     }
     Hash genesis = told.or(() -> kept).orElseGet(() -> ask(nodes));
-    file.filter(path -> kept.isEmpty())
+    file.filter(_ -> kept.isEmpty())
         .ifPresent(path -> Directories.storeLine(path, genesis.toString()));
     return genesis;
   }
@@ -106,7 +106,7 @@ public final class KnownNetwork {
     try {
       client.height();
       return true;
-    } catch (ClientException e) {
+    } catch (ClientException _) {
       return false;
     }
   }

@@ -56,7 +56,7 @@ final class NetworkWait implements AutoCloseable {
   private static void pause(KnownNetwork.OutageException outage) {
     try {
       Thread.sleep(AdaptorClients.RETRY.toMillis());
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw outage;
     }

@@ -27,7 +27,7 @@ public final class SampleEndings {
 
   /** Returns an ending part for these members, of which only the first has an address. */
   public static Bytes withPosition(List<KeyPair> next, Optional<L1Position> position) {
-    List<Seat> seats = new ArrayList<>(List.of(Seat.of(next.get(0))));
+    List<Seat> seats = new ArrayList<>(List.of(Seat.of(next.getFirst())));
     Ed25519.publicKeys(next).stream().skip(1).forEach(it -> seats.add(Seat.of(new Member(it, 1))));
     return HeaderPart.Ending.of(1, 0, new Roster(seats)).at(position).encoded();
   }

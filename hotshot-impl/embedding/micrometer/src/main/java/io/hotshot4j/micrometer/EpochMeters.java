@@ -148,7 +148,7 @@ final class EpochMeters {
             .description(description)
             .tag(tag, member.toString())
             .register(registry);
-    meters.computeIfAbsent(member, key -> new HashSet<>()).add(counter);
+    meters.computeIfAbsent(member, _ -> new HashSet<>()).add(counter);
     counter.increment();
   }
 

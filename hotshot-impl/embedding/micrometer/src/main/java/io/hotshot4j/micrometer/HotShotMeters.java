@@ -231,7 +231,7 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
         target,
         "stalled",
         "1 while a block or a call of the application is overdue.",
-        s -> flag(measured.filter(it -> it.readiness().reason() == Reason.STALLED).isPresent()));
+        _ -> flag(measured.filter(it -> it.readiness().reason() == Reason.STALLED).isPresent()));
     gauge(target, "peers", "Number of reachable peers.", NodeStatus::peersPresent);
     gauge(target, "pool.transactions", "Transactions in the pool.", NodeStatus::poolTransactions);
     gauge(

@@ -90,9 +90,9 @@ class EpochMetersTest {
 
   @Test
   void aFollowedNodeReportsHowManyMembersItReaches() {
-    Flow.Publisher<NodeEvent> events = subscriber -> {};
+    Flow.Publisher<NodeEvent> events = _ -> {};
     InvocationHandler answers =
-        (proxy, method, arguments) ->
+        (_, method, _) ->
             switch (method.getName()) {
               case "epochStatus" -> status;
               case "events" -> events;
@@ -146,7 +146,7 @@ class EpochMetersTest {
     meters.onNext(new NodeEvent.ViewTimedOut(9, new View(2)));
 
     assertEquals(
-        List.of(keys(1, 2).get(0).toString()),
+        List.of(keys(1, 2).getFirst().toString()),
         registry.find("hotshot.leader.failures").counters().stream()
             .map(counter -> counter.getId().getTag("leader"))
             .toList());

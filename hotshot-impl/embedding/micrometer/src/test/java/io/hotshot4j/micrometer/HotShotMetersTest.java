@@ -116,12 +116,12 @@ class HotShotMetersTest {
   }
 
   private HotShotNode engine(long height, List<Long> subscribed) {
-    Flow.Publisher<NodeEvent> events = subscriber -> subscribed.add(height);
+    Flow.Publisher<NodeEvent> events = _ -> subscribed.add(height);
     return (HotShotNode)
         Proxy.newProxyInstance(
             HotShotNode.class.getClassLoader(),
             new Class<?>[] {HotShotNode.class},
-            (proxy, method, arguments) ->
+            (_, method, arguments) ->
                 switch (method.getName()) {
                   case "status" -> at(height);
                   case "events" -> events;
@@ -137,8 +137,8 @@ class HotShotMetersTest {
     var second = new SimpleMeterRegistry();
     meters.measure(engine(1, new ArrayList<>()));
     List.of(registry, second, second).forEach(meters::bindTo);
-    listeners.get(0).onStep(StepListener.Step.SIGN, 1);
-    listeners.get(0).onVote(LEADER);
+    listeners.getFirst().onStep(StepListener.Step.SIGN, 1);
+    listeners.getFirst().onVote(LEADER);
     meters.onNext(new NodeEvent.Equivocation(1, LEADER, new View(3), "two votes"));
     for (SimpleMeterRegistry each : List.of(registry, second)) {
       assertEquals(1, each.get("hotshot.step").tag("step", "sign").timer().count());
@@ -174,11 +174,11 @@ class HotShotMetersTest {
   void stepsAreHistogramsAndVotesAreCountedWhileTheirMemberStays() {
     meters.measure(engine(1, new ArrayList<>()));
     meters.bindTo(registry);
-    listeners.get(0).onStep(StepListener.Step.SIGN, 50_000_000);
-    listeners.get(0).onVote(LEADER);
-    listeners.get(0).onStoodBack(StepListener.Step.SYNC);
+    listeners.getFirst().onStep(StepListener.Step.SIGN, 50_000_000);
+    listeners.getFirst().onVote(LEADER);
+    listeners.getFirst().onStoodBack(StepListener.Step.SYNC);
     assertEquals(1, registry.get("hotshot.turns.given.up").tag("step", "sync").counter().count());
-    listeners.get(0).onSkipped(Hash.ZERO);
+    listeners.getFirst().onSkipped(Hash.ZERO);
     assertEquals(1, registry.get("hotshot.transactions.skipped").counter().count());
 
     var buckets =

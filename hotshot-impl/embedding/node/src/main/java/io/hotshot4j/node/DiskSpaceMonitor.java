@@ -97,7 +97,7 @@ final class DiskSpaceMonitor implements Runnable, AutoCloseable {
               .formatted(measured());
       thread.execute(() -> leave(why));
       return true;
-    } catch (IOException | RejectedExecutionException e) {
+    } catch (IOException | RejectedExecutionException _) {
       return false;
     }
   }
@@ -201,7 +201,7 @@ final class DiskSpaceMonitor implements Runnable, AutoCloseable {
       if (watcher != null) {
         watcher.join(10_000);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -27,7 +27,7 @@ final class EngineWarmUpWorkload implements WarmUpWorkload, DispersedApplication
               Node.builder(NodeHome.of(home))
                   .genesis(network.genesis())
                   .transport(network::connect)
-                  .application(run -> this)
+                  .application(_ -> this)
                   .start()));
     }
     return number -> {

@@ -44,7 +44,7 @@ final class HomeConsensusStorage extends ForwardingStorage {
       if (state.safetyRecord().isPresent()) {
         check(StoredRecords.signed(state.safetyRecord().get()));
       }
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       // Ignores an undecodable record of what the node has signed. The engine then refuses to
       // start.
     }

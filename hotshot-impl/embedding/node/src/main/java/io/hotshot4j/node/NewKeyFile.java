@@ -26,7 +26,7 @@ record NewKeyFile(Path path) {
   boolean names(PublicKey key) throws IOException {
     try {
       return Arrays.equals(Files.readAllBytes(path), content(key));
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return false;
     }
   }

@@ -71,7 +71,7 @@ final class NewKeyStorage extends ForwardingStorage {
     try {
       StoredRecords.Signed signed = StoredRecords.signed(record.get());
       return signed.lost() || signed.votes().isPresent();
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       return true; // A damaged record may have held votes.
     }
   }

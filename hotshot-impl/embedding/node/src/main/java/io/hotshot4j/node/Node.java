@@ -83,7 +83,7 @@ public final class Node implements AutoCloseable {
     this.storageUse = new Mutex(plan.time());
     this.disk =
         plan.home()
-            .filter(any -> plan.platform().watchesDisk())
+            .filter(_ -> plan.platform().watchesDisk())
             .flatMap(
                 home -> space.map(it -> open.add(new DiskSpaceMonitor(home.path(), it, events))));
   }
@@ -171,7 +171,7 @@ public final class Node implements AutoCloseable {
 
   private void startInBackground(NodeRunLifecycle next) {
     CompletableFuture.runAsync(() -> start(next), task -> plan.time().start("hotshot-start", task))
-        .whenComplete((nothing, failure) -> next.fail(failure));
+        .whenComplete((_, failure) -> next.fail(failure));
   }
 
   /**
@@ -313,7 +313,7 @@ public final class Node implements AutoCloseable {
     private @Nullable Function<? super NodeRun, ? extends Transport> transport;
     private @Nullable Function<? super NodeRun, ? extends Application> application;
     private NodeOptions options = NodeOptions.defaults();
-    private Consumer<NodeBuilder> engine = any -> {};
+    private Consumer<NodeBuilder> engine = _ -> {};
     private boolean warmsUp;
     private boolean started;
 
@@ -334,7 +334,7 @@ public final class Node implements AutoCloseable {
       // again if the final suite refuses the keys as parsed here.
       try {
         genesis(NodeHome.readGenesis(file));
-      } catch (NodeException e) {
+      } catch (NodeException _) {
         genesis(NodeHome.readGenesis(file, new EthereumFields(Secp256k1.verifier())));
       }
       genesisFile = Optional.of(file);
@@ -585,7 +585,7 @@ public final class Node implements AutoCloseable {
               platform,
               findAll(Scheduler.class).stream().findFirst().orElse(Scheduler.SYSTEM));
       Optional<Disk> space =
-          disk.or(() -> locked.filter(any -> storage.isEmpty()).map(it -> Disk.of(it.path())));
+          disk.or(() -> locked.filter(_ -> storage.isEmpty()).map(it -> Disk.of(it.path())));
       return new Node(plan, stored.or(() -> genesis), space, open);
     }
   }

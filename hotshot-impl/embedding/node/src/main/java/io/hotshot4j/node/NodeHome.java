@@ -264,7 +264,7 @@ public final class NodeHome implements AutoCloseable {
                   + " forged: import again with that checkpoint or a later one, or use a new"
                   + " directory")
               .formatted(NodeAdviceNames.IMPORT_CHECKPOINT.with(mark), directory));
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return Optional.empty();
     } catch (IOException e) {
       return Optional.of("cannot read " + importMark() + ": " + FailureText.describe(e));
@@ -426,7 +426,7 @@ public final class NodeHome implements AutoCloseable {
       if (stored().holdsNothing()) {
         Files.deleteIfExists(genesisFile());
       }
-    } catch (IOException | NodeException e) {
+    } catch (IOException | NodeException _) {
       // Ignores the error and leaves the genesis file in place. This is only cleanup after a failed
       // start, whose cause the caller reports.
     }

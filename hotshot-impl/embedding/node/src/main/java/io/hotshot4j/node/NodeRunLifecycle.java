@@ -187,7 +187,7 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
       // failed start, and the next start can then use another. The transport's factory may have
       // stored it.
       plan.home()
-          .filter(home -> !hadGenesis && !isBound && !isClosed())
+          .filter(_ -> !hadGenesis && !isBound && !isClosed())
           .filter(home -> unbound.isPresent() || home.isUnstarted())
           .ifPresent(NodeHome::removeUnusedGenesis);
       throw e;
@@ -251,7 +251,7 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
     managed.ifPresent(it -> it.attach(engine));
     managed.ifPresent(it ->
         CallbackFailureTagger.call("failure", it::failure)
-            .whenComplete((nothing, failure) -> fail(failure)));
+            .whenComplete((_, failure) -> fail(failure)));
     if (mayHaveChain && engine.status().decidedHeight().isAfter(BlockHeight.GENESIS)) {
       l1StartupTimeBudget = Optional.of(new L1StartupTimeBudget(plan.time()::nanoTime));
     }

@@ -19,7 +19,7 @@ record RecoveryWithoutL1SigningHold(NodeRun run) implements SigningHold {
   public Optional<String> atStart(boolean isForced, BlockHeight decided) {
     return run.file(HomeFileNames.LIGHT_CLIENTS)
         .filter(file -> isForced && Files.exists(file))
-        .flatMap(file -> reason(List.of()));
+        .flatMap(_ -> reason(List.of()));
   }
 
   @Override

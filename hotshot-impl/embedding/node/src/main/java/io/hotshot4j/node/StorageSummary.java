@@ -40,7 +40,7 @@ record StorageSummary(
           signed.isPrepared() || !hasBlock && signed.lost(),
           signed.key().isEmpty(),
           signed.key().filter(_ -> signed.hasNewKey()));
-    } catch (IOException | DecodeException e) {
+    } catch (IOException | DecodeException _) {
       return UNKNOWN;
     }
   }

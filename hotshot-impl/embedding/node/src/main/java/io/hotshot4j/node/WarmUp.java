@@ -138,7 +138,7 @@ public final class WarmUp implements AutoCloseable {
     requireRoom(HEAP_TO_CONTINUE, reserve);
     NodeStatus status = node.status();
     return Optional.of(status.view())
-        .filter(any -> status.poolTransactions() == 0 && node.readiness().isReady());
+        .filter(_ -> status.poolTransactions() == 0 && node.readiness().isReady());
   }
 
   /**

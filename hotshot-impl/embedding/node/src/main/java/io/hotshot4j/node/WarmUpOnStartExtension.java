@@ -21,7 +21,7 @@ final class WarmUpOnStartExtension implements NodeExtension {
    * which is that of the highest-level API in use. If there is none, it warms up only the engine.
    */
   WarmUpOnStartExtension(List<WarmUpWorkload> offered) {
-    workload = offered.isEmpty() ? new EngineWarmUpWorkload() : offered.get(offered.size() - 1);
+    workload = offered.isEmpty() ? new EngineWarmUpWorkload() : offered.getLast();
   }
 
   @Override

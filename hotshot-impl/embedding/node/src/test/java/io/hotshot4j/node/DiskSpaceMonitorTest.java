@@ -89,12 +89,12 @@ class DiskSpaceMonitorTest {
   void aNodeThatHasLeftFreesSpaceOnceAndRetriesIfThatFails() {
     after(20);
     assertEquals(0, reclaims);
-    IntStream.range(0, 30).forEach(second -> after(15));
+    IntStream.range(0, 30).forEach(_ -> after(15));
     assertEquals(1, reclaims);
     after(60);
-    IntStream.range(0, 12).forEach(second -> after(0));
+    IntStream.range(0, 12).forEach(_ -> after(0));
     assertEquals(3, reclaims);
-    IntStream.range(0, 30).forEach(second -> after(5));
+    IntStream.range(0, 30).forEach(_ -> after(5));
     assertEquals(4, reclaims);
   }
 

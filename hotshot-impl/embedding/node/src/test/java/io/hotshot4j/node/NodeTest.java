@@ -106,7 +106,7 @@ class NodeTest {
 
   private Node.Builder builder(NodeHome at) {
     return Node.builder(at)
-        .application(run -> new AcceptAll())
+        .application(_ -> new AcceptAll())
         .transport(run -> MemoryNetwork.create().endpoint(run.id()))
         .disk(new Probe())
         .with(new Probe());
@@ -132,7 +132,7 @@ class NodeTest {
     }
     for (NodeExtension extension : List.of(new Indexer(), Members.create())) {
       Node.Builder builder =
-          builder().genesis(genesis).application(run -> new Ahead()).with(extension);
+          builder().genesis(genesis).application(_ -> new Ahead()).with(extension);
       String message =
           String.valueOf(assertThrows(RuntimeException.class, builder::start).getMessage());
       String name = extension.getClass().getSimpleName();
@@ -267,7 +267,7 @@ class NodeTest {
         calls.add("closed with the engine " + attached.map(it -> it.status().state()));
       }
     }
-    try (Node node = builder().genesis(genesis).application(run -> new Managed()).start()) {
+    try (Node node = builder().genesis(genesis).application(_ -> new Managed()).start()) {
       assertEquals(timing, runs.take().options().timing());
       failure.completeExceptionally(new NodeException("broken"));
       assertThrows(CompletionException.class, node.ended().toCompletableFuture()::join);
@@ -282,7 +282,7 @@ class NodeTest {
     Node node =
         builder()
             .own(() -> steps.add("shared resource closed"))
-            .transport(run -> {
+            .transport(_ -> {
               steps.add("waiting");
               try {
                 throw new AssertionError(absences.take());
@@ -322,7 +322,7 @@ class NodeTest {
 
     @Override
     public CompletionStage<Void> start(Set<Topic> topics, InboundHandler handler) {
-      return super.start(topics, handler).thenCompose(any -> started);
+      return super.start(topics, handler).thenCompose(_ -> started);
     }
 
     @Override
@@ -358,7 +358,7 @@ class NodeTest {
       decide(own, "second");
     }
     Unanswered transport = new Unanswered(home.publicKey().toPeerId());
-    try (Node node = builder().transport(run -> transport).start()) {
+    try (Node node = builder().transport(_ -> transport).start()) {
       assertEquals(Optional.of("the server is down"), node.engine().status().connectionProblem());
       transport.started.completeExceptionally(new TransportException("wrong password"));
       var end = assertThrows(CompletionException.class, node.ended().toCompletableFuture()::join);
@@ -371,7 +371,7 @@ class NodeTest {
   @Tag("slow")
   void aSoleQuorumWithAChainWaitsForTheServer() throws InterruptedException {
     Unanswered transport = afterAFirstRun();
-    try (Node node = builder().transport(run -> transport).startInBackground()) {
+    try (Node node = builder().transport(_ -> transport).startInBackground()) {
       assertNull(runs.poll(4, TimeUnit.SECONDS), "it has started without the server");
       transport.started.complete(null);
       runs.take();
@@ -387,8 +387,8 @@ class NodeTest {
     CompletableFuture<Thread> starter = new CompletableFuture<>();
     try (Node node =
         builder()
-            .transport(run -> transport)
-            .engine(it -> starter.complete(Thread.currentThread()))
+            .transport(_ -> transport)
+            .engine(_ -> starter.complete(Thread.currentThread()))
             .engine(it -> it.onStartStep(steps::add))
             .startInBackground()) {
       while (!steps.take().startsWith("waiting for the transport")) {
@@ -404,8 +404,7 @@ class NodeTest {
   void aServerThatRefusesAtOnceFailsTheStart() {
     Unanswered transport = afterAFirstRun();
     transport.started.completeExceptionally(new TransportException("wrong password"));
-    var refusal =
-        assertThrows(HotShotException.class, builder().transport(run -> transport)::start);
+    var refusal = assertThrows(HotShotException.class, builder().transport(_ -> transport)::start);
     assertTrue(refusal.toString().contains("wrong password"), refusal::toString);
   }
 
@@ -416,7 +415,7 @@ class NodeTest {
     BlockingQueue<String> steps = new LinkedBlockingQueue<>();
     try (Node node =
         builder()
-            .transport(run -> transport)
+            .transport(_ -> transport)
             .engine(it -> it.onStartStep(steps::add))
             .startInBackground()) {
       String waiting = "waiting for the transport to connect: the server is down";

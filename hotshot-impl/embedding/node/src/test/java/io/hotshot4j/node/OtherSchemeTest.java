@@ -61,7 +61,7 @@ class OtherSchemeTest {
         .options(
             it -> it.withTiming(it.timing().withProposeTimes(Duration.ZERO, Duration.ofMillis(50))))
         .transport(run -> MemoryNetwork.create().endpoint(run.id()))
-        .application(run ->
+        .application(_ ->
             new Application() {
               @Override
               public CompletionStage<Verdict> validate(ProposedBlock block) {
@@ -118,7 +118,7 @@ class OtherSchemeTest {
     assertNamesTheScheme(() -> ChainTools.of(restored).restore(backup));
 
     assertEquals(2, tools(restored).restore(backup).present().committee().totalStake());
-    assertEquals(tools(home).check(line -> {}).last(), tools(restored).check(line -> {}).last());
+    assertEquals(tools(home).check(_ -> {}).last(), tools(restored).check(_ -> {}).last());
   }
 
   private static void assertRefused(String reason, Executable action) {

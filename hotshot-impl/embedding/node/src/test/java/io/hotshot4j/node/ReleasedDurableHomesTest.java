@@ -73,7 +73,7 @@ class ReleasedDurableHomesTest {
     return Node.builder(NodeHome.of(directory.resolve("home" + member)))
         .crypto(Secp256k1.suite(Secp256k1Key.of(secret)))
         .engine(engine -> engine.commitVotes(true))
-        .application(run -> database)
+        .application(_ -> database)
         .transport(run -> network.endpoint(run.id()))
         .start();
   }

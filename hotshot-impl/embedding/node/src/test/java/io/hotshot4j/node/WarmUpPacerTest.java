@@ -19,12 +19,12 @@ class WarmUpPacerTest {
   }
 
   private int run(long millisEach, Supplier<Optional<View>> view) throws Exception {
-    return new WarmUpPacer(time, view).run(number -> time.sleep(Duration.ofMillis(millisEach)));
+    return new WarmUpPacer(time, view).run(_ -> time.sleep(Duration.ofMillis(millisEach)));
   }
 
   @Test
   void aNodeThatWasBusyForLongNeedsNone() throws Exception {
-    assertFalse(new WarmUpPacer(time, () -> IDLE.filter(any -> now().toHours() >= 1)).awaitIdle());
+    assertFalse(new WarmUpPacer(time, () -> IDLE.filter(_ -> now().toHours() >= 1)).awaitIdle());
   }
 
   @Test
@@ -35,7 +35,7 @@ class WarmUpPacerTest {
 
   @Test
   void aSlowMachineGetsFourMinutesApartFromPauses() throws Exception {
-    assertEquals(240, run(500, () -> IDLE.filter(any -> now().toMinutes() != 1)));
+    assertEquals(240, run(500, () -> IDLE.filter(_ -> now().toMinutes() != 1)));
     assertEquals(5, now().toMinutes());
   }
 

@@ -51,7 +51,7 @@ class WarmUpTest {
   private Node.Builder builder() {
     return Node.builder(home)
         .genesis(genesis)
-        .application(run -> new EngineWarmUpWorkload())
+        .application(_ -> new EngineWarmUpWorkload())
         .transport(run -> MemoryNetwork.create().endpoint(run.id()));
   }
 

@@ -73,7 +73,7 @@ final class CurrentRunStateNodeProxy<R> implements ReplicatedState<R>, Consisten
     this.outage = outage;
     this.subscriptions = subscriptions;
     this.keepsReceipts = keepsReceipts;
-    node.ended().whenComplete((none, failure) -> subscriptions.stop(failure));
+    node.ended().whenComplete((_, failure) -> subscriptions.stop(failure));
   }
 
   private RequestFrontend<R> frontend() {
@@ -200,12 +200,12 @@ final class CurrentRunStateNodeProxy<R> implements ReplicatedState<R>, Consisten
         .application()
         .doubt()
         .or(runs.latest().application()::objectionToReads)
-        .filter(why -> !isClosed.get())
+        .filter(_ -> !isClosed.get())
         .map(why -> NodeReadiness.of(NodeReadiness.Reason.STATE_UNCONFIRMED, why))
         .or(() ->
             frontend()
                 .stall()
-                .filter(why -> !isClosed.get())
+                .filter(_ -> !isClosed.get())
                 .map(why -> NodeReadiness.of(NodeReadiness.Reason.STALLED, why)))
         .orElseGet(this::readinessOfEngine);
   }
@@ -217,7 +217,7 @@ final class CurrentRunStateNodeProxy<R> implements ReplicatedState<R>, Consisten
 
   /** Returns why the machine's migration has failed, if it has and this node is not closed. */
   Optional<String> migrationFailure() {
-    return runs.latest().application().switches().failure().filter(why -> !isClosed.get());
+    return runs.latest().application().switches().failure().filter(_ -> !isClosed.get());
   }
 
   /**

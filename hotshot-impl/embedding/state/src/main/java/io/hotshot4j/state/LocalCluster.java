@@ -290,7 +290,7 @@ public final class LocalCluster<R> implements AutoCloseable {
 
   private MessageReceipt deliver(Bytes sender, long namespace, long gwei, Bytes data) {
     List<ReplicatedState<R>> running = running();
-    BlockHeight from = running.get(0).summary().height().next();
+    BlockHeight from = running.getFirst().summary().height().next();
     long index = inbox.send(next -> new L1Message(next, sender, namespace, gwei, data)).index();
     CompletableFuture<MessageReceipt> arrived = new CompletableFuture<>();
     ReceiptHandler handler =
@@ -298,7 +298,7 @@ public final class LocalCluster<R> implements AutoCloseable {
             block.l1Messages().stream()
                 .filter(each -> each.message().index() == index)
                 .forEach(arrived::complete);
-    Subscription subscription = running.get(0).subscribe(from, handler);
+    Subscription subscription = running.getFirst().subscribe(from, handler);
     try (subscription) {
       await(
           "L1 message " + index + " has not arrived",

@@ -198,7 +198,7 @@ final class PerRunComponentFactory<R> implements NodeExtension {
     }
     genesis = run.genesis();
     l1 = run.l1Source();
-    follower().ifPresent(any -> L1EntrySelector.requireCapacity(run.genesis()));
+    follower().ifPresent(_ -> L1EntrySelector.requireCapacity(run.genesis()));
     Waiter waiter = run.own(new Waiter(settings.lifetime(), subscriptions));
     RetryingBackend retrying = retrying(run, backend, waiter);
     Scheduler time = run.find(Scheduler.class).orElse(Scheduler.SYSTEM);
@@ -329,8 +329,8 @@ final class PerRunComponentFactory<R> implements NodeExtension {
     return Objects.requireNonNull(opened)
         .application()
         .outdated()
-        .filter(any -> committee.indexOf(key).isPresent())
-        .map(any -> Map.of(key, "this node is outdated; upgrade it"))
+        .filter(_ -> committee.indexOf(key).isPresent())
+        .map(_ -> Map.of(key, "this node is outdated; upgrade it"))
         .orElse(Map.of());
   }
 
@@ -418,7 +418,7 @@ final class PerRunComponentFactory<R> implements NodeExtension {
   @Override
   public void attach(NodeRun run, HotShotNode engine) {
     Opened<R> parts = Objects.requireNonNull(opened);
-    follower().ifPresent(any -> requireTimeForEntries(parts, run.options().timing().viewTimeout()));
+    follower().ifPresent(_ -> requireTimeForEntries(parts, run.options().timing().viewTimeout()));
 
     FrontendContext<R> context =
         new FrontendContext<>(

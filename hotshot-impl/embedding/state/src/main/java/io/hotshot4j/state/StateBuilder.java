@@ -94,7 +94,7 @@ public final class StateBuilder<R> {
         .own(() -> takeStorage().ifPresent(ConsensusStorage::close))
         .options(it -> it.withSnapshotEvery(NodeOptions.AUTOMATIC))
         .options(it -> it.withRetainedBlocks(NodeOptions.AUTOMATIC))
-        .application(run -> runs.application())
+        .application(_ -> runs.application())
         .engine(it -> it.checkBootstrap(runs::objectionToBootstrap))
         .with(runs);
   }

@@ -47,7 +47,7 @@ public final class StateReplay {
   private Optional<Path> report = Optional.empty();
   private Optional<Function<Genesis, VersionedStore>> retained = Optional.empty();
   private Optional<BlockHeight> from = Optional.empty();
-  private Progress progress = (step, done, total) -> {};
+  private Progress progress = (_, _, _) -> {};
 
   private StateReplay(Path source, StateMachine<?> machine) {
     this.replay = Replay.of(source);
@@ -67,7 +67,7 @@ public final class StateReplay {
     if (!(node instanceof CurrentRunStateNodeProxy<?> own)) {
       throw new IllegalArgumentException("the node must be one that a StateBuilder has started");
     }
-    retained = Optional.of(genesis -> own.versions());
+    retained = Optional.of(_ -> own.versions());
     return this;
   }
 
@@ -147,7 +147,7 @@ public final class StateReplay {
       StateApplication<?> state = open(source, scratch);
       begin(source, state);
       try {
-        return finish(replay.run(genesis -> state), state);
+        return finish(replay.run(_ -> state), state);
       } catch (DivergenceException e) {
         file.filter(Files::notExists).ifPresent(it -> state.reporter().write(e, it));
         throw e;

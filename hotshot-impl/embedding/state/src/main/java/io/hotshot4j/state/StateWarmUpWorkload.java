@@ -16,7 +16,7 @@ final class StateWarmUpWorkload implements WarmUpWorkload, NodeExtension {
 
   @Override
   public Client start(Network network) {
-    StateMachine<Long> machine = (state, call, block) -> Outcome.done(state.add(call.utf8(), 1));
+    StateMachine<Long> machine = (state, call, _) -> Outcome.done(state.add(call.utf8(), 1));
     Genesis genesis = StateRules.newest(network.genesis(), machine);
     List<ReplicatedState<Long>> members = new ArrayList<>();
     for (Path home : network.homes()) {

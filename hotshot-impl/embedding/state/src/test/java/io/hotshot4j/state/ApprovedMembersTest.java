@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 class ApprovedMembersTest {
   private static final StateMachine<Long> COUNTER =
-      (state, transaction, block) -> Outcome.done(state.add("n", 1));
+      (state, _, _) -> Outcome.done(state.add("n", 1));
 
   private final PeerAddress first = new PeerAddress("127.0.0.1", FreePorts.next());
   private final NodeHome founder;

@@ -77,12 +77,12 @@ class BridgeAccessTest {
     StateProof proof = StateProof.read(new CanonicalReader(encoded));
     assertEquals(1, proof.machineVersion(block.header()));
     List<Bytes> nodes = proof.nodes();
-    assertEquals(proof.regime().get(0), nodes.get(0));
+    assertEquals(proof.regime().getFirst(), nodes.getFirst());
     for (int i = 1; i < nodes.size(); i++) {
       String child = Bytes.wrap(Sha256.hash(nodes.get(i)).toByteArray()).toHex();
       assertTrue(nodes.get(i - 1).toHex().contains(child));
     }
-    CanonicalReader leaf = new CanonicalReader(nodes.get(nodes.size() - 1));
+    CanonicalReader leaf = new CanonicalReader(nodes.getLast());
     assertEquals(List.of(0, 1, key), List.of(leaf.u8(), leaf.i32(), leaf.u8()));
     return leaf.bytes(100, "value");
   }
@@ -95,7 +95,7 @@ class BridgeAccessTest {
     Bytes value = proved(account.block(), account.accountProof(), 7);
     long count = account.withdrawals();
     assertEquals(count, value.slice(8, 8).toLong());
-    Claim claim = access.claims(address(count == 1 ? 7 : 1), count - 1, count, 1).join().get(0);
+    Claim claim = access.claims(address(count == 1 ? 7 : 1), count - 1, count, 1).join().getFirst();
     Hash leaf = BlockTree.leafHash(claim.withdrawal().commitment());
     assertEquals(
         Optional.of(Hash.of(value.slice(16, 32).toByteArray())),
@@ -113,7 +113,7 @@ class BridgeAccessTest {
       BlockHeight first = node.execute(Transaction.ofUtf8("await a")).join().height();
       CompletableFuture<?> load = CompletableFuture.completedFuture("");
       for (int i = 0; i < 10; i++) {
-        load = load.thenCompose(any -> node.execute(Transaction.ofUtf8("pay 1 1")));
+        load = load.thenCompose(_ -> node.execute(Transaction.ofUtf8("pay 1 1")));
       }
       do {
         check(new BridgeReads((ConsistentReads.Source) node));

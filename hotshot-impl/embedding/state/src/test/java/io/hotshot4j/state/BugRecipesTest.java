@@ -45,7 +45,7 @@ class BugRecipesTest {
   private static final long NEW_FEE_HEIGHT = 6;
   private static final long LAST_HEIGHT = 6;
   private static final StateMachine<Long> COUNTER =
-      (state, call, block) -> Outcome.done(state.add("count", 1));
+      (state, _, _) -> Outcome.done(state.add("count", 1));
 
   private final MemoryNetwork network = MemoryNetwork.create();
   private final List<ReplicatedState<Long>> started = new ArrayList<>();
@@ -79,14 +79,14 @@ class BugRecipesTest {
   @Test
   void aRuleChangesAtAHeightAndOldBlocksStillReplay() {
     StateMachine<Long> changed =
-        (state, call, block) -> {
+        (state, _, block) -> {
           // snippet:change
           long fee = block.height().value() >= NEW_FEE_HEIGHT ? 2 : 1;
           // end:change
           state.add("fees", fee);
           return Outcome.done(fee);
         };
-    StateMachine<Long> old = (state, call, block) -> Outcome.done(state.add("fees", 1));
+    StateMachine<Long> old = (state, _, _) -> Outcome.done(state.add("fees", 1));
     Genesis genesis = genesis("a");
     try (var node = start(old, Backend.memory(), genesis, "a")) {
       assertTrue(node.execute(CALL).join().height().value() < NEW_FEE_HEIGHT);
@@ -132,7 +132,7 @@ class BugRecipesTest {
       }
     }
     assertEquals(1, exports.stream().distinct().count());
-    assertContinues(exports.get(0), count.get());
+    assertContinues(exports.getFirst(), count.get());
   }
 
   static List<String> export(StateView state) {
@@ -190,7 +190,7 @@ class BugRecipesTest {
       node.execute(CALL).join();
     }
     Files.move(directory.resolve("a/consensus"), directory.resolve("lost"));
-    PublicKey owner = keys("a").get(0);
+    PublicKey owner = keys("a").getFirst();
     List<String> agreed;
     // snippet:stored
     try (StateBackend backend = Backend.jdbc(database)) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class CallerThreadsTest {
   private final LocalCluster<Long> cluster =
-      LocalCluster.start(1, (state, tx, block) -> Outcome.done(state.add("n", 1)));
+      LocalCluster.start(1, (state, _, _) -> Outcome.done(state.add("n", 1)));
   private final ReplicatedState<Long> node = cluster.node(0);
   private final Semaphore begun = new Semaphore(0);
 
@@ -38,7 +38,7 @@ class CallerThreadsTest {
         Stream.generate(() ->
                 node.read(
                     Consistency.LOCAL,
-                    state -> {
+                    _ -> {
                       begun.release();
                       gate.acquireUninterruptibly();
                       return true;

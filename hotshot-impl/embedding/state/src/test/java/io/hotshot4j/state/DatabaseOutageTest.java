@@ -48,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 90, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DatabaseOutageTest {
   private static final StateMachine<Long> COUNTER =
-      (state, tx, block) -> Outcome.done(state.add("n", 1));
+      (state, _, _) -> Outcome.done(state.add("n", 1));
 
   private final Semaphore starts = new Semaphore(0);
   private final Path home;
@@ -175,7 +175,7 @@ class DatabaseOutageTest {
           "INSERT INTO hotshot_state_records SELECT * FROM old_records",
           "COMMIT");
       node.read(Consistency.LOCAL, state -> state.getLong("n"))
-          .handle((value, failure) -> failure)
+          .handle((_, failure) -> failure)
           .thenAccept(failure -> assertFalse(String.valueOf(failure).contains("damaged")))
           .join();
       starts.acquire(2);
@@ -217,7 +217,7 @@ class DatabaseOutageTest {
     try (ReplicatedState<Long> node = builder(remote).cacheBytes(1 << 20).start()) {
       isDown.set(true);
       var call = node.execute(node.prepare(Transaction.ofUtf8("tick")));
-      var unused = call.whenComplete((applied, failure) -> failures.release(8));
+      var _ = call.whenComplete((_, _) -> failures.release(8));
       failures.acquire(8);
       isDown.set(false);
       assertEquals(2, call.join().result());
@@ -230,7 +230,7 @@ class DatabaseOutageTest {
         ReplicatedState<Long> node = builder(Backend.jdbc(sqlite)).start()) {
       assertEquals(1, tick(node).join());
       execute(host, "UPDATE hotshot_state_head SET head = x'00'");
-      var unused = tick(node);
+      var _ = tick(node);
       mentions(
           assertThrows(CompletionException.class, node.ended().toCompletableFuture()::join),
           "its head is not the one");

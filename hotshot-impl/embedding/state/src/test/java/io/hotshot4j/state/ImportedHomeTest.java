@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class ImportedHomeTest {
   private static ReplicatedState<Long> start(Path home, Genesis genesis) {
-    StateMachine<Long> counter = (state, transaction, block) -> Outcome.done(state.add("n", 1));
+    StateMachine<Long> counter = (state, _, _) -> Outcome.done(state.add("n", 1));
     return ReplicatedState.builder(counter, Backend.jdbc("jdbc:sqlite:" + home + ".db"))
         .home(home)
         .genesis(genesis)

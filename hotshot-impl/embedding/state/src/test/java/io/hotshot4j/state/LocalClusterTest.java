@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LocalClusterTest {
-  static final StateMachine<Long> COUNTER = (state, tx, block) -> Outcome.done(state.add("n", 1));
+  static final StateMachine<Long> COUNTER = (state, _, _) -> Outcome.done(state.add("n", 1));
   static final Transaction TICK = Transaction.ofUtf8("tick");
 
   @Test
@@ -53,7 +53,7 @@ class LocalClusterTest {
     CompletableFuture<Void> entered = new CompletableFuture<>();
     CompletableFuture<Outcome<Long>> released = new CompletableFuture<>();
     StateMachine<Long> blocking =
-        (state, tx, block) -> {
+        (_, _, _) -> {
           entered.complete(null);
           return released.join();
         };
@@ -146,7 +146,7 @@ class LocalClusterTest {
   @Test
   void withMembersAMachineCannotNameOthers() {
     StateMachine<Long> naming =
-        (state, tx, block) -> {
+        (state, _, block) -> {
           state.nameCommittee(Committee.of(List.of(new Member(block.proposer().key(), 2))));
           return Outcome.done(1L);
         };

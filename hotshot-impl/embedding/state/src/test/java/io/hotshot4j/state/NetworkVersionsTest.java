@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class NetworkVersionsTest {
   private static final Transaction CALL = Transaction.ofUtf8("call");
   private static final StateMachine<Long> COUNTER =
-      (state, call, block) -> Outcome.done(state.add("n", 1));
+      (state, _, _) -> Outcome.done(state.add("n", 1));
 
   @Test
   @Tag("slow")

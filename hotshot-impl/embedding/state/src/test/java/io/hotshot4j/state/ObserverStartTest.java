@@ -36,7 +36,7 @@ class ObserverStartTest {
   }
 
   private void start(Genesis chain, StateBackend backend) {
-    ReplicatedState.builder((state, call, block) -> Outcome.done(""), backend)
+    ReplicatedState.builder((_, _, _) -> Outcome.done(""), backend)
         .home(directory.resolve("observer"))
         .genesis(chain)
         .transport(node -> MemoryNetwork.create().endpoint(node.id()))

@@ -76,7 +76,7 @@ class ParallelLoadTest {
                 Committee.ofEqualStake(
                     IntStream.range(0, 3).mapToObj(i -> signer(i).publicKey()).toList())));
     StateMachine<Long> machine =
-        (state, call, block) -> {
+        (state, call, _) -> {
           threads.add(Thread.currentThread());
           state.add(call.utf8(), 1);
           return Outcome.done(state.add("count", 1));

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(value = 90, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class PowerLossTest {
   private static final StateMachine<Long> COUNTER =
-      (state, tx, block) -> Outcome.done(state.add("n", 1));
+      (state, _, _) -> Outcome.done(state.add("n", 1));
 
   @TempDir private Path directory = Path.of(".");
 

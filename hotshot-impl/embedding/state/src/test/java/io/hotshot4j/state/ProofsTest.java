@@ -113,7 +113,7 @@ class ProofsTest {
   @Test
   void aWalletGetsOnlyTheEndsThatItLacks() throws Exception {
     StateMachine<String> restaking =
-        (state, call, block) -> {
+        (state, _, _) -> {
           long stake = 1 + state.add("changes", 1);
           state.nameCommittee(
               Committee.of(List.of(new Member(Driver.signer(0).publicKey(), stake))));
@@ -157,7 +157,7 @@ class ProofsTest {
       while (!node.summary().height().isAfter(new BlockHeight(first.value() + 20))) {
         execute(node, "add a 1");
       }
-      assertNotRetained(node.read(Consistency.at(first), state -> 0), "the oldest height");
+      assertNotRetained(node.read(Consistency.at(first), _ -> 0), "the oldest height");
     }
   }
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class PrunedMembersTest {
   private static final StateMachine<Long> COUNTER =
-      (state, transaction, block) -> Outcome.done(state.add("n", 1));
+      (state, _, _) -> Outcome.done(state.add("n", 1));
 
   private final NodeHome founder;
   private final Genesis genesis;
@@ -77,7 +77,7 @@ class PrunedMembersTest {
     long count;
     try (ReplicatedState<Long> node = start("state.db", members)) {
       add(node);
-      Change withdrawal = members.propose(Duration.ofHours(1), next -> {});
+      Change withdrawal = members.propose(Duration.ofHours(1), _ -> {});
       members.submit(withdrawal.approvedBy(Ed25519.signer(founder.key())));
       while (members.status().orElseThrow().lastNumber() == 0) {
         add(node);

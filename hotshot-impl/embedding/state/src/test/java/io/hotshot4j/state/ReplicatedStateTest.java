@@ -42,7 +42,7 @@ class ReplicatedStateTest {
 
   private final MemoryNetwork network = MemoryNetwork.create();
   private final List<ReplicatedState<String>> nodes = new ArrayList<>();
-  private final UnaryOperator<NodeOptions> noSnapshots = any -> NodeOptions.defaults();
+  private final UnaryOperator<NodeOptions> noSnapshots = _ -> NodeOptions.defaults();
 
   private StateBuilder<String> builder(int index, Script machine) {
     return ReplicatedState.builder(machine, Backend.memory())
@@ -86,7 +86,7 @@ class ReplicatedStateTest {
   @Test
   @Tag("slow")
   void equalCallsRunTwiceAndNoReadMissesAConfirmedWrite() throws Exception {
-    start(node -> 0, noSnapshots);
+    start(_ -> 0, noSnapshots);
     execute(0, "add a +100");
     execute(0, "add a -100");
     assertEquals("100", execute(0, "add a +100").result());
@@ -108,7 +108,7 @@ class ReplicatedStateTest {
   @Test
   @Tag("slow")
   void aRetryThroughANodeThatWasRestoredFromASnapshotRunsOnce() throws Exception {
-    start(node -> 0, options -> options.withSnapshotEvery(4));
+    start(_ -> 0, options -> options.withSnapshotEvery(4));
     Instant expiry = nodes.get(0).prepare(Transaction.ofUtf8("")).expiry();
     Request request =
         Request.sign(GENESIS, Driver.signer(9), 1, expiry, Transaction.ofUtf8("add a 1"));
@@ -138,7 +138,7 @@ class ReplicatedStateTest {
   @Test
   @Tag("slow")
   void aRequestThatNoTwoNodesAgreeOnExpiresWithTheCause() throws Exception {
-    start(node -> node, any -> NodeOptions.defaults().withViewTimeout(Duration.ofMillis(300)));
+    start(node -> node, _ -> NodeOptions.defaults().withViewTimeout(Duration.ofMillis(300)));
     execute(0, "add a 1");
     Instant expiry = nodes.get(0).prepare(Transaction.ofUtf8("")).expiry().minusSeconds(624);
     var poison =

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(90)
 class RolledBackHomeTest {
   private static final StateMachine<Long> COUNTER =
-      (state, tx, block) -> Outcome.done(state.add("n", 1));
+      (state, _, _) -> Outcome.done(state.add("n", 1));
 
   @TempDir private Path directory = Path.of(".");
 
@@ -63,7 +63,7 @@ class RolledBackHomeTest {
     count(home, 2);
     if (hasSnapshotInBetween) {
       try (var node = start(home, "state.db")) {
-        node.read(Consistency.LINEARIZABLE, state -> true).join();
+        node.read(Consistency.LINEARIZABLE, _ -> true).join();
         node.engine().takeSnapshot().toCompletableFuture().join();
       }
       try (var files = Files.newDirectoryStream(home.resolve("consensus"), "snapshot*")) {

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 class StateBackupTest {
   /** Its first calls store enough for a snapshot of several chunks. */
   private static final StateMachine<Long> COUNTER =
-      (state, transaction, block) -> {
+      (state, _, _) -> {
         long count = state.add("n", 1);
         if (count <= 3) {
           state.put("large " + count, Bytes.wrap(new byte[1 << 20]));
@@ -111,7 +111,7 @@ class StateBackupTest {
         builder(home).options(it -> it.withSnapshotEvery(20).withRetainedBlocks(5)).start()) {
       do {
         count = add(node);
-      } while (count < 4 || tools.check(repair -> {}).first() == 1);
+      } while (count < 4 || tools.check(_ -> {}).first() == 1);
       tools.backupWithKey(file);
     }
     ChainReport restored = ReplicatedState.chainTools(newHome).restore(file).chain();
@@ -124,7 +124,7 @@ class StateBackupTest {
     try (InputStream in = Files.newInputStream(export)) {
       importing.importChain(in, "export");
     }
-    assertEquals(last, importing.check(repair -> {}).last());
+    assertEquals(last, importing.check(_ -> {}).last());
 
     assertDamageIsFound(tools);
   }
@@ -147,7 +147,7 @@ class StateBackupTest {
         }
       }
     }
-    assertRefused("is damaged at offset", () -> tools.check(repair -> {}));
+    assertRefused("is damaged at offset", () -> tools.check(_ -> {}));
     assertRefused("is damaged at offset", () -> tools.backup(target));
     assertFalse(Files.exists(target));
   }

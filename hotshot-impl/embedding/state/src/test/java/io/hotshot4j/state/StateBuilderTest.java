@@ -72,7 +72,7 @@ class StateBuilderTest {
         Proxy.newProxyInstance(
             type.getClassLoader(),
             new Class<?>[] {type},
-            (proxy, method, arguments) -> {
+            (_, method, arguments) -> {
               calls.add(type.getSimpleName() + "." + method.getName());
               return method.invoke(target, arguments);
             }));
@@ -147,7 +147,7 @@ class StateBuilderTest {
         builder(spy(StateBackend.class, Backend.memory()))
                 .genesis(genesis)
                 .storage(spy(ConsensusStorage.class, MemoryStorage.create()))
-                .transport(node -> spy(Transport.class, closed))
+                .transport(_ -> spy(Transport.class, closed))
             ::start);
     assertEquals(
         List.of("ConsensusStorage.close", "StateBackend.close", "Transport.close"),
@@ -167,14 +167,14 @@ class StateBuilderTest {
     Transport closed = MemoryNetwork.create().endpoint(key.toPeerId());
     closed.close();
     Consumer<NodeBuilder> failing =
-        engine -> {
+        _ -> {
           throw new HotShotException("as asked");
         };
     assertRefused("as asked", builder(backend).genesis(wrong).engine(failing)::start);
     assertRefused(
         "genesis()", builder(backend).genesis(wrong.withInitialState(wrong.hash()))::start);
     assertEquals(1, tick(builder(backend).genesis(genesis)));
-    assertRefused("transport", builder(backend).transport(node -> closed)::start);
+    assertRefused("transport", builder(backend).transport(_ -> closed)::start);
     assertEquals(2, tick(builder(backend)));
   }
 
@@ -249,7 +249,7 @@ class StateBuilderTest {
         };
     Semaphore starts = new Semaphore(0);
     try (ReplicatedState<Long> node =
-        builder().genesis(genesis).disk(disk).with(onStart(run -> starts.release())).start()) {
+        builder().genesis(genesis).disk(disk).with(onStart(_ -> starts.release())).start()) {
       assertEquals(1, node.execute(TICK).join().result());
       free.set(0);
       node.engine().termination().toCompletableFuture().join();

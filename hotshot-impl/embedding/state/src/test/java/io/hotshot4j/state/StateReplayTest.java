@@ -67,7 +67,7 @@ class StateReplayTest {
   }
 
   private static StateMachine<Long> words(Locale locale) {
-    return (state, call, block) -> {
+    return (state, call, _) -> {
       state.add("calls", 1);
       return Outcome.done(state.add(call.utf8().toUpperCase(locale), 1));
     };
@@ -96,7 +96,7 @@ class StateReplayTest {
   /** Returns the height of the last word. */
   private BlockHeight decide(String... words) {
     try (ReplicatedState<Long> node = node(home, MACHINE, Backend.memory()).start()) {
-      return Stream.of(words).map(it -> call(node, it)).reduce((a, b) -> b).orElseThrow();
+      return Stream.of(words).map(it -> call(node, it)).reduce((_, b) -> b).orElseThrow();
     }
   }
 
@@ -244,7 +244,7 @@ class StateReplayTest {
       byte[] large = new byte[100_000];
       large[large.length - 1] = last;
       StateMachine<String> machine =
-          (state, call, block) -> {
+          (state, call, _) -> {
             state.put(call.bytes(), Bytes.wrap(large));
             return Outcome.done(call.utf8());
           };
@@ -286,12 +286,12 @@ class StateReplayTest {
             .with(Members.create())
             .options(it -> it.withSnapshotEvery(1_000).withRetainedBlocks(5))
             .start()) {
-      IntStream.range(0, 20).forEach(any -> call(node, "word"));
-      while (ReplicatedState.chainTools(home).check(repair -> {}).first() == 1) {
+      IntStream.range(0, 20).forEach(_ -> call(node, "word"));
+      while (ReplicatedState.chainTools(home).check(_ -> {}).first() == 1) {
         call(node, "word");
         node.engine().takeSnapshot().toCompletableFuture().join();
       }
-      IntStream.range(0, 4).forEach(any -> call(node, "title"));
+      IntStream.range(0, 4).forEach(_ -> call(node, "title"));
     }
     ReplicatedState.chainTools(home).backup(backup);
     ReplicatedState.chainTools(home).export(export, OptionalLong.empty(), OptionalLong.empty());
@@ -322,8 +322,8 @@ class StateReplayTest {
         title = call(node, "title");
         call(node, "title");
         node.engine().takeSnapshot().toCompletableFuture().join();
-      } while (ReplicatedState.chainTools(home).check(repair -> {}).first() == 1);
-      node.read(Consistency.LINEARIZABLE, state -> true).join();
+      } while (ReplicatedState.chainTools(home).check(_ -> {}).first() == 1);
+      node.read(Consistency.LINEARIZABLE, _ -> true).join();
       assertRefused("tested nothing", () -> StateReplay.of(home, TURKISH).run(Backend.memory()));
       // snippet:from
       ReplayReport done = StateReplay.of(home, machine).from(node).run(Backend.memory());
@@ -398,8 +398,8 @@ class StateReplayTest {
                 .options(it -> it.withViewTimeout(Duration.ofMillis(500)))
                 .start());
       }
-      call(nodes.get(0), "word");
-      var unused = nodes.get(0).execute(Transaction.ofUtf8("title"));
+      call(nodes.getFirst(), "word");
+      var _ = nodes.getFirst().execute(Transaction.ofUtf8("title"));
       while (common.isEmpty() || homes.stream().anyMatch(it -> reportsIn(it).isEmpty())) {
         LockSupport.parkNanos(50_000_000);
         common =
@@ -470,7 +470,7 @@ class StateReplayTest {
       replay = Math.min(replay, replayed - begun);
       Set<Thread> older = Thread.getAllStackTraces().keySet();
       try (var node = node(home, MACHINE, Backend.memory()).start()) {
-        node.read(Consistency.LINEARIZABLE, state -> true).join();
+        node.read(Consistency.LINEARIZABLE, _ -> true).join();
         long others =
             Thread.getAllStackTraces().keySet().stream()
                 .filter(it -> !older.contains(it))

@@ -105,9 +105,9 @@ class SubscriptionTest {
       BlockReceipt block = received.take();
       assertEquals(next, block.height());
       List<Event> events = block.events();
-      assertEquals(new Event("begin", Bytes.ofLong(next.value())), events.get(0));
-      assertEquals(List.of(events.get(events.size() - 1)), block.endEvents());
-      block.calls().forEach(it -> assertEquals(++counted, it.events().get(0).data().toLong()));
+      assertEquals(new Event("begin", Bytes.ofLong(next.value())), events.getFirst());
+      assertEquals(List.of(events.getLast()), block.endEvents());
+      block.calls().forEach(it -> assertEquals(++counted, it.events().getFirst().data().toLong()));
     }
     assertEquals(call.result(), counted);
     assertEquals(List.of(new Event("count", Bytes.ofLong(counted))), call.events());
@@ -150,7 +150,7 @@ class SubscriptionTest {
     Semaphore entered = new Semaphore(0);
     Semaphore blocked = new Semaphore(0);
     ReceiptHandler slow =
-        block -> {
+        _ -> {
           entered.release();
           blocked.acquire();
         };
@@ -178,7 +178,7 @@ class SubscriptionTest {
       Subscription throwing =
           node.subscribe(
               FIRST,
-              block -> {
+              _ -> {
                 throw thrown;
               });
       BlockHeight future = new BlockHeight(tick(node).height().value() + 6);
@@ -192,7 +192,7 @@ class SubscriptionTest {
                 node.close();
               });
       Subscription idle = node.subscribe(new BlockHeight(1_000_000), received::add);
-      Subscription driving = node.subscribe(FIRST, block -> node.execute(Transaction.ofUtf8("")));
+      Subscription driving = node.subscribe(FIRST, _ -> node.execute(Transaction.ofUtf8("")));
       tick(node);
       for (Subscription each : List.of(closing, idle, driving)) {
         each.ended().toCompletableFuture().join();
@@ -308,7 +308,7 @@ class SubscriptionTest {
       Subscription subscription = node.subscribe(FIRST, received::add);
       awaitUpTo(tick(node));
       backend.isBroken = true;
-      var unused = node.execute(Transaction.ofUtf8("tick"));
+      var _ = node.execute(Transaction.ofUtf8("tick"));
       mentions(failure(subscription), "a broken backend");
     }
   }

@@ -37,7 +37,7 @@ class UnprunedBackupTest {
   private final Path backup;
   private volatile long outside = 7;
   private final StateMachine<Long> machine =
-      (state, call, block) -> Outcome.done(state.add("n", call.utf8().isEmpty() ? 1 : outside));
+      (state, call, _) -> Outcome.done(state.add("n", call.utf8().isEmpty() ? 1 : outside));
 
   UnprunedBackupTest(@TempDir Path directory) {
     this.directory = directory;

@@ -91,7 +91,7 @@ class WalletsTest {
 
   @Test
   void eachNodeVerifiesEachSignatureOnceAndOnAThreadForThat() throws Exception {
-    start((state, transaction, block) -> Outcome.done(state.add("count", 1)));
+    start((state, _, _) -> Outcome.done(state.add("count", 1)));
     List<CompletableFuture<?>> answers = new ArrayList<>();
     for (Request each : IntStream.range(0, 60).mapToObj(this::sign).toList()) {
       answers.add(nodes.get(0).execute(each));

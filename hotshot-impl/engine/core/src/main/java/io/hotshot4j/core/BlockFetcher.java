@@ -65,7 +65,7 @@ final class BlockFetcher {
       if (unasked.isEmpty()) {
         unasked.addAll(candidates);
       }
-      PeerId next = unasked.stream().filter(isPresent).findFirst().orElse(unasked.get(0));
+      PeerId next = unasked.stream().filter(isPresent).findFirst().orElse(unasked.getFirst());
       unasked.remove(next);
       return next;
     }
@@ -174,7 +174,7 @@ final class BlockFetcher {
    */
   List<Request> due(long nowNanos, long minWaitNanos, Predicate<PeerId> isPresent) {
     List<Request> requests = new ArrayList<>();
-    wants.forEach((leaf, missingItem) -> {
+    wants.forEach((_, missingItem) -> {
       if (missingItem.dueNanos <= nowNanos) {
         PeerId peer = missingItem.next(isPresent);
         requests.add(new Request(peer, missingItem.request));

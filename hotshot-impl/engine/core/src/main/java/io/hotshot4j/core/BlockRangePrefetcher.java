@@ -294,7 +294,7 @@ final class BlockRangePrefetcher {
   }
 
   private static long first(RangeResponse range) {
-    return range.blocks().get(0).block().height().value();
+    return range.blocks().getFirst().block().height().value();
   }
 
   private static long last(RangeResponse range) {

@@ -182,7 +182,7 @@ final class BlockSynchronizer {
     }
     // The peers may have pruned a missing payload. Catch-up by ranges detects that and falls back
     // to a snapshot.
-    if (!all && isWide(path.get(path.size() - 1)) && !catchUp.isFruitless()) {
+    if (!all && isWide(path.getLast()) && !catchUp.isFruitless()) {
       catchUp.begin();
     }
     return all;
@@ -344,7 +344,7 @@ final class BlockSynchronizer {
         && state.tree.find(block.commitment()).filter(this::awaitsWholePayload).isPresent()) {
       fetchedWhole = block.commitment();
       // Also cancels a pending request for the share, which may still be missing.
-      fetcher.forgetIf((leaf, view) -> leaf.equals(fetchedWhole));
+      fetcher.forgetIf((leaf, _) -> leaf.equals(fetchedWhole));
     }
     fetcher.forgetIf(this::isOfNoUse); // Frees capacity to request the parent.
     return true;

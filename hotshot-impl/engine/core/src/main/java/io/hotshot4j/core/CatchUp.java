@@ -185,11 +185,11 @@ final class CatchUp {
    */
   boolean isEarly(Input.Received input, RangeResponse range) {
     ahead.measure(input.message().from(), range);
-    if (range.blocks().isEmpty() || range.blocks().get(0).block().height().value() <= next()) {
+    if (range.blocks().isEmpty() || range.blocks().getFirst().block().height().value() <= next()) {
       return false;
     }
     boolean isNews = proven < next();
-    proven = Math.max(proven, range.blocks().get(0).block().height().value());
+    proven = Math.max(proven, range.blocks().getFirst().block().height().value());
     if (underway && ahead.onAnswer(input.message().from(), range).isPresent()) {
       ahead.keep(input, range);
       fetch();
@@ -372,7 +372,7 @@ final class CatchUp {
    */
   private IntPredicate reachable() {
     long present = others().filter(suppliers::isPresent).count();
-    return present > 0 && silent <= present ? suppliers::isPresent : member -> true;
+    return present > 0 && silent <= present ? suppliers::isPresent : _ -> true;
   }
 
   private IntStream others() {

@@ -154,10 +154,7 @@ final class Committer {
       Block block = state.tree.block(proof.subject().commitment()).orElseThrow();
       if (isBeside(chain, block)) {
         throw state.forkDetector.fork(
-            block
-                + " is decided but conflicts with "
-                + chain.get(chain.size() - 1)
-                + ", which is also decided",
+            block + " is decided but conflicts with " + chain.getLast() + ", which is also decided",
             proofs);
       }
     }
@@ -179,9 +176,9 @@ final class Committer {
    * ends at a lower height in the same view or a later one.
    */
   private static boolean isBeside(List<Block> chain, Block block) {
-    long index = block.height().value() - chain.get(0).height().value();
+    long index = block.height().value() - chain.getFirst().height().value();
     if (index >= chain.size()) {
-      return !block.view().isAfter(chain.get(chain.size() - 1).view());
+      return !block.view().isAfter(chain.getLast().view());
     }
     return index >= 0 && !chain.get((int) index).commitment().equals(block.commitment());
   }
@@ -223,16 +220,16 @@ final class Committer {
         blocks.add(block);
       }
     }
-    if (blocks.isEmpty() || blocks.get(0).height().value() != decided.value() + 1) {
+    if (blocks.isEmpty() || blocks.getFirst().height().value() != decided.value() + 1) {
       return;
     }
-    if (!blocks.get(0).leaf().parent().equals(state.tree.decided().commitment())) {
+    if (!blocks.getFirst().leaf().parent().equals(state.tree.decided().commitment())) {
       throw state.forkDetector.fork(
-          blocks.get(0) + " has a commit proof but does not extend " + state.tree.decided());
+          blocks.getFirst() + " has a commit proof but does not extend " + state.tree.decided());
     }
     CommitProof proof = response.proof().orElseThrow();
     checkNoneBeside(blocks, proof);
-    state.ending.onFinal(blocks.get(blocks.size() - 1), proof);
+    state.ending.onFinal(blocks.getLast(), proof);
     for (Block block : blocks) {
       Optional<Entry> known = state.tree.find(block.commitment());
       if (known.filter(Entry::isStored).isEmpty()) {
@@ -247,7 +244,7 @@ final class Committer {
       List<Block> path, List<Leaf> beyond, Leaf child, QuorumCertificate childQc) {
     List<Effect.Decided> decided = proven(path, beyond, child, childQc);
     state.emit(new Effect.Decide(decided));
-    Effect.Decided last = decided.get(decided.size() - 1);
+    Effect.Decided last = decided.getLast();
     settle(last.block(), last.proof());
   }
 

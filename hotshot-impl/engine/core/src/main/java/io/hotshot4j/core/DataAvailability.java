@@ -136,7 +136,7 @@ final class DataAvailability {
   /** Returns the current view's certificate for retransmission, if this member is the leader. */
   Optional<DaCertified> toRepeat() {
     return Optional.ofNullable(certificates.get(state.view()))
-        .filter(known -> state.leads(state.view()))
+        .filter(_ -> state.leads(state.view()))
         .map(DaCertified::new);
   }
 

@@ -105,12 +105,12 @@ final class EpochEndTracker {
    */
   void learn(List<Block> chain, Leaf child, QuorumCertificate childQc) {
     List<Block> fromEnd = chain.stream().dropWhile(block -> !closesAfter(block)).toList();
-    if (fromEnd.isEmpty() || fromEnd.get(0).header().isClosing()) {
+    if (fromEnd.isEmpty() || fromEnd.getFirst().header().isClosing()) {
       throw state.forkDetector.fork("a closing block is certified without an ending block");
     }
     learn(
         new EpochEnd(
-            fromEnd.get(0),
+            fromEnd.getFirst(),
             Stream.concat(fromEnd.stream().skip(1).map(Block::leaf), Stream.of(child)).toList(),
             childQc));
   }

@@ -133,8 +133,7 @@ final class RejoinObserverBlockFetcher {
   /** Learns the certificate that proves an observer's last decided block, or asks for it. */
   private void onRange(PeerId from, RangeResponse range) {
     List<RangeResponse.Entry> blocks = range.blocks();
-    if (!blocks.isEmpty()
-        && range.decided().isAfter(blocks.get(blocks.size() - 1).block().height())) {
+    if (!blocks.isEmpty() && range.decided().isAfter(blocks.getLast().block().height())) {
       ask(from, new RangeRequest(range.decided()));
       return;
     }

@@ -124,7 +124,7 @@ final class Retransmitter {
       routing.repeat().forEach(member -> sendTimeout(Recipients.only(state.peer(member))));
     } else {
       sayAgain(Recipients.EVERYONE);
-      vote.ifPresent(any -> peerUpdater.onVoteRepeated());
+      vote.ifPresent(_ -> peerUpdater.onVoteRepeated());
     }
     if (!state.votesGoToEveryone() && (vote.isPresent() || timeout.isPresent())) {
       state.emit(new Effect.Overdue());
@@ -164,7 +164,7 @@ final class Retransmitter {
             mine.signer(),
             mine.highQc(),
             mine.timeoutCertificate()
-                .or(() -> state.openingTc().filter(any -> !state.votesGoToEveryone())),
+                .or(() -> state.openingTc().filter(_ -> !state.votesGoToEveryone())),
             vote,
             mine.signature()));
   }

@@ -64,7 +64,7 @@ final class TimeoutRouting {
   Recipients first() {
     return state.votesGoToEveryone() || state.leads(state.view())
         ? Recipients.EVERYONE
-        : Recipients.only(state.peer(collectors(0).get(0)));
+        : Recipients.only(state.peer(collectors(0).getFirst()));
   }
 
   /** Counts a repetition of the timeout, and returns its recipients. */

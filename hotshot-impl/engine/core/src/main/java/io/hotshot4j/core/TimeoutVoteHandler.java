@@ -77,7 +77,7 @@ final class TimeoutVoteHandler {
             state.epoch(),
             state.self.getAsInt(),
             state.record.highQc(),
-            state.openingTc().filter(any -> to.equals(Recipients.EVERYONE)),
+            state.openingTc().filter(_ -> to.equals(Recipients.EVERYONE)),
             retransmitter.vote()),
         to);
   }

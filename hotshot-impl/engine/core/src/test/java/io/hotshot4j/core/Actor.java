@@ -64,8 +64,7 @@ final class Actor {
   private Replica create() {
     SafetyRecord safe = record.orElse(SafetyRecord.initial(stage.genesis.quorumCertificate()));
     guard = new SafetyGuard(safe);
-    Block last =
-        decided.isEmpty() ? stage.genesis.block() : decided.get(decided.size() - 1).block();
+    Block last = decided.isEmpty() ? stage.genesis.block() : decided.getLast().block();
     List<Recovered.Undecided> undecided =
         stored.values().stream()
             .filter(block -> block.block().view().isAfter(last.view()))
@@ -84,9 +83,7 @@ final class Actor {
         new Recovered(
             safe,
             last,
-            decided.isEmpty()
-                ? Optional.empty()
-                : Optional.of(decided.get(decided.size() - 1).proof()),
+            decided.isEmpty() ? Optional.empty() : Optional.of(decided.getLast().proof()),
             undecided,
             Optional.empty()));
   }
@@ -167,7 +164,7 @@ final class Actor {
     while (!inputs.isEmpty() && alive && !stopped) {
       try {
         replica.step(now, inputs.remove()).forEach(this::execute);
-      } catch (IllegalStateException fork) { // Failure policy: a node that sees a fork stops.
+      } catch (IllegalStateException _) { // Failure policy: a node that sees a fork stops.
         stopped = true;
         tell("stops: it has seen a fork");
       }

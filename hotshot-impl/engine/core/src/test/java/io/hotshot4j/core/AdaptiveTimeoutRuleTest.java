@@ -83,16 +83,16 @@ class AdaptiveTimeoutRuleTest {
       round(leader -> leader >= 1 && leader <= size / 3 + 1 ? FAILS : 5);
       assertEquals(minimum << 2 * i, timeoutMillis(0, 0));
     }
-    round(leader -> 5);
+    round(_ -> 5);
     assertEquals(minimum, timeoutMillis(0, 0));
   }
 
   @Test
   void itIsFourTimesWhatTheSlowerThirdNeedsIfThatExceedsTheBaseTimeout() {
     equalStakes(7);
-    round(leader -> 999);
+    round(_ -> 999);
     assertEquals(1_000, timeoutMillis(0, 0));
-    round(leader -> FAILS);
+    round(_ -> FAILS);
     round(leader -> 300L * (leader + 1));
     assertEquals(4 * 1_500, timeoutMillis(0, 0));
   }
@@ -193,7 +193,7 @@ class AdaptiveTimeoutRuleTest {
   @Test
   void theNextEpochKeepsTheLatency() {
     equalStakes(19);
-    votingRound(leader -> 400);
+    votingRound(_ -> 400);
     AdaptiveTimeoutRule previous = rule;
     equalStakes(20);
     rule.inherit(previous);
@@ -250,7 +250,7 @@ class AdaptiveTimeoutRuleTest {
     rule.failedBetween(View.GENESIS, new View(5), 0);
     assertEquals(4_000, timeoutMillis(0, 0));
     view = 4;
-    round(leader -> 5);
+    round(_ -> 5);
     rule.failedBetween(View.GENESIS, new View(5), 0);
     assertEquals(1_000, timeoutMillis(0, 0));
     assertFalse(rule.hasFailed(1));
@@ -259,7 +259,7 @@ class AdaptiveTimeoutRuleTest {
   @Test
   void aCertifiedViewThatTheChainSkipsHasFailed() {
     equalStakes(4);
-    round(leader -> 5);
+    round(_ -> 5);
     rule.failedBetween(new View(2), new View(4), 0);
     assertTrue(rule.hasFailed(3));
     assertFalse(rule.hasFailed(2));
@@ -283,7 +283,7 @@ class AdaptiveTimeoutRuleTest {
     round(leader -> leader == 1 ? FAILS : 5);
     rule.setSilent(1, true);
     assertEquals(100, timeoutMillis(1, 0));
-    votingRound(leader -> 200);
+    votingRound(_ -> 200);
     rule.setSilent(1, true);
     assertEquals(300, timeoutMillis(1, 0));
   }
@@ -296,7 +296,7 @@ class AdaptiveTimeoutRuleTest {
     assertEquals(4_000, timeoutMillis(1, 8));
     assertEquals(MAXIMUM_MILLIS, timeoutMillis(1, Integer.MAX_VALUE));
     for (int i = 0; i < 40; i++) {
-      round(leader -> FAILS);
+      round(_ -> FAILS);
     }
     assertEquals(MAXIMUM_MILLIS, timeoutMillis(0, 0));
   }

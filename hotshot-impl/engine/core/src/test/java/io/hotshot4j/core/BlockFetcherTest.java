@@ -39,7 +39,7 @@ class BlockFetcherTest {
     List<BlockFetcher.Request> requests =
         fetcher.due(now, minWaitNanos, peer -> present.contains(peers.indexOf(peer)));
     assertEquals(1, requests.size());
-    return new Asked(peers.indexOf(requests.get(0).peer()), wait);
+    return new Asked(peers.indexOf(requests.getFirst().peer()), wait);
   }
 
   private List<Integer> whoIsAsked(int times, Set<Integer> present) {
@@ -99,10 +99,10 @@ class BlockFetcherTest {
     assertEquals(Limits.OUTSTANDING_FETCHES, fetcher.size());
     assertTrue(fetcher.wants(leaf), "its answer is on the way");
     want(leaf, 1_000, now);
-    assertEquals(List.of(), fetcher.due(now, 0, peer -> true), "no room");
-    fetcher.forgetIf((wanted, view) -> wanted.equals(Fixture.hash("lower 0")));
+    assertEquals(List.of(), fetcher.due(now, 0, _ -> true), "no room");
+    fetcher.forgetIf((wanted, _) -> wanted.equals(Fixture.hash("lower 0")));
     want(leaf, 1_000, now);
-    assertEquals(List.of(), fetcher.due(now, 0, peer -> true), "asked for already");
+    assertEquals(List.of(), fetcher.due(now, 0, _ -> true), "asked for already");
     assertEquals(new Asked(1, HALF_A_SECOND), next(Set.of(0, 1, 2, 3, 4)));
   }
 
@@ -111,12 +111,12 @@ class BlockFetcherTest {
     int wishes = 3 * Limits.OUTSTANDING_FETCHES;
     for (int i = 0; i < wishes; i++) {
       want(Fixture.hash("wish " + i), 10_000 - i, now);
-      fetcher.due(now, 0, peer -> true);
+      fetcher.due(now, 0, _ -> true);
     }
     assertEquals(
         2 * Limits.OUTSTANDING_FETCHES,
         IntStream.range(0, wishes).filter(i -> fetcher.wants(Fixture.hash("wish " + i))).count());
-    fetcher.forgetIf((wanted, view) -> true);
+    fetcher.forgetIf((_, _) -> true);
     assertEquals(
         0,
         IntStream.range(0, wishes).filter(i -> fetcher.wants(Fixture.hash("wish " + i))).count());

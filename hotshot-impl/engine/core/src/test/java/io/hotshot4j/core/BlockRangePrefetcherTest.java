@@ -97,7 +97,7 @@ class BlockRangePrefetcherTest {
       case LIES ->
           Optional.of(
               new RangeResponse(
-                  honest.decided(), honest.blocks(), Optional.of(bad.decided.get(0).proof())));
+                  honest.decided(), honest.blocks(), Optional.of(bad.decided.getFirst().proof())));
       case SWELLS -> Optional.of(swollen(honest));
       case DRIPS -> {
         Effect.Decided first = bad.decided.get(Math.min(from, bad.decided.size()) - 1);
@@ -130,7 +130,7 @@ class BlockRangePrefetcherTest {
   @Test
   void allMembersAreAskedAtTheSameTime() {
     leave(cluster);
-    cluster.distance = (from, to) -> 49;
+    cluster.distance = (_, _) -> 49;
     long millis = comeBack(cluster);
     assertTrue(millis < RANGES * 100 / 2, RANGES + " ranges took " + millis + " ms");
   }
@@ -141,7 +141,7 @@ class BlockRangePrefetcherTest {
   void aMemberThatIsOfNoUseCostsItsOwnRange(Manner manner) {
     leave(cluster);
     misbehave(cluster, manner);
-    cluster.distance = (from, to) -> 49;
+    cluster.distance = (_, _) -> 49;
     long millis = comeBack(cluster);
     assertTrue(millis < RANGES * 100 * 4 / 5, RANGES + " ranges took " + millis + " ms");
   }
@@ -150,7 +150,7 @@ class BlockRangePrefetcherTest {
   @Test
   void rangesOfManyBytesAreNotAskedForAhead() {
     leave(cluster);
-    cluster.distance = (from, to) -> 49;
+    cluster.distance = (_, _) -> 49;
     cluster.cut = message -> message instanceof RangeResponse range ? swollen(range) : message;
     TreeSet<Integer> asked = new TreeSet<>();
     cluster.messageLost =
@@ -181,7 +181,7 @@ class BlockRangePrefetcherTest {
           return message;
         };
     cluster.distance =
-        (from, to) -> {
+        (_, _) -> {
           if (!bulky[0]) {
             return 0;
           }
@@ -209,7 +209,7 @@ class BlockRangePrefetcherTest {
             bad.forge(from, fork(bad.decided.get((int) request.from().value() - 1).block()));
           }
         });
-    cluster.distance = (from, to) -> 49;
+    cluster.distance = (_, _) -> 49;
     cluster.node(LATE).restart();
     cluster.run(80);
     cluster.node(LATE).input(new Input.PeerChanged(bad.peer(), true));
@@ -258,7 +258,7 @@ class BlockRangePrefetcherTest {
         int[] millis = dice.ints(16, 0, 300).toArray();
         misbehave(random, Manner.values()[dice.nextInt(Manner.values().length)]);
         random.distance = (from, to) -> millis[4 * from + to];
-        random.lost = (from, to) -> dice.nextInt(20) == 0;
+        random.lost = (_, _) -> dice.nextInt(20) == 0;
         random.node(LATE).restart();
         random.run(dice.nextInt(2_000));
         random.node(LATE).kill(); // Whatever has come early is gone with it.

@@ -41,14 +41,14 @@ class BoundsTest {
     assertTrue(small.blocks() <= Limits.VIEW_MEMORY + 2, small.toString());
     assertTrue(small.votes() <= 4 * (Limits.VIEW_MEMORY + 1), small.toString());
     assertTrue(small.timeouts() <= 4 * (Limits.VIEW_WINDOW + 1), small.toString());
-    cluster.messageLost = (to, message) -> false;
+    cluster.messageLost = (_, _) -> false;
     cluster.runUntil("a decide", () -> cluster.node(0).height() > 0, 1_000_000);
   }
 
   /** B-31: a flood of votes of one view is two votes and one piece of evidence. */
   @Test
   void aFloodOfConflictingVotesIsOneEquivocation() {
-    cluster.byzantine.put(EVIL, (from, message) -> {});
+    cluster.byzantine.put(EVIL, (_, _) -> {});
     cluster.start();
     cluster.run(50);
     Cluster.Node victim = cluster.node(0);
@@ -70,7 +70,7 @@ class BoundsTest {
   /** B-15, B-14: the last view there is has no next one to compute. */
   @Test
   void aVoteForTheLastViewThereIsIsDroppedLikeAnyOther() {
-    cluster.byzantine.put(EVIL, (from, message) -> {});
+    cluster.byzantine.put(EVIL, (_, _) -> {});
     cluster.start();
     cluster.run(50);
     Cluster.Node victim = cluster.node(0);
@@ -93,7 +93,7 @@ class BoundsTest {
   /** B-01: and so is a flood of proposals. */
   @Test
   void aFloodOfConflictingProposalsIsOneEquivocation() {
-    cluster.byzantine.put(EVIL, (from, message) -> {});
+    cluster.byzantine.put(EVIL, (_, _) -> {});
     cluster.start();
     Cluster.Node victim = cluster.node(0);
     cluster.runUntil(

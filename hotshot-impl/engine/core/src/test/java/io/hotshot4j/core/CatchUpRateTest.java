@@ -75,7 +75,7 @@ class CatchUpRateTest {
       for (Cluster.Node node : others) {
         cluster.byzantine.put(
             node.index,
-            (from, message) -> {
+            (_, message) -> {
               if (message instanceof RangeRequest request) {
                 int first = (int) request.from().value();
                 if (faulty.contains(node.index)) {
@@ -178,7 +178,7 @@ class CatchUpRateTest {
         new CatchUpPeerRotation(
             new Cluster(stakes, 0, Fixture.fastTiming(), Availability.ALL).genesis.committee(), 0);
     List<Integer> order = new ArrayList<>();
-    while (order.size() < 10 && rotation.advance(member -> true)) {
+    while (order.size() < 10 && rotation.advance(_ -> true)) {
       order.add(rotation.current());
     }
     assertEquals(List.of(2, 3, 2, 2, 3, 2, 4, 0, 1, 2), order);

@@ -34,7 +34,7 @@ class CensorshipTest {
   private Timing timing = Timing.defaults();
   private int members;
   private IntPredicate faulty;
-  private BiPredicate<Integer, Message> withheld = (to, message) -> false;
+  private BiPredicate<Integer, Message> withheld = (_, _) -> false;
   private int sender;
 
   /** The faulty members lead views 1, 1 + {@code apart} and so on. */
@@ -44,7 +44,7 @@ class CensorshipTest {
     faulty = seat -> seat >= 1 && (seat - 1) % apart == 0 && (seat - 1) / apart < count;
     cluster = new Cluster(size, 0, timing);
     cluster.lost =
-        (from, to) -> {
+        (from, _) -> {
           sender = from;
           return false;
         };
@@ -97,7 +97,7 @@ class CensorshipTest {
   void withheldBlocksCostNoHonestView(int size, int victim) {
     committee(size, 1);
     cluster.payloadLost = (from, to) -> faulty.test(from) && to == victim;
-    withheld = (to, message) -> to == victim;
+    withheld = (to, _) -> to == victim;
     assertEquals(List.of(), lostViews(2, 5_000));
   }
 
@@ -144,14 +144,14 @@ class CensorshipTest {
   @Test
   void aWithheldCertificateCostsOnlyOneRetransmissionIfAMemberVotesLate() {
     committee(19, 3);
-    withheld = (to, message) -> message instanceof Proposal || message instanceof Certificates;
+    withheld = (_, message) -> message instanceof Proposal || message instanceof Certificates;
     cluster.distance = (from, to) -> from == 3 && to == 0 ? 20 : 0;
     cluster.start();
     cluster.node(0).submit("first");
     Cluster.Node late = cluster.node(0);
     cluster.runUntil(
         "vote", () -> late.replica.status().record().lastVotedView().value() == 3, 10_000);
-    cluster.distance = (from, to) -> 0;
+    cluster.distance = (_, _) -> 0;
     cluster.runUntil("view 5", () -> late.view().value() >= 5, 2_000);
     for (Cluster.Node node : cluster.nodes) {
       long votes =
@@ -168,7 +168,7 @@ class CensorshipTest {
   void aLeaderLooksForAWithheldParentBeforeItsProposalIsDue() {
     timing = timing.withProposeTimes(Duration.ofMillis(450), timing.maxProposeTime());
     committee(31, 1);
-    withheld = (to, message) -> to == 11;
+    withheld = (to, _) -> to == 11;
     cluster.start();
     cluster.node(0).submit("first");
     Cluster.Node leader = cluster.node(11);
@@ -181,7 +181,7 @@ class CensorshipTest {
   @Test
   void faultyLeadersDecisionsDoNotKeepTheTimeoutShort() {
     committee(7, 1);
-    cluster.distance = (from, to) -> to == 5 ? 3_000 : 0;
+    cluster.distance = (_, to) -> to == 5 ? 3_000 : 0;
     List<Long> lost = lostViews(8, 600_000);
     assertEquals(List.of(), lost.stream().filter(view -> view > 3 * members).toList());
   }

@@ -85,7 +85,7 @@ final class Cluster extends Faults {
             crypto,
             new CertificateVerifier(
                 Membership.of(genesis), Thresholds.of(genesis.committee()), crypto),
-            (header, payload) -> true);
+            (_, _) -> true);
     for (PublicKey key : keys) {
       nodes.add(new Node(nodes.size(), key));
     }
@@ -172,7 +172,7 @@ final class Cluster extends Faults {
     }
 
     private Replica create() {
-      Block last = decided.isEmpty() ? genesis.block() : decided.get(decided.size() - 1).block();
+      Block last = decided.isEmpty() ? genesis.block() : decided.getLast().block();
       SafetyRecord safe = record.orElse(SafetyRecord.initial(genesis.quorumCertificate()));
       guard = recordLost ? SafetyGuard.withoutRecord(safe) : new SafetyGuard(safe);
       Ruleset rules = Ruleset.of(genesis.committee()).withCommitVotes();
@@ -183,9 +183,7 @@ final class Cluster extends Faults {
           new Recovered(
               safe,
               last,
-              decided.isEmpty()
-                  ? Optional.empty()
-                  : Optional.of(decided.get(decided.size() - 1).proof()),
+              decided.isEmpty() ? Optional.empty() : Optional.of(decided.getLast().proof()),
               holdings.undecided(last.view()),
               recordLost ? Optional.of(nonce(incarnation)) : Optional.empty()));
     }

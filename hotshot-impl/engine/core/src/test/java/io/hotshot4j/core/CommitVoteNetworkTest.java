@@ -22,7 +22,7 @@ class CommitVoteNetworkTest {
   @Test
   void lostCommitVotesLeaveTheLatencyOfVersion1() {
     Cluster cluster = started(Availability.ALL, 2);
-    cluster.messageLost = (to, message) -> message instanceof CommitVote;
+    cluster.messageLost = (_, message) -> message instanceof CommitVote;
     assertEquals(4, millisToDecide(cluster));
   }
 
@@ -46,7 +46,7 @@ class CommitVoteNetworkTest {
     Cluster cluster = started(Availability.ALL, 2);
     millisToDecide(cluster);
     cluster.run(1_000);
-    cluster.messageLost = (to, message) -> message instanceof CommitVote;
+    cluster.messageLost = (_, message) -> message instanceof CommitVote;
 
     assertEquals(104, millisToDecide(cluster));
     cluster.run(1_000);
@@ -68,7 +68,7 @@ class CommitVoteNetworkTest {
             to == 0 && message instanceof CommitVote || to == 2 && message instanceof Vote;
     cluster.node(0).submit("one");
     cluster.run(5);
-    cluster.messageLost = (to, message) -> false;
+    cluster.messageLost = (_, _) -> false;
     cluster.node(1).input(new Input.PeerChanged(cluster.node(2).peer(), true));
     cluster.run(5);
     assertEquals(1, cluster.node(2).height());
@@ -90,7 +90,7 @@ class CommitVoteNetworkTest {
     cluster.runUntil("it catches up", () -> late.height() == cluster.node(1).height(), 2_000);
     assertEquals(View.GENESIS, late.replica.status().record().highQc().view());
 
-    cluster.messageLost = (to, message) -> false;
+    cluster.messageLost = (_, _) -> false;
     cluster.node(3).kill();
     millisToDecide(cluster);
     new Spoken(cluster).assertSameChain();

@@ -66,8 +66,8 @@ class CommitVoteRecoveryTest {
       assertEquals(epoch.qc(second), node.replica.status().record().highQc());
       assertEquals(new View(3), node.replica.status().record().lastVotedView());
     }
-    assertEquals(List.of(first.leaf(), second.leaf()), ranged.proofs().get(0).path());
-    assertEquals(proof.commitCertificate(), ranged.proofs().get(0).commitCertificate());
+    assertEquals(List.of(first.leaf(), second.leaf()), ranged.proofs().getFirst().path());
+    assertEquals(proof.commitCertificate(), ranged.proofs().getFirst().commitCertificate());
   }
 
   @Test

@@ -43,8 +43,8 @@ class DataAvailabilityTest {
     List<Integer> down = java.util.Arrays.stream(dead).boxed().toList();
     List<Cluster.Node> alive =
         cluster.nodes.stream().filter(node -> !down.contains(node.index)).toList();
-    long before = transactions(alive.get(0));
-    alive.get(0).submit(text);
+    long before = transactions(alive.getFirst());
+    alive.getFirst().submit(text);
     cluster.runUntil(
         text, () -> alive.stream().allMatch(node -> transactions(node) > before), 60_000);
   }
@@ -126,7 +126,7 @@ class DataAvailabilityTest {
     cluster.run(600);
     Hash leaf = proposed().commitment();
     assertEquals(KEEPERS, votersFor(leaf), "those who keep the payload vote without");
-    cluster.messageLost = (to, message) -> false;
+    cluster.messageLost = (_, _) -> false;
     cluster.run(900);
     assertEquals(MEMBERS, votersFor(leaf), "the others once what vouches for it is said again");
     assertTrue(decides(cluster.node(6), leaf));
@@ -138,7 +138,7 @@ class DataAvailabilityTest {
 
   @Test
   void aShareThatIsLostIsAskedForAndNothingIsVotedForBefore() {
-    cluster.payloadLost = (from, to) -> to == 6;
+    cluster.payloadLost = (_, to) -> to == 6;
     cluster.start();
     cluster.node(0).submit("hello");
     cluster.run(200);
@@ -147,20 +147,19 @@ class DataAvailabilityTest {
     assertTrue(!votes(without, leaf), "no vote without its share");
     assertTrue(decides(without, leaf), "and none is needed to decide");
     assertEquals(List.of(), said(without, ShareRequest.class), "what is certified needs no share");
-    cluster.messageLost =
-        (to, message) -> message instanceof Vote; // Nothing is certified any more.
+    cluster.messageLost = (_, message) -> message instanceof Vote; // Nothing is certified any more.
     cluster.node(0).submit("again");
     cluster.run(700);
     List<ShareRequest> asked = said(without, ShareRequest.class);
     assertEquals(1, asked.size());
-    assertEquals(6, asked.get(0).member());
-    assertTrue(votes(without, asked.get(0).leaf()), "it votes with the share it asked for");
+    assertEquals(6, asked.getFirst().member());
+    assertTrue(votes(without, asked.getFirst().leaf()), "it votes with the share it asked for");
   }
 
   @Test
   void aPayloadThatIsLostIsFetchedByThoseWhoKeepIt() {
-    cluster.payloadLost = (from, to) -> to == 3;
-    cluster.messageLost = (to, message) -> message instanceof Vote;
+    cluster.payloadLost = (_, to) -> to == 3;
+    cluster.messageLost = (_, message) -> message instanceof Vote;
     cluster.start();
     cluster.node(0).submit("hello");
     cluster.run(700);
@@ -209,7 +208,7 @@ class DataAvailabilityTest {
                     honest.stateCommitment(),
                     honest.application());
     // The cluster's verifier does not compare a fetched payload with its header.
-    cluster.messageLost = (to, message) -> message instanceof BlockRequest;
+    cluster.messageLost = (_, message) -> message instanceof BlockRequest;
     cluster.start();
     cluster.node(0).submit("one");
     cluster.node(0).submit("two");
@@ -218,13 +217,13 @@ class DataAvailabilityTest {
         cluster.nodes.stream().filter(node -> !said(node, DaVote.class).isEmpty()).count() <= 1,
         "but by the leader, who made it");
     cluster.header = honest -> honest;
-    cluster.messageLost = (to, message) -> false;
+    cluster.messageLost = (_, _) -> false;
     cluster.runUntil("the next leader's", () -> transactions(cluster.node(6)) > 0, 60_000);
     new Spoken(cluster).assertSameChain();
   }
 
   private Cluster.Node keeperOfABlockThatIsNotCertified() {
-    cluster.messageLost = (to, message) -> message instanceof Vote;
+    cluster.messageLost = (_, message) -> message instanceof Vote;
     cluster.start();
     cluster.node(0).submit("hello");
     cluster.run(200);
@@ -246,8 +245,8 @@ class DataAvailabilityTest {
             .filter(DaVote.class::isInstance)
             .map(DaVote.class::cast)
             .findFirst();
-    assertEquals(Optional.of(before.get(0)), again);
-    cluster.messageLost = (to, message) -> false;
+    assertEquals(Optional.of(before.getFirst()), again);
+    cluster.messageLost = (_, _) -> false;
     cluster.runUntil("a decide", () -> transactions(cluster.node(6)) == 1, 60_000);
     new Spoken(cluster).assertConsistent();
   }

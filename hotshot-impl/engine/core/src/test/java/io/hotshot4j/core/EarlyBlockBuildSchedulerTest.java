@@ -278,7 +278,7 @@ class EarlyBlockBuildSchedulerTest {
 
   private Effect.NextProposer lastProposer() {
     List<Effect.NextProposer> all = all(Effect.NextProposer.class);
-    return all.get(all.size() - 1);
+    return all.getLast();
   }
 
   @Test
@@ -301,6 +301,6 @@ class EarlyBlockBuildSchedulerTest {
   private long lastViewTimer() {
     List<Effect.SetTimer> set =
         all(Effect.SetTimer.class).stream().filter(each -> each.timer() == TimerKind.VIEW).toList();
-    return set.get(set.size() - 1).atNanos();
+    return set.getLast().atNanos();
   }
 }

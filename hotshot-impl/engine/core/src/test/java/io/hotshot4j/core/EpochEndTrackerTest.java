@@ -144,14 +144,14 @@ class EpochEndTrackerTest {
   void anEndBehindMoreSpoiledViewsThanAProofHoldsIsKnownAndCanBePassedOn() {
     List<Block> chain = new ArrayList<>(List.of(first, ending));
     for (int i = 0; i <= CommitProof.MAX_PATH; i++) {
-      chain.add(epoch.closing(chain.get(chain.size() - 1), 5 + 2 * i));
+      chain.add(epoch.closing(chain.getLast(), 5 + 2 * i));
     }
-    Block top = chain.get(chain.size() - 1);
+    Block top = chain.getLast();
     chain.add(epoch.closing(top, top.view().value() + 1));
     Node observer = epoch.start('w');
     observer.follow(chain.toArray(Block[]::new));
     assertEquals(List.of(first), observer.decided());
-    observer.hearCertificate(chain.get(chain.size() - 1));
+    observer.hearCertificate(chain.getLast());
 
     EpochEnd end = observer.replica.end().orElseThrow();
     assertEquals(CommitProof.MAX_PATH + 2, end.closing().size());
@@ -231,7 +231,7 @@ class EpochEndTrackerTest {
     node.learn(epoch.end(ending));
 
     for (Class<? extends Message> request : List.of(RangeRequest.class, BlockRequest.class)) {
-      Recipients.Only asked = (Recipients.Only) node.recipients(request).get(0);
+      Recipients.Only asked = (Recipients.Only) node.recipients(request).getFirst();
       assertTrue(EpochFixture.peers("wxyz").contains(asked.peer()), request::getName);
     }
   }

@@ -225,7 +225,7 @@ final class EpochFixture {
             LeaderSchedule.of(membership),
             CRYPTO,
             new CertificateVerifier(membership, Thresholds.of(membership.committee()), CRYPTO),
-            (header, payload) -> !header.isClosing())
+            (header, _) -> !header.isClosing())
         .check(peer(from), message);
   }
 
@@ -372,7 +372,7 @@ final class EpochFixture {
     long deadline(TimerKind timer) {
       return all(Effect.SetTimer.class).stream()
           .filter(set -> set.timer() == timer)
-          .reduce((earlier, later) -> later)
+          .reduce((_, later) -> later)
           .orElseThrow()
           .atNanos();
     }

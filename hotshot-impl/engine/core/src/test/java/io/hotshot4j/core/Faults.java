@@ -14,13 +14,13 @@ import java.util.function.UnaryOperator;
 /** What goes wrong on the network of a cluster, as a test sets it. */
 abstract class Faults {
   /** Whether a message from one node to another is lost. */
-  BiPredicate<Integer, Integer> lost = (from, to) -> false;
+  BiPredicate<Integer, Integer> lost = (_, _) -> false;
 
   /** Whether a payload on its way ahead of its block is lost. */
-  BiPredicate<Integer, Integer> payloadLost = (from, to) -> false;
+  BiPredicate<Integer, Integer> payloadLost = (_, _) -> false;
 
   /** Whether a certain message to a node is lost. */
-  BiPredicate<Integer, Message> messageLost = (to, message) -> false;
+  BiPredicate<Integer, Message> messageLost = (_, _) -> false;
 
   /** What a relay makes of a message. */
   UnaryOperator<Message> cut = message -> message;
@@ -29,19 +29,19 @@ abstract class Faults {
   UnaryOperator<BlockHeader> header = built -> built;
 
   /** What the network takes its time for. */
-  Predicate<Message> slow = message -> false;
+  Predicate<Message> slow = _ -> false;
 
   long slowMillis = 5;
 
   /** How many milliseconds longer than usual messages take from one node to another. */
-  ToLongBiFunction<Integer, Integer> distance = (from, to) -> 0;
+  ToLongBiFunction<Integer, Integer> distance = (_, _) -> 0;
 
   /** How many milliseconds the application of a node takes to judge a block. */
-  IntToLongFunction judgeMillis = node -> 0;
+  IntToLongFunction judgeMillis = _ -> 0;
 
   /** How many milliseconds the application takes to build a block with this payload. */
-  ToLongFunction<Payload> buildMillis = payload -> 0;
+  ToLongFunction<Payload> buildMillis = _ -> 0;
 
   /** What the application of a node says about a block. */
-  BiPredicate<Integer, Block> accepted = (node, block) -> true;
+  BiPredicate<Integer, Block> accepted = (_, _) -> true;
 }

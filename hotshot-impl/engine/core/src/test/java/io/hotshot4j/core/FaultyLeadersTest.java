@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FaultyLeadersTest {
   private static Cluster withSilent(int members, Set<Integer> silent) {
     Cluster cluster = new Cluster(members, 0, Timing.defaults());
-    silent.forEach(each -> cluster.byzantine.put(each, (from, message) -> {}));
+    silent.forEach(each -> cluster.byzantine.put(each, (_, _) -> {}));
     cluster.start();
     return cluster;
   }
@@ -81,7 +81,7 @@ class FaultyLeadersTest {
   @ValueSource(ints = {0b001, 0b110, 0b111})
   void falseHeartbeatsDelayATransactionByAtMostThreeSeconds(int recipients) {
     Cluster cluster = withSilent(4, Set.of(3));
-    cluster.buildMillis = payload -> 99;
+    cluster.buildMillis = _ -> 99;
     sendHeartbeats(cluster, recipients);
     long slowest = new Client(cluster).decide(12);
     assertTrue(slowest <= 3_000, "a transaction took " + slowest + " ms");
@@ -94,7 +94,7 @@ class FaultyLeadersTest {
   @Test
   void certificatesOfALeaderThatIsNotBuildingEarnAFaultyOneNoTime() {
     Cluster cluster = withSilent(4, Set.of(3));
-    cluster.messageLost = (to, message) -> message instanceof Proposal it && it.view().value() == 2;
+    cluster.messageLost = (_, message) -> message instanceof Proposal it && it.view().value() == 2;
     cluster.node(0).submit("first");
     cluster.runUntil("view 2", () -> cluster.node(0).view().value() == 2, 5_000);
     for (int i = 0; i < 2; i++) {
@@ -111,8 +111,8 @@ class FaultyLeadersTest {
   @Test
   void reconnectionsOfAnHonestLeaderEarnAFaultyOneNoTime() {
     Cluster cluster = withSilent(4, Set.of(3));
-    cluster.messageLost = (to, message) -> message instanceof Proposal it && it.view().value() == 2;
-    cluster.buildMillis = payload -> 99;
+    cluster.messageLost = (_, message) -> message instanceof Proposal it && it.view().value() == 2;
+    cluster.buildMillis = _ -> 99;
     cluster.node(0).submit("first");
     cluster.runUntil("view 2", () -> cluster.node(0).view().value() == 2, 5_000);
     for (int i = 0; i < 3; i++) {
@@ -133,7 +133,7 @@ class FaultyLeadersTest {
     LongStream.range(first, first + 3).forEach(view -> cluster.node((int) view % 10).kill());
     int leader = (int) (first + 3) % 10;
     Cluster.Node watcher = cluster.node(leader);
-    cluster.buildMillis = payload -> 450;
+    cluster.buildMillis = _ -> 450;
     int before = watcher.decided.size();
     watcher.submit("slow");
     cluster.runUntil("a decision", () -> watcher.decided.size() > before + 1, 60_000);
@@ -147,14 +147,14 @@ class FaultyLeadersTest {
     new Client(cluster).decide(4);
     cluster.run(1_000);
     View overrun = cluster.node(0).view();
-    cluster.buildMillis = payload -> 1_200;
+    cluster.buildMillis = _ -> 1_200;
     cluster.node(0).submit("slow");
     cluster.run(500);
-    cluster.buildMillis = payload -> 400;
+    cluster.buildMillis = _ -> 400;
     cluster.runUntil("a failed view", () -> cluster.node(0).view().isAfter(overrun), 5_000);
     cluster.run(100);
     cluster.messageLost =
-        (to, message) -> !(message instanceof Proposal || message instanceof Certificates);
+        (_, message) -> !(message instanceof Proposal || message instanceof Certificates);
     long before = Outcomes.timeouts(cluster);
     cluster.runUntil("a timeout", () -> Outcomes.timeouts(cluster) > before, 5_000);
   }
@@ -173,7 +173,7 @@ class FaultyLeadersTest {
   @Test
   void aTrailingTimeoutDoesNotWakeAnIdleLeader() {
     Cluster cluster = withSilent(4, Set.of());
-    cluster.messageLost = (to, message) -> message instanceof Proposal it && it.view().value() == 2;
+    cluster.messageLost = (_, message) -> message instanceof Proposal it && it.view().value() == 2;
     cluster.runUntil("view 3", () -> cluster.node(3).view().value() == 3, 120_000);
     cluster.run(10_000);
     assertEquals(3, cluster.node(0).view().value());
@@ -214,7 +214,7 @@ class FaultyLeadersTest {
     Set<Integer> evil = Set.of(5, 11, 12, 13, 14, 15);
     Cluster cluster = new Cluster(19, 0, Timing.defaults());
     for (int each : evil) {
-      cluster.byzantine.put(each, (from, message) -> giveUpAtOnce(cluster, each, message));
+      cluster.byzantine.put(each, (_, message) -> giveUpAtOnce(cluster, each, message));
     }
     cluster.start();
     Client client = new Client(cluster);

@@ -62,7 +62,7 @@ class FirstStartTest {
       assertEquals(new View(1), node.replica.status().record().floor());
     }
     decide(cluster);
-    assertEquals(new View(2), cluster.node(0).decided.get(0).block().view());
+    assertEquals(new View(2), cluster.node(0).decided.getFirst().block().view());
     new Spoken(cluster).assertConsistent();
   }
 

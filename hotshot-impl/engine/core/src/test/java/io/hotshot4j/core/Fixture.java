@@ -86,7 +86,7 @@ public final class Fixture {
         crypto,
         new CertificateVerifier(
             Membership.of(genesis), Ruleset.of(genesis.committee()).thresholds(), crypto),
-        (header, payload) -> true);
+        (_, _) -> true);
   }
 
   /** A replica at its beginning; one whose key is no member's observes. */

@@ -170,7 +170,7 @@ class ForcedMemberTest {
     serve(node, true);
     assertEquals(List.of(first), node.decided());
     List<Effect> before =
-        node.effects.subList(0, node.effects.indexOf(node.all(Effect.Decide.class).get(0)));
+        node.effects.subList(0, node.effects.indexOf(node.all(Effect.Decide.class).getFirst()));
     assertTrue(
         before.stream()
             .anyMatch(e -> e instanceof Effect.StoreBlock store && store.block().equals(second)));

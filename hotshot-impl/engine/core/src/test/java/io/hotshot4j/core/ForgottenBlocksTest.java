@@ -38,7 +38,7 @@ class ForgottenBlocksTest {
   private static Message withoutForgotten(Message message) {
     return message instanceof RangeResponse range
             && !range.blocks().isEmpty()
-            && range.blocks().get(0).block().height().value() <= FORGOTTEN
+            && range.blocks().getFirst().block().height().value() <= FORGOTTEN
         ? new RangeResponse(range.decided(), List.of(), Optional.empty())
         : message;
   }
@@ -70,10 +70,10 @@ class ForgottenBlocksTest {
   void itSeeksASnapshotAndIsAFullMemberAfterIt() {
     long left = leaveAndComeBack();
     cluster.cut = ForgottenBlocksTest::withoutForgotten;
-    cluster.messageLost = (to, message) -> isForgotten(message);
+    cluster.messageLost = (_, message) -> isForgotten(message);
     cluster.node(LATE).restart();
     cluster.runUntil("a wish", () -> !cluster.node(LATE).seeksAbove.isEmpty(), 20_000);
-    assertEquals(left, cluster.node(LATE).seeksAbove.get(0));
+    assertEquals(left, cluster.node(LATE).seeksAbove.getFirst());
     assertEquals(left, cluster.node(LATE).height());
 
     restore(FORGOTTEN + 5);
@@ -93,7 +93,7 @@ class ForgottenBlocksTest {
   @Test
   void itSeeksNoneWhileAnybodyHasTheBlocks() {
     leaveAndComeBack();
-    cluster.messageLost = (to, message) -> isForgotten(message);
+    cluster.messageLost = (_, message) -> isForgotten(message);
     int[] answers = {0};
     cluster.cut =
         message ->
@@ -129,7 +129,7 @@ class ForgottenBlocksTest {
   void aProofFromOneMemberAloneLeadsNobodyToASnapshot() {
     leaveAndComeBack();
     cluster.cut = ForgottenBlocksTest::withoutForgotten;
-    cluster.messageLost = (to, message) -> isForgotten(message);
+    cluster.messageLost = (_, message) -> isForgotten(message);
     List.of(0, 3).forEach(member -> cluster.node(member).kill());
     cluster.node(LATE).restart();
     cluster.node(MISER).forge(cluster.node(LATE), single(FORGOTTEN + 5));
@@ -142,7 +142,7 @@ class ForgottenBlocksTest {
   void aMemberThatGivesOneBlockAtATimeKeepsNobodyFromASnapshot() {
     leaveAndComeBack();
     cluster.cut = ForgottenBlocksTest::withoutForgotten;
-    cluster.messageLost = (to, message) -> isForgotten(message);
+    cluster.messageLost = (_, message) -> isForgotten(message);
     cluster.node(MISER).kill();
     cluster.byzantine.put(
         MISER,
@@ -187,14 +187,14 @@ class ForgottenBlocksTest {
   void aForgottenPayloadLeadsToASnapshotToo() {
     cluster.start();
     cluster.runUntil("a beginning", () -> cluster.node(LATE).height() >= 5, 60_000);
-    cluster.payloadLost = (from, to) -> to == LATE;
+    cluster.payloadLost = (_, to) -> to == LATE;
     cluster.cut = ForgottenBlocksTest::withoutForgotten;
-    cluster.messageLost = (to, message) -> isForgotten(message);
+    cluster.messageLost = (_, message) -> isForgotten(message);
     for (int i = 0; i < 4; i++) {
       cluster.node(0).submit("payload " + i);
       cluster.run(100);
     }
     cluster.runUntil("a wish", () -> !cluster.node(LATE).seeksAbove.isEmpty(), 20_000);
-    assertEquals(cluster.node(LATE).height(), cluster.node(LATE).seeksAbove.get(0));
+    assertEquals(cluster.node(LATE).height(), cluster.node(LATE).seeksAbove.getFirst());
   }
 }

@@ -88,7 +88,7 @@ final class Holdings {
 
   Optional<VidShare> answer(ShareRequest request) {
     return Optional.ofNullable(stored.get(request.leaf()))
-        .filter(block -> whole && complete.contains(request.leaf()))
+        .filter(_ -> whole && complete.contains(request.leaf()))
         .map(block ->
             new VidShare(
                 block.block().view(),

@@ -40,7 +40,7 @@ class HostileLeaderTest {
 
   private static void startHostile(Cluster cluster, int... evil) {
     for (int member : evil) {
-      cluster.byzantine.putIfAbsent(member, (from, message) -> {});
+      cluster.byzantine.putIfAbsent(member, (_, _) -> {});
     }
     cluster.start();
   }
@@ -260,7 +260,7 @@ class HostileLeaderTest {
   @Test
   void b33_aBlockTheApplicationRejectsGetsNoVoteAndIsNeverDecided() {
     long bad = 4711;
-    cluster.accepted = (node, block) -> block.header().timestampMillis() != bad;
+    cluster.accepted = (_, block) -> block.header().timestampMillis() != bad;
     startHostile(cluster, EVIL);
     View view = nextTurn(cluster, EVIL);
     forgeToAll(cluster, EVIL, onTop(cluster, EVIL, view, empty(cluster, bad)));
@@ -347,7 +347,7 @@ class HostileLeaderTest {
     // DB-10: certificates as high as the known one come all the time.
     cluster.byzantine.put(
         EVIL,
-        (from, message) -> {
+        (_, message) -> {
           if (message instanceof Proposal || message instanceof Vote) {
             for (int copy = 0; copy < 3; copy++) {
               forgeToAll(cluster, EVIL, message);

@@ -39,7 +39,7 @@ class HostileMemberTest {
   }
 
   private void startHostile() {
-    cluster.byzantine.putIfAbsent(EVIL, (from, message) -> {});
+    cluster.byzantine.putIfAbsent(EVIL, (_, _) -> {});
     cluster.start();
   }
 
@@ -70,7 +70,7 @@ class HostileMemberTest {
     // DA-1.
     cluster.byzantine.put(
         EVIL,
-        (from, message) -> {
+        (_, message) -> {
           if (message instanceof Proposal proposal) {
             // The copies are there first: the true one is on its way for another millisecond.
             Proposal stripped =
@@ -176,14 +176,14 @@ class HostileMemberTest {
     int victim = 4;
     wide.start();
     wide.run(50);
-    wide.payloadLost = (from, to) -> to == victim;
+    wide.payloadLost = (_, to) -> to == victim;
     wide.messageLost = (to, message) -> to == victim && isAnswer(message);
     for (int i = 0; i < 60; i++) {
       wide.node(0).submit("transaction " + i);
       int expected = i + 1;
       wide.runUntil("a decide", () -> transactions(wide.node(0)) == expected, 10_000);
     }
-    wide.messageLost = (to, message) -> false;
+    wide.messageLost = (_, _) -> false;
     wide.runUntil("the payloads", () -> transactions(wide.node(victim)) == 60, 10_000);
   }
 
@@ -202,7 +202,7 @@ class HostileMemberTest {
                 || to == victim && isAnswer(message);
     cluster.runUntil(
         "many undecided blocks", () -> cluster.node(0).view().isAfter(first.plus(40)), 200_000);
-    cluster.messageLost = (to, message) -> false;
+    cluster.messageLost = (_, _) -> false;
     cluster.node(EVIL).kill();
     cluster.node(victim).kill();
     cluster.node(victim).sent.clear();

@@ -23,7 +23,7 @@ class IdleLeaderTest {
 
   private static Cluster idle(int members) {
     Cluster cluster = new Cluster(members, 0, Timing.defaults());
-    cluster.byzantine.put(3, (from, message) -> {});
+    cluster.byzantine.put(3, (_, _) -> {});
     cluster.start();
     cluster.run(5_000);
     return cluster;
@@ -65,7 +65,7 @@ class IdleLeaderTest {
   @Test
   void aLateTransactionDoesNotExtendTheView() {
     Cluster cluster = new Cluster(4, 0, Timing.defaults().withViewTimeout(Duration.ofSeconds(2)));
-    cluster.byzantine.put(1, (from, message) -> {});
+    cluster.byzantine.put(1, (_, _) -> {});
     cluster.start();
     cluster.run(1_500);
     List.of(0, 2, 3).forEach(member -> cluster.node(member).input(new Input.PoolChanged(1)));
@@ -88,7 +88,7 @@ class IdleLeaderTest {
   @Test
   void aLeaderIsRemindedInTimeAfterFailedViews() {
     Cluster cluster = new Cluster(13, 0, Timing.defaults());
-    List.of(1, 2, 3, 4).forEach(member -> cluster.byzantine.put(member, (from, message) -> {}));
+    List.of(1, 2, 3, 4).forEach(member -> cluster.byzantine.put(member, (_, _) -> {}));
     cluster.start();
     cluster.runUntil("view 5", () -> cluster.node(0).view().value() == 5, 600_000);
     cluster.run(1);

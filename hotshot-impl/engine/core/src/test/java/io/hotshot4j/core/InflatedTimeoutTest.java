@@ -83,7 +83,7 @@ class InflatedTimeoutTest {
     withholds = withholding;
     cluster = new Cluster(size, 0, Timing.defaults());
     cluster.lost =
-        (from, to) -> {
+        (from, _) -> {
           sender = from;
           return false;
         };
@@ -120,7 +120,7 @@ class InflatedTimeoutTest {
       roundMillis.add((cluster.now() - began) / Cluster.MILLI);
     }
 
-    List<Long> lost = Outcomes.lostViews(watcher, members, seat -> true);
+    List<Long> lost = Outcomes.lostViews(watcher, members, _ -> true);
     String outcome =
         "%d faulty leaders held a view for up to %d ms; rounds took %s ms; failed views: %s"
             .formatted(

@@ -30,13 +30,13 @@ class LongPathTest {
     cluster.runUntil("many certified blocks", () -> undecided() > CERTIFIED, 100_000_000);
     assertEquals(0, cluster.node(0).height());
 
-    cluster.messageLost = (to, message) -> false;
+    cluster.messageLost = (_, _) -> false;
     cluster.runUntil("a decide", () -> cluster.node(0).height() > CERTIFIED, 1_000_000);
     List<Effect.Decided> chain = cluster.node(0).decided;
     assertTrue(chain.stream().allMatch(each -> each.proof().path().size() <= CommitProof.MAX_PATH));
     Effect.Decided last = chain.get(CERTIFIED - 1);
     assertTrue(last.proof().isAbout(last.block().commitment()));
-    Effect.Decided first = chain.get(0);
+    Effect.Decided first = chain.getFirst();
     assertTrue(first.proof().subject().height().isAfter(first.block().height()), "of a descendant");
 
     cluster.node(2).restart();

@@ -146,7 +146,7 @@ class MissingPayloadTest {
   void aFinalBlockThatWaitsIsNotPassedOverForASnapshotOfItsHeight() {
     Replica replica = replicaWithFirstBlockFinal();
     List<Block> other = chain(3, 4, Set.of());
-    Input restored = new Input.SnapshotRestored(other.get(0), proofOfFirst(other));
+    Input restored = new Input.SnapshotRestored(other.getFirst(), proofOfFirst(other));
     assertThrows(ForkException.class, () -> replica.step(0, restored));
   }
 
@@ -155,10 +155,10 @@ class MissingPayloadTest {
   void aCertifiedBlockThatWaitsMayBeLost() {
     List<Block> lost = chain(1, 1, Set.of(1));
     Replica replica = replicaWith(lost);
-    fixture.tell(replica, new Certificates(qc(lost.get(0)), Optional.empty()));
+    fixture.tell(replica, new Certificates(qc(lost.getFirst()), Optional.empty()));
     List<Block> other = chain(3, 5, Set.of());
     propose(replica, other);
-    assertEquals(other.get(0), replica.status().decided());
+    assertEquals(other.getFirst(), replica.status().decided());
   }
 
   private static void assertForks(Runnable steps) {

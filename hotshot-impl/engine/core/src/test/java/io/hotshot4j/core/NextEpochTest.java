@@ -173,7 +173,7 @@ class NextEpochTest {
     newcomer.hear('c', old.report(2, -1, newcomer.nonce, first));
     assertEquals(List.of(), newcomer.all(Effect.Return.class));
     newcomer.hear('d', old.report(3, -1, newcomer.nonce, first));
-    assertEquals(new View(2), newcomer.all(Effect.Return.class).get(0).after().floor());
+    assertEquals(new View(2), newcomer.all(Effect.Return.class).getFirst().after().floor());
     newcomer.step(new Input.Returned());
     assertFalse(newcomer.replica.status().signs());
   }

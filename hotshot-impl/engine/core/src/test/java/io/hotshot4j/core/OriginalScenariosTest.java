@@ -32,7 +32,7 @@ class OriginalScenariosTest {
 
   /** One transaction after the other, from living nodes in turn, each decided by all of them. */
   private static void decide(Cluster cluster, int count) {
-    int before = transactions(alive(cluster).get(0));
+    int before = transactions(alive(cluster).getFirst());
     for (int i = 1; i <= count; i++) {
       Cluster.Node node = alive(cluster).get(i % alive(cluster).size());
       node.submit("transaction " + cluster.now() + "/" + i);
@@ -99,7 +99,7 @@ class OriginalScenariosTest {
   void membersThatWereNeverThere(String id, int members, int missing, int from, int count) {
     Cluster cluster = new Cluster(members, 0, Fixture.fastTiming());
     for (int i = from; i < from + missing; i++) {
-      cluster.byzantine.put(i, (sender, message) -> {});
+      cluster.byzantine.put(i, (_, _) -> {});
     }
     cluster.start();
     cluster.run(50);
@@ -248,9 +248,9 @@ class OriginalScenariosTest {
         60_000);
     Block decided = cluster.node(2).decided.get((int) heightOf2(cluster) - 1).block();
     kill(cluster, 0, 1, 2, 3);
-    cluster.messageLost = (to, message) -> false;
+    cluster.messageLost = (_, _) -> false;
     for (Cluster.Node node : cluster.nodes) {
-      long own = node.decided.get(node.decided.size() - 1).block().view().value();
+      long own = node.decided.getLast().block().view().value();
       node.restart();
       long lock = node.replica.status().record().highQc().view().value();
       assertTrue(lock >= decided.view().value(), "lock of node " + node.index + ": " + lock);

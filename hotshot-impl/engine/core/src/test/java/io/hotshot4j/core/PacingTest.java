@@ -272,8 +272,8 @@ class PacingTest {
     Cluster cluster = start(4, USUAL);
     new Client(cluster).decide(1);
     long height = cluster.node(0).height();
-    cluster.byzantine.put(3, (from, message) -> {});
-    cluster.lost = (from, to) -> from == 3;
+    cluster.byzantine.put(3, (_, _) -> {});
+    cluster.lost = (from, _) -> from == 3;
     cluster.runUntil("a trailing block", () -> cluster.node(0).height() > height, 3_000);
   }
 

@@ -119,7 +119,7 @@ class ReplicaTest {
   @Test
   void leadersReportedGoneForEverLeadAllTheSame() {
     Cluster cluster = new Cluster(4, 0, Fixture.fastTiming());
-    cluster.byzantine.put(3, (from, message) -> {});
+    cluster.byzantine.put(3, (_, _) -> {});
     cluster.start();
     for (int i = 0; i < 3; i++) {
       cluster.node(i).input(new Input.PeerChanged(cluster.node((i + 1) % 3).peer(), false));
@@ -198,7 +198,7 @@ class ReplicaTest {
     cluster.node(0).submit("during");
     cluster.run(20_000);
     assertTrue(cluster.node(0).height() <= height + 1);
-    cluster.lost = (from, to) -> false;
+    cluster.lost = (_, _) -> false;
     cluster.runUntil("a decide, at the observer too", () -> allDecided(cluster, 1), 20_000);
     new Spoken(cluster).assertSameChain();
   }

@@ -16,7 +16,7 @@ class ResponseTimeEstimatorTest {
   private final List<PeerId> peers =
       new Fixture(1, 1, 1, 1)
           .genesis.committee().members().stream().map(member -> member.key().toPeerId()).toList();
-  private final ResponseTimeEstimator times = new ResponseTimeEstimator(peer -> 1, () -> 2);
+  private final ResponseTimeEstimator times = new ResponseTimeEstimator(_ -> 1, () -> 2);
   private final RangeRequest request = new RangeRequest(new BlockHeight(1));
   private long now;
 

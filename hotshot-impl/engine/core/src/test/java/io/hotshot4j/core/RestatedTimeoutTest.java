@@ -40,7 +40,7 @@ class RestatedTimeoutTest {
   @Test
   void aTimeoutIsSaidAgainThoughTheDecidedBlocksProveAHigherCertificate() {
     boolean[] mute = {false};
-    cluster.lost = (from, to) -> mute[0] && from == 0;
+    cluster.lost = (from, _) -> mute[0] && from == 0;
     cluster.messageLost = this::hides;
     cluster.start();
     cluster.runUntil(
@@ -64,7 +64,7 @@ class RestatedTimeoutTest {
     assertEquals(GIVEN_UP, cluster.node(1).view());
     cluster.node(3).kill();
     List.of(0, 1, 2).forEach(index -> cluster.node(index).kill());
-    cluster.messageLost = (to, message) -> false;
+    cluster.messageLost = (_, _) -> false;
     List.of(0, 1, 2).forEach(index -> cluster.node(index).restart());
     cluster.runUntil("blocks with D dead", () -> cluster.node(1).height() > height + 3, 120_000);
   }

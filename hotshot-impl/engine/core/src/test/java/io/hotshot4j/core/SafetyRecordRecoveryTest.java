@@ -100,7 +100,7 @@ class SafetyRecordRecoveryTest {
   void c12TheFloorCoversAViewThatOnlyTheWipedMemberEntered() {
     runSomeBlocks();
     Cluster.Node wiped = cluster.node(3);
-    cluster.lost = (from, to) -> to != wiped.index;
+    cluster.lost = (_, to) -> to != wiped.index;
     cluster.node(0).submit("seen by one");
     cluster.runUntil(
         "it is alone in its view",
@@ -114,7 +114,7 @@ class SafetyRecordRecoveryTest {
     assertEquals(wiped.view(), before);
     wiped.wipe();
     int sent = wiped.sent.size();
-    cluster.lost = (from, to) -> false;
+    cluster.lost = (_, _) -> false;
     wiped.restart();
     cluster.runUntil("reports are in", () -> hasFloor(wiped), MINUTE);
     View floor = wiped.replica.status().record().floor();
@@ -135,11 +135,11 @@ class SafetyRecordRecoveryTest {
     int sent = wiped.sent.size();
     cluster.runUntil("reports are in", () -> hasFloor(wiped), MINUTE);
     View floor = wiped.replica.status().record().floor();
-    cluster.lost = (from, to) -> true;
+    cluster.lost = (_, _) -> true;
     cluster.run(20_000); // Everybody is alone, and every timer expires.
     assertFalse(floor.value() < wiped.view().value());
     assertEquals(new View(View.MAX_VALUE), spoken.lowest(wiped, sent));
-    cluster.lost = (from, to) -> false;
+    cluster.lost = (_, _) -> false;
     decide(cluster, "after");
     awaitBack(wiped);
     decide(cluster, "and more");
@@ -220,13 +220,13 @@ class SafetyRecordRecoveryTest {
     assertEquals(3, old.size());
     decide(cluster, "signed since");
     wiped.wipe();
-    cluster.messageLost = (to, message) -> message instanceof ReportRequest;
+    cluster.messageLost = (_, message) -> message instanceof ReportRequest;
     wiped.restart();
     old.forEach(report -> cluster.node(report.signer()).forge(wiped, report));
     cluster.run(5_000);
     assertFalse(isBack(wiped));
     assertEquals(0, wiped.replica.status().homecoming().orElseThrow().weight());
-    cluster.messageLost = (to, message) -> false;
+    cluster.messageLost = (_, _) -> false;
     awaitBack(wiped);
     spoken.assertConsistent();
   }
@@ -237,7 +237,7 @@ class SafetyRecordRecoveryTest {
     runSomeBlocks();
     Cluster.Node wiped = cluster.node(3);
     wiped.wipe();
-    cluster.messageLost = (to, message) -> message instanceof ReportRequest;
+    cluster.messageLost = (_, message) -> message instanceof ReportRequest;
     wiped.restart();
     Report other =
         report(cluster.node(1), View.GENESIS, View.GENESIS, cluster.genesis.quorumCertificate());
@@ -295,7 +295,7 @@ class SafetyRecordRecoveryTest {
   @Test
   void c11AReportAheadOfItsCertificatesIsRefused() {
     Cluster.Node liar = cluster.node(3);
-    cluster.byzantine.put(3, (sender, message) -> {});
+    cluster.byzantine.put(3, (_, _) -> {});
     QuorumCertificate genesis = cluster.genesis.quorumCertificate();
     assertTrue(cluster.isAccepted(report(liar, new View(1), View.GENESIS, genesis)));
     assertTrue(cluster.isAccepted(report(liar, View.GENESIS, new View(1), genesis)));
@@ -378,7 +378,7 @@ class SafetyRecordRecoveryTest {
   @Test
   void c11AMemberOnItsWayBackDoesNotReport() {
     runSomeBlocks();
-    cluster.messageLost = (to, message) -> message instanceof Report;
+    cluster.messageLost = (_, message) -> message instanceof Report;
     Cluster.Node first = cluster.node(1);
     Cluster.Node second = cluster.node(2);
     List.of(first, second).forEach(Cluster.Node::wipe);
@@ -394,7 +394,7 @@ class SafetyRecordRecoveryTest {
     runSomeBlocks();
     Cluster.Node evil = cluster.node(3);
     evil.kill();
-    cluster.byzantine.put(3, (sender, message) -> {});
+    cluster.byzantine.put(3, (_, _) -> {});
     cluster.node(0).sent.clear();
     for (int i = 0; i < 1_000; i++) {
       evil.forge(cluster.node(0), new ReportRequest(Fixture.hash("nonce " + i)));
@@ -422,7 +422,7 @@ class SafetyRecordRecoveryTest {
     QuorumCertificate lock = seven.node(0).replica.status().record().highQc();
     View far = new View(wiped.view().value() + 10);
     int sent = wiped.sent.size();
-    seven.lost = (from, to) -> true;
+    seven.lost = (_, _) -> true;
     for (int member : new int[] {0, 1, 3}) {
       Cluster.Node other = seven.node(member);
       Statement statement =

@@ -29,7 +29,7 @@ class SlowBlockTest {
     client = new Client(cluster);
     cluster.buildMillis = payload -> slow && !payload.equals(Payload.EMPTY) ? buildMillis : 0;
     cluster.accepted =
-        (node, block) -> {
+        (_, block) -> {
           validatingSlowBlock = slow && block.header().transactionCount() > 0;
           return true;
         };
@@ -49,7 +49,7 @@ class SlowBlockTest {
   @ParameterizedTest
   @CsvSource({"4, 0, 1500", "4, 0, 55000", "31, 0, 5000", "31, 2200, 2200"})
   void itCostsOnlyItsExecutionEveryTime(int members, long build, long validation) {
-    start(members, build, node -> validation);
+    start(members, build, _ -> validation);
     for (int i = 0; i < 3; i++) {
       long millis = slowBlockMillis();
       assertTrue(millis <= build + validation + 50, "the block took " + millis + " ms");
@@ -77,7 +77,7 @@ class SlowBlockTest {
     "31, 3000, 3000"
   })
   void aSlowBuildCostsAtMostFiveTimesItsTimeEveryTime(int members, long build, long validation) {
-    start(members, build, node -> validation);
+    start(members, build, _ -> validation);
     for (int i = 0; i < 3; i++) {
       long millis = slowBlockMillis();
       assertTrue(millis <= 5 * build, "the block took " + millis + " ms");
@@ -90,7 +90,7 @@ class SlowBlockTest {
   @CsvSource({"7, 1000, 1390, 1100", "19, 500, 1490, 550", "31, 500, 2290, 550"})
   void withoutTheBudgetItCostsOneTimeoutMoreForEachToleratedFault(
       int members, long timeout, long earlierBuild, long build) {
-    start(members, earlierBuild, node -> 0);
+    start(members, earlierBuild, _ -> 0);
     assertTrue(slowBlockMillis() <= earlierBuild + 50);
     cluster.buildMillis = payload -> payload.equals(Payload.EMPTY) ? 0 : build;
     long millis = client.decide(1);
@@ -102,8 +102,8 @@ class SlowBlockTest {
   @ParameterizedTest
   @CsvSource({"4, 14000", "7, 3000"})
   void viewsStopFailingIfEveryBuildIsSlow(int members, long build) {
-    start(members, 0, node -> 0);
-    cluster.buildMillis = payload -> build;
+    start(members, 0, _ -> 0);
+    cluster.buildMillis = _ -> build;
     client.decide(members);
     long timeouts = Outcomes.timeouts(cluster);
     client.decide(members);
@@ -112,8 +112,8 @@ class SlowBlockTest {
 
   @Test
   void aLargeCommitteeSoonDecidesIfEveryBuildIsSlowFromTheStart() {
-    start(31, 0, node -> 0);
-    cluster.buildMillis = payload -> 10_000;
+    start(31, 0, _ -> 0);
+    cluster.buildMillis = _ -> 10_000;
     long millis = client.decide(1);
     assertTrue(millis <= 30_000, "the first decision took " + millis + " ms");
   }
@@ -126,7 +126,7 @@ class SlowBlockTest {
   @CsvSource({"31, 2400", "31, 5000", "100, 2200"})
   void aSlowBlockAmongViewsOf100MillisecondsCostsAtMostFiveTimesItsValidation(
       int members, long each) {
-    start(members, 0, node -> each);
+    start(members, 0, _ -> each);
     cluster.buildMillis = payload -> slow && !payload.equals(Payload.EMPTY) ? each : 98;
     client.decide(members / 2);
     long millis = slowBlockMillis();
@@ -139,7 +139,7 @@ class SlowBlockTest {
   void fasterMembersWaitForSlowerOnes() {
     start(4, 0, node -> node == 1 ? 15_000 : 4_000);
     client.decide(2);
-    cluster.byzantine.put(3, (from, message) -> {});
+    cluster.byzantine.put(3, (_, _) -> {});
     long millis = slowBlockMillis();
     assertTrue(millis <= 15_200, "the block took " + millis + " ms");
   }
@@ -153,12 +153,12 @@ class SlowBlockTest {
 
   @Test
   void aLeaderThatGetsTheParentLateDoesNotTimeOutWhileItValidates() {
-    start(4, 0, node -> 3_000);
+    start(4, 0, _ -> 3_000);
     cluster.payloadLost = (from, to) -> to == (from + 1) % 4;
     cluster.messageLost =
         (to, message) -> message instanceof Proposal it && to == it.view().next().value() % 4;
     slowBlockMillis();
-    assertEquals(List.of(), Outcomes.lostViews(cluster.node(0), 4, leader -> true));
+    assertEquals(List.of(), Outcomes.lostViews(cluster.node(0), 4, _ -> true));
   }
 
   @Test
@@ -170,7 +170,7 @@ class SlowBlockTest {
 
   @Test
   void aValidationThatNeverFinishesEndsTheViewAfterThreeViewTimeouts() {
-    start(4, 0, node -> 3_600_000);
+    start(4, 0, _ -> 3_600_000);
     client.decide(2);
     slow = true;
     cluster.node(0).submit("endless");
@@ -207,11 +207,11 @@ class SlowBlockTest {
 
   @Test
   void aLeaderThatNeverFinishesBuildingCostsOneTimeout() {
-    start(4, 0, node -> 0);
+    start(4, 0, _ -> 0);
     // The leader that builds is in the highest view, which the others may not have entered yet.
     LongSupplier view =
         () -> cluster.nodes.stream().mapToLong(node -> node.view().value()).max().orElseThrow();
-    cluster.buildMillis = payload -> view.getAsLong() % 4 == 2 ? 3_600_000 : 0;
+    cluster.buildMillis = _ -> view.getAsLong() % 4 == 2 ? 3_600_000 : 0;
     long first = client.decide(2);
     assertTrue(first <= 1_100, "the first turn took " + first + " ms");
     cluster.run(600_000);
@@ -222,7 +222,7 @@ class SlowBlockTest {
   @ParameterizedTest
   @CsvSource({"4", "17"})
   void aLeaderWhoseApplicationHangsIsSilent(int members) {
-    start(members, 0, node -> 0);
+    start(members, 0, _ -> 0);
     cluster.judgeMillis = node -> node == 2 ? 3_600_000 : 0;
     client.decide(4);
     long later = client.decide(members + 8);

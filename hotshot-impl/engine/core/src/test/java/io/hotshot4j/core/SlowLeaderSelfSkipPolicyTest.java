@@ -86,7 +86,7 @@ class SlowLeaderSelfSkipPolicyTest {
 
   @Test
   void aDelayCountsOnlyIfItFarExceedsTheVoting() {
-    cluster.distance = (from, to) -> 30;
+    cluster.distance = (_, _) -> 30;
     setDelay(3, SLOW_NANOS);
     decide(8);
 
@@ -116,7 +116,7 @@ class SlowLeaderSelfSkipPolicyTest {
     setDelay(3, SLOW_NANOS);
     decide(20);
     cluster.buildMillis =
-        payload ->
+        _ ->
             cluster.node(3).view().value() % 4 == 3 && cluster.node(0).view().value() % 4 != 0
                 ? 2_000
                 : 0;
@@ -173,7 +173,7 @@ class SlowLeaderSelfSkipPolicyTest {
   /** All need 30 ms to validate, and a proposal reaches member 3 late, as behind a payload. */
   @Test
   void lateProposalsDoNotMakeTheOthersLookQuick() {
-    cluster.judgeMillis = node -> 30;
+    cluster.judgeMillis = _ -> 30;
     IntStream.range(0, 4).forEach(member -> setDelay(member, 30 * Cluster.MILLI));
     cluster.messageLost =
         (to, message) -> {
@@ -194,7 +194,7 @@ class SlowLeaderSelfSkipPolicyTest {
     cluster = started(16);
     decide(16);
     long failed = cluster.node(0).view().value() - cluster.node(0).height();
-    cluster.judgeMillis = node -> 100;
+    cluster.judgeMillis = _ -> 100;
     IntStream.range(0, 16).forEach(member -> setDelay(member, SLOW_NANOS));
 
     decide(24);
@@ -208,7 +208,7 @@ class SlowLeaderSelfSkipPolicyTest {
     setDelay(3, SLOW_NANOS);
     decide(20);
     cluster.messageLost =
-        (to, message) -> message instanceof Proposal it && it.view().value() % 4 == 1;
+        (_, message) -> message instanceof Proposal it && it.view().value() % 4 == 1;
 
     assertTrue(blocksOf(3, 8) > 0);
   }
@@ -231,11 +231,11 @@ class SlowLeaderSelfSkipPolicyTest {
   @Test
   void aLeaderThatStaysSilentLosesItsWaitUntilItIsHeard() {
     decide(8);
-    cluster.lost = (from, to) -> from == 3;
+    cluster.lost = (from, _) -> from == 3;
     assertTrue(decide(8) > 1_100);
     assertTrue(decide(8) < 100);
 
-    cluster.lost = (from, to) -> false;
+    cluster.lost = (_, _) -> false;
     assertTrue(blocksOf(3, 5) > 0);
   }
 
@@ -244,9 +244,9 @@ class SlowLeaderSelfSkipPolicyTest {
   void aDistantMemberRegainsEveryTurnAfterASilence() {
     cluster.distance = (from, to) -> from == 3 || to == 3 ? 150 : 0;
     decide(8);
-    cluster.lost = (from, to) -> from == 3;
+    cluster.lost = (from, _) -> from == 3;
     decide(20);
-    cluster.lost = (from, to) -> false;
+    cluster.lost = (_, _) -> false;
     decide(100);
     long view = cluster.node(0).view().value();
     long height = cluster.node(0).height();
@@ -261,7 +261,7 @@ class SlowLeaderSelfSkipPolicyTest {
     decide(8);
     cluster.node(3).replica.step(cluster.now(), new Input.OwnDelay(0, false, false));
     cluster.buildMillis =
-        payload ->
+        _ ->
             cluster.node(3).view().value() % 4 == 3 && cluster.node(0).view().value() % 4 != 0
                 ? 60_000
                 : 0;

@@ -40,14 +40,14 @@ class SlowNetworksTest {
     Client client = new Client(cluster);
     cluster.start();
     client.decide(members);
-    cluster.judgeMillis = node -> millis;
+    cluster.judgeMillis = _ -> millis;
     client.decide(2);
     long failed = timeouts(cluster);
     client.decide(2 * members);
     assertEquals(failed, timeouts(cluster), "views fail again");
-    cluster.judgeMillis = node -> 0;
+    cluster.judgeMillis = _ -> 0;
     client.decide(2 * members);
-    cluster.byzantine.put(2, (from, message) -> {});
+    cluster.byzantine.put(2, (_, _) -> {});
     long slowest = client.decide(members);
     assertTrue(slowest <= 1_100, "a silent member costs " + slowest + " ms");
   }
@@ -75,11 +75,11 @@ class SlowNetworksTest {
     Arrays.fill(stakes, 1);
     Arrays.fill(stakes, 0, 6, 30);
     Cluster cluster = new Cluster(stakes, 0, Timing.defaults(), Availability.ALL);
-    cluster.distance = (from, to) -> from >= 6 ? 400 : 0;
+    cluster.distance = (from, _) -> from >= 6 ? 400 : 0;
     Client client = new Client(cluster);
     cluster.start();
     client.decide(300);
-    cluster.byzantine.put(5, (from, message) -> {});
+    cluster.byzantine.put(5, (_, _) -> {});
     long slowest = client.decide(100);
     assertTrue(slowest <= 1_000, "a silent member costs " + slowest + " ms");
   }
@@ -95,7 +95,7 @@ class SlowNetworksTest {
     Client client = new Client(cluster);
     cluster.start();
     client.decide(20);
-    cluster.judgeMillis = node -> 400;
+    cluster.judgeMillis = _ -> 400;
     giveUpAtOnce(cluster, 3);
     client.decide(8);
     assertEquals(0, timeouts(cluster));
@@ -133,7 +133,7 @@ class SlowNetworksTest {
     Client client = new Client(cluster);
     cluster.start();
     client.decide(10);
-    cluster.byzantine.put(3, (from, message) -> {});
+    cluster.byzantine.put(3, (_, _) -> {});
     assertTrue(client.decide(10) <= 1_100);
     cluster.node(3).kill();
     assertTrue(client.decide(10) <= 1_100);

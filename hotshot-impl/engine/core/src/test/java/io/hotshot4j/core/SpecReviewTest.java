@@ -54,8 +54,7 @@ class SpecReviewTest {
   private static Ruleset withLeafViewUnchecked(Committee committee) {
     Ruleset real = Ruleset.of(committee);
     List<VoteRule> voting = new ArrayList<>(real.voting());
-    voting.replaceAll(
-        rule -> rule.equals(VoteRule.V3_WELL_FORMED) ? ballot -> Optional.empty() : rule);
+    voting.replaceAll(rule -> rule.equals(VoteRule.V3_WELL_FORMED) ? _ -> Optional.empty() : rule);
     return new Ruleset(
         voting,
         real.commit(),
@@ -231,10 +230,10 @@ class SpecReviewTest {
             .withProposeTimes(Duration.ZERO, Duration.ZERO);
     Cluster cluster = new Cluster(4, 0, timing);
     cluster.node(3).alive = false;
-    cluster.byzantine.put(3, (from, message) -> {});
+    cluster.byzantine.put(3, (_, _) -> {});
     View[] losing = {new View(1)};
     cluster.messageLost =
-        (to, message) -> message instanceof Vote vote && vote.view().equals(losing[0]);
+        (_, message) -> message instanceof Vote vote && vote.view().equals(losing[0]);
     cluster.start();
     cluster.run(100);
     losing[0] = new View(View.MAX_VALUE);

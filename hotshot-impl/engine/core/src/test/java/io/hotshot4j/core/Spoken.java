@@ -61,7 +61,7 @@ final class Spoken {
         }
         View view = statement.get().view();
         Statement first =
-            said.computeIfAbsent(statement.get().type(), type -> new TreeMap<>())
+            said.computeIfAbsent(statement.get().type(), _ -> new TreeMap<>())
                 .putIfAbsent(view, statement.get());
         if (first != null) {
           assertEquals(first, statement.get(), "node " + node.index + " in view " + view);

@@ -75,7 +75,7 @@ final class Stage {
             LeaderSchedule.of(genesis),
             crypto,
             new CertificateVerifier(Membership.of(genesis), rules.thresholds(), crypto),
-            (header, payload) -> true);
+            (_, _) -> true);
     name("genesis", genesis.block());
     qcs.put(genesis.block().commitment(), genesis.quorumCertificate());
     for (int i = 0; i < MEMBERS; i++) {

@@ -134,10 +134,10 @@ class StormTest {
     Random dice = new Random(seed);
     Cluster cluster = new Cluster(4, 0, Fixture.fastTiming());
     Evil evil = new Evil(cluster, dice);
-    cluster.byzantine.put(EVIL, (from, message) -> evil.learn(message));
+    cluster.byzantine.put(EVIL, (_, message) -> evil.learn(message));
     cluster.start();
     int loss = dice.nextInt(30);
-    cluster.messageLost = (to, message) -> to != EVIL && dice.nextInt(100) < loss;
+    cluster.messageLost = (to, _) -> to != EVIL && dice.nextInt(100) < loss;
     for (int i = 0; i < 300; i++) {
       cluster.run(1 + dice.nextInt(60));
       evil.act(cluster.node(EVIL));
@@ -151,8 +151,8 @@ class StormTest {
         cluster.node(0).submit("transaction " + i);
       }
     }
-    cluster.messageLost = (to, message) -> false;
-    cluster.byzantine.put(EVIL, (from, message) -> {});
+    cluster.messageLost = (_, _) -> false;
+    cluster.byzantine.put(EVIL, (_, _) -> {});
     for (int i = 0; i < EVIL; i++) {
       Cluster.Node node = cluster.node(i);
       node.input(new Input.PeerChanged(cluster.node(EVIL).peer(), false));

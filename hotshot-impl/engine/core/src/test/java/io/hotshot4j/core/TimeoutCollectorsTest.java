@@ -49,7 +49,7 @@ class TimeoutCollectorsTest {
   private AtomicInteger countTimeouts() {
     AtomicInteger count = new AtomicInteger();
     cluster.messageLost =
-        (to, message) -> {
+        (_, message) -> {
           count.addAndGet(message instanceof Timeout ? 1 : 0);
           return false;
         };
@@ -60,7 +60,7 @@ class TimeoutCollectorsTest {
   void aSilentLeaderCostsTwoTimeoutsForEachMember() {
     start();
     int silent = leaderIn(0);
-    cluster.lost = (from, to) -> from == silent;
+    cluster.lost = (from, _) -> from == silent;
     AtomicInteger timeouts = countTimeouts();
     decide("second", 1_000);
     assertTrue(
@@ -72,7 +72,7 @@ class TimeoutCollectorsTest {
   void aViewEndsAlthoughAllOfItsRegularCollectorsAreFaulty() {
     start();
     Set<Integer> faulty = new HashSet<>(Set.of(leaderIn(0)));
-    cluster.lost = (from, to) -> faulty.contains(from);
+    cluster.lost = (from, _) -> faulty.contains(from);
     cluster.messageLost =
         (to, message) -> {
           if (message instanceof Timeout && faulty.size() < FAULTY) {
@@ -105,7 +105,7 @@ class TimeoutCollectorsTest {
           }
           return from == silent;
         };
-    cluster.messageLost = (to, message) -> message instanceof Timeout;
+    cluster.messageLost = (_, message) -> message instanceof Timeout;
     cluster.node(watched).submit("second");
     cluster.run(20_000);
     assertTrue(instants.size() >= 5 && instants.size() <= 15, instants.size() + " transmissions");
@@ -147,13 +147,13 @@ class TimeoutCollectorsTest {
   void membersThatMissedATimeoutCertificateMeetTheOthers() {
     start();
     int silent = leaderIn(0);
-    cluster.lost = (from, to) -> from == silent;
+    cluster.lost = (from, _) -> from == silent;
     cluster.messageLost =
         (to, message) ->
             to % 2 == 0 && (message instanceof Certificates || message instanceof Proposal);
     cluster.node(0).submit("second");
     cluster.run(5_000);
-    cluster.messageLost = (to, message) -> false;
+    cluster.messageLost = (_, _) -> false;
     decide("third", 10_000);
   }
 }

@@ -62,7 +62,7 @@ class VoteBroadcastTest {
     Cluster cluster = start(1, limit, Availability.ALL);
     AtomicInteger frames = new AtomicInteger();
     cluster.messageLost =
-        (to, message) -> {
+        (_, message) -> {
           if (message instanceof Vote vote && vote.signer() == 0 && vote.view().value() == 1) {
             frames.incrementAndGet();
           }
@@ -98,6 +98,6 @@ class VoteBroadcastTest {
     Cluster mixed = start(8, MEMBERS, Availability.ALL);
     mixed.node(2).kill();
     millisToDecide(mixed, "a");
-    assertEquals(1, mixed.node(0).decided.get(0).block().view().value());
+    assertEquals(1, mixed.node(0).decided.getFirst().block().view().value());
   }
 }

@@ -33,8 +33,8 @@ class WipeStormTest {
     int[] saidBefore = new int[MEMBERS];
     Arrays.fill(lost, View.GENESIS);
     int loss = dice.nextInt(30);
-    cluster.lost = (from, to) -> dice.nextInt(100) < loss;
-    cluster.slow = message -> dice.nextInt(4) == 0;
+    cluster.lost = (_, _) -> dice.nextInt(100) < loss;
+    cluster.slow = _ -> dice.nextInt(4) == 0;
     cluster.cut = message -> dice.nextInt(3) == 0 ? stripped(message) : message;
     cluster.start();
     for (int round = 0; round < 30; round++) {
@@ -62,7 +62,7 @@ class WipeStormTest {
             "node " + i + " signs again where it may have signed before");
       }
     }
-    cluster.lost = (from, to) -> false;
+    cluster.lost = (_, _) -> false;
     cluster.runUntil(
         "all are back", () -> cluster.nodes.stream().allMatch(WipeStormTest::isBack), 120_000);
     // With a data availability committee, one of the four that keep payloads.

@@ -60,7 +60,7 @@ final class Pkcs8 {
     try {
       parse(der);
       return true;
-    } catch (Pkcs8Exception e) {
+    } catch (Pkcs8Exception _) {
       return false;
     }
   }

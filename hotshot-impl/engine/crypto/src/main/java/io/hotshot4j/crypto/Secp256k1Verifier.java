@@ -64,7 +64,7 @@ final class Secp256k1Verifier implements Verifier, SignatureList.Check {
       return Optional.of(
           new ECPublicKeyParameters(
               CURVE.getCurve().decodePoint(key.encoded().toByteArray()), CURVE));
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return Optional.empty();
     }
   }

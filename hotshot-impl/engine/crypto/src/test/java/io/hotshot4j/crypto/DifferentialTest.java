@@ -72,7 +72,8 @@ class DifferentialTest {
   /** Of members, the first one's with each point of small order added, and those points alone. */
   private static List<PublicKey> keys() {
     List<PublicKey> keys = new ArrayList<>(Ed25519.publicKeys(PAIRS));
-    EdwardsPoint member = EdwardsPoint.BASE.times(Ed25519VectorsTest.secretScalar(PAIRS.get(0)));
+    EdwardsPoint member =
+        EdwardsPoint.BASE.times(Ed25519VectorsTest.secretScalar(PAIRS.getFirst()));
     for (EdwardsPoint torsion = EIGHT;
         !torsion.equals(EdwardsPoint.IDENTITY);
         torsion = torsion.plus(EIGHT)) {
@@ -101,8 +102,8 @@ class DifferentialTest {
         claims.add(new Claim(pair.publicKey(), message, Bytes.wrap(above)));
       }
     }
-    BigInteger secret = Ed25519VectorsTest.secretScalar(PAIRS.get(0));
-    PublicKey key = PAIRS.get(0).publicKey();
+    BigInteger secret = Ed25519VectorsTest.secretScalar(PAIRS.getFirst());
+    PublicKey key = PAIRS.getFirst().publicKey();
     EdwardsPoint torsion = EdwardsPoint.IDENTITY;
     for (int order = 0; order < 8; order++, torsion = torsion.plus(EIGHT)) {
       // The signer adds a point of small order to its R, which is one itself where nonce is 0.
@@ -153,7 +154,7 @@ class DifferentialTest {
     DecodedPublicKeyCache keys = new DecodedPublicKeyCache();
     // One signer gets the last large table, the others small ones.
     for (int i = 1; i < DecodedPublicKeyCache.LARGE_TABLES; i++) {
-      keys.newTable(KEYS.get(0).encoded());
+      keys.newTable(KEYS.getFirst().encoded());
     }
     Ed25519Verifier verifier = new Ed25519Verifier(keys);
     long compared = 0;

@@ -45,7 +45,7 @@ class EquivocationProofTest {
       return EquivocationProof.decode(encoded)
           .objectionTo(Membership.of(GENESIS), Ed25519.verifier())
           .isEmpty();
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       return false;
     }
   }

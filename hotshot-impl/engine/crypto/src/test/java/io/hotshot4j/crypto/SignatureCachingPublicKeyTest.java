@@ -85,7 +85,7 @@ class SignatureCachingPublicKeyTest {
     assertFalse(suite.quorums().verify(committee, said, SignerSet.of(0, 2), proof), "another key");
     assertFalse(suite.quorums().verify(committee, said, both, join(signatures, 1, 0)), "swapped");
     assertFalse(suite.quorums().verify(committee, said, both, join(signatures, 0, 0)), "one twice");
-    assertFalse(suite.verifier().verify(pairs.get(1).publicKey(), said, signatures.get(0)));
+    assertFalse(suite.verifier().verify(pairs.get(1).publicKey(), said, signatures.getFirst()));
   }
 
   private static Statement vote(long view) {

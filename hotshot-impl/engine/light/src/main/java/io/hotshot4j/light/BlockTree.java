@@ -114,7 +114,7 @@ public final class BlockTree {
 
   /** Returns this tree extended by the commitment of the leaf at height {@link #size}. */
   public BlockTree append(Hash leafCommitment) {
-    return append(leafCommitment, (level, index, root) -> {});
+    return append(leafCommitment, (_, _, _) -> {});
   }
 
   /** Like {@link #append(Hash)}, but also reports the subtrees that the entry completes. */
@@ -123,7 +123,7 @@ public final class BlockTree {
     Hash node = leafHash(leafCommitment);
     int level = 0;
     for (; (size >>> level & 1) == 1; level++) {
-      node = MerklePath.node(grown.remove(grown.size() - 1), node);
+      node = MerklePath.node(grown.removeLast(), node);
       completed.add(level + 1, size >>> (level + 1), node);
     }
     grown.add(node);
@@ -138,7 +138,7 @@ public final class BlockTree {
     if (peaks.isEmpty()) {
       return Hash.ZERO;
     }
-    Hash root = peaks.get(peaks.size() - 1);
+    Hash root = peaks.getLast();
     for (int i = peaks.size() - 2; i >= 0; i--) {
       root = MerklePath.node(peaks.get(i), root);
     }

@@ -53,9 +53,7 @@ public record CertifiedStateProof(
   }
 
   private static long belowLastEnd(List<EpochEnd> ends, Block block) {
-    return ends.isEmpty()
-        ? -1
-        : ends.get(ends.size() - 1).block().height().value() - block.height().value();
+    return ends.isEmpty() ? -1 : ends.getLast().block().height().value() - block.height().value();
   }
 
   /** Like {@link #verify(FinalityVerifier, Bytes)}, for the UTF-8 encoding of a key. */
@@ -83,7 +81,7 @@ public record CertifiedStateProof(
 
   private Optional<String> follow(FinalityVerifier verifier) {
     EpochFollower follower = verifier.follow();
-    Epoch next = ends.isEmpty() ? block.leaf().epoch() : ends.get(0).epoch();
+    Epoch next = ends.isEmpty() ? block.leaf().epoch() : ends.getFirst().epoch();
     if (next.compareTo(follower.next()) > 0) {
       return Optional.of(
           "the end of epoch %s is missing; ask for a proof from that epoch"
@@ -119,7 +117,7 @@ public record CertifiedStateProof(
           ? Optional.of("the end of its epoch is missing")
           : verifier.objectionTo(block.leaf(), finality.get());
     }
-    Leaf end = ends.get(ends.size() - 1).block().leaf();
+    Leaf end = ends.getLast().block().leaf();
     Leaf top = block.leaf();
     boolean isLinked = true;
     for (Leaf link : links) {

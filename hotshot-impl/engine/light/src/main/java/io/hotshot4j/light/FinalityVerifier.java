@@ -97,7 +97,7 @@ public final class FinalityVerifier {
     return epochs
         .end(end.epoch())
         .filter(known -> !known.equals(end))
-        .flatMap(known -> epochs.objectionTo(epochs.membership(end.epoch()).orElseThrow(), end))
+        .flatMap(_ -> epochs.objectionTo(epochs.membership(end.epoch()).orElseThrow(), end))
         .map(reason -> "the " + end + " is refused: " + reason);
   }
 

@@ -87,7 +87,7 @@ public final class PayloadVerifier {
                   || encoded.isEmpty()
                   || dispersal.apply(encoded).equals(header.vidCommitment()));
       return matches ? Optional.of(tree) : Optional.empty();
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       return Optional.empty();
     }
   }

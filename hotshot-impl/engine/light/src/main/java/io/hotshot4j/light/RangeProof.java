@@ -96,7 +96,7 @@ public record RangeProof(List<Content> blocks, List<Leaf> above, Optional<Commit
 
   /** Returns the leaf of the last block. */
   public Leaf last() {
-    return blocks.get(blocks.size() - 1).block().leaf();
+    return blocks.getLast().block().leaf();
   }
 
   /**
@@ -184,7 +184,7 @@ public record RangeProof(List<Content> blocks, List<Leaf> above, Optional<Commit
   }
 
   private Optional<String> start(long from) {
-    long first = blocks.get(0).block().height().value();
+    long first = blocks.getFirst().block().height().value();
     return first == from
         ? Optional.empty()
         : Optional.of("the range starts at block " + first + " instead of block " + from);
@@ -192,7 +192,7 @@ public record RangeProof(List<Content> blocks, List<Leaf> above, Optional<Commit
 
   /** Returns why the first block is not linked to the last leaf, if it is not. */
   private Optional<String> linkage() {
-    Leaf parent = blocks.get(0).block().leaf();
+    Leaf parent = blocks.getFirst().block().leaf();
     for (Content content : blocks.subList(1, blocks.size())) {
       Leaf leaf = content.block().leaf();
       if (!leaf.isChildOf(parent)) {
@@ -217,7 +217,7 @@ public record RangeProof(List<Content> blocks, List<Leaf> above, Optional<Commit
       boolean isGenesis = above.isEmpty() && blocks.size() == 1 && verifier.isGenesis(last());
       return isGenesis ? Optional.empty() : Optional.of(unproven);
     }
-    Leaf subject = above.isEmpty() ? last() : above.get(above.size() - 1);
+    Leaf subject = above.isEmpty() ? last() : above.getLast();
     if (finality.get().commitCertificate().isPresent() && epoch().compareTo(subject.epoch()) > 0) {
       return Optional.of(unproven + ": commit votes cannot decide the end of an epoch");
     }

@@ -79,7 +79,7 @@ public record StateProof(long size, List<Bytes> nodes, List<Bytes> regime) {
 
   private Optional<Bytes> verify(BlockHeader header, Bytes key, List<Bytes> visited)
       throws DecodeException {
-    Hash root = visited.isEmpty() ? Hash.ZERO : Sha256.hash(visited.get(0));
+    Hash root = visited.isEmpty() ? Hash.ZERO : Sha256.hash(visited.getFirst());
     Hash commitment =
         CanonicalWriter.tagged("hotshot4j/state", REFERENCE_BYTES).hash(root).i64(size).sha256();
     if (!commitment.equals(header.stateCommitment())) {

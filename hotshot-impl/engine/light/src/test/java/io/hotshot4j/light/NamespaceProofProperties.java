@@ -61,7 +61,7 @@ class NamespaceProofProperties {
     assertEquals(content.size() == 1, proof.verify(reversed, commitment), "order");
     NamespaceProof other = new NamespaceProof(namespace + 1, proof.namespaces(), proof.entries());
     assertFalse(other.verify(content, commitment), "of another namespace");
-    for (NamespaceProof.Located located : Alterations.of(proof.entries().get(0))) {
+    for (NamespaceProof.Located located : Alterations.of(proof.entries().getFirst())) {
       NamespaceProof forged = new NamespaceProof(namespace, proof.namespaces(), List.of(located));
       assertFalse(forged.verify(content, commitment), forged.toString());
     }

@@ -107,7 +107,7 @@ class PayloadCommitmentProperties {
       assertNotEquals(root, tree.commitment());
       assertThrows(IllegalStateException.class, () -> tree.prove(1));
       assertThrows(IllegalStateException.class, () -> tree.proveTransaction(0));
-      assertEquals(List.of(), tree.transactions(ns.get(0)));
+      assertEquals(List.of(), tree.transactions(ns.getFirst()));
     }
   }
 
@@ -150,7 +150,7 @@ class PayloadCommitmentProperties {
     Map<Long, List<Bytes>> groups = new TreeMap<>(Long::compareUnsigned);
     for (Transaction transaction : transactions) {
       long namespace = ByteBuffer.wrap(transaction.bytes().toByteArray()).getLong();
-      groups.computeIfAbsent(namespace, key -> new ArrayList<>()).add(transaction.bytes());
+      groups.computeIfAbsent(namespace, _ -> new ArrayList<>()).add(transaction.bytes());
     }
     List<byte[]> entries = new ArrayList<>();
     for (Map.Entry<Long, List<Bytes>> group : groups.entrySet()) {
@@ -172,7 +172,7 @@ class PayloadCommitmentProperties {
     }
     if (leaves.size() == 1) {
       digest.update((byte) 0);
-      return digest.digest(leaves.get(0));
+      return digest.digest(leaves.getFirst());
     }
     int split = 1;
     while (split * 2 < leaves.size()) {

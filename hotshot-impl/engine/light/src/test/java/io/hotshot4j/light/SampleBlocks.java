@@ -34,7 +34,7 @@ final class SampleBlocks {
 
   /** One more block. */
   Block extend() {
-    Block tip = blocks.get(blocks.size() - 1);
+    Block tip = blocks.getLast();
     tree = tree.append(tip.commitment());
     Block next = child(tip, tree.root(), 1);
     blocks.add(next);

@@ -110,7 +110,7 @@ public final class NextStart {
     try (ConsensusStorage storage = opener.open()) {
       return StartPreparation.read(storage.recover()).equals(Optional.of(StoredSafety.EMPTY))
           && !storage.hasNewKey(true);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

@@ -79,10 +79,10 @@ public final class NodeBuilder {
   private Duration changePatience = DEFAULT_CHANGE_PATIENCE;
   private Optional<EpochSettings.Checkpoint> checkpoint = Optional.empty();
   private Supplier<Optional<String>> reasonToStay = Optional::empty;
-  private Function<Committee, Map<PublicKey, String>> discounted = any -> Map.of();
+  private Function<Committee, Map<PublicKey, String>> discounted = _ -> Map.of();
   private Set<PeerId> denied = Set.of();
   private Optional<SigningHold> hold = Optional.empty();
-  private Consumer<String> onStartStep = step -> {};
+  private Consumer<String> onStartStep = _ -> {};
   private Optional<BlockRetentionPolicy> history = Optional.empty();
   private BlockHeight databaseHeight = BlockHeight.GENESIS;
   private InstantSource clock = InstantSource.system();

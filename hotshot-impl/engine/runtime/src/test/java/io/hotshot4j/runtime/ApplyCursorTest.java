@@ -62,12 +62,12 @@ class ApplyCursorTest {
         new FullReplicationBlockExecution(
             ledger,
             new InMemorySnapshotManager(
-                storage, ledger, NodeOptions.defaults(), 1024, lane, lane, () -> 5, text -> {}),
+                storage, ledger, NodeOptions.defaults(), 1024, lane, lane, () -> 5, _ -> {}),
             new ApplicationStatesByBlock(history.block(LENGTH), applied),
             lane,
             Optional.empty()),
         new BlockLogReader(storage, history.block(LENGTH)),
-        (height, again, why) -> {
+        (height, _, _) -> {
           asked.add(height.value());
           return given;
         },

@@ -125,7 +125,7 @@ class BlockStampTest {
       for (int i = 0; i < TRANSACTIONS; i++) {
         node.submit(Transaction.ofUtf8("transaction " + i));
       }
-      Stamped first = applications.get(0);
+      Stamped first = applications.getFirst();
       Await.until(
           () -> "decided blocks " + network,
           () ->

@@ -67,7 +67,7 @@ class BlockedCallbackTest {
   private <T> T blockable(Class<T> type, T real) {
     return proxy(
         type,
-        (self, method, arguments) -> {
+        (_, method, arguments) -> {
           calls.add(method.getName());
           if (blocking.contains(method.getName())) {
             blockIgnoringInterrupts();
@@ -101,13 +101,13 @@ class BlockedCallbackTest {
     Scheduling skewed =
         proxy(
             Scheduling.class,
-            (self, method, arguments) ->
+            (_, method, arguments) ->
                 method.getName().equals("nanoTime")
                     ? (Object) skewedTime(real)
                     : method.invoke(real, arguments));
     Application application =
         blockable(StreamingSnapshotApplication.class, new StreamedTally(List.of(10)));
-    var key = network.keys.get(0);
+    var key = network.keys.getFirst();
     HotShotNode node =
         DefaultHotShotNode.start(
             new NodeComponents(

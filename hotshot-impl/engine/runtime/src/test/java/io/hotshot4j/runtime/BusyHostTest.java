@@ -93,7 +93,7 @@ class BusyHostTest {
                 public void onNext(NodeEvent event) {
                   try {
                     release.await(30, TimeUnit.SECONDS);
-                  } catch (InterruptedException e) {
+                  } catch (InterruptedException _) {
                     Thread.currentThread().interrupt();
                   }
                   seen.add(event);

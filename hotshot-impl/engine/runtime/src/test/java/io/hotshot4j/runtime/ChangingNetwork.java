@@ -94,10 +94,10 @@ final class ChangingNetwork implements AutoCloseable {
               genesis,
               Ed25519.suite(keys.get(index)),
               endpoint(index),
-              storages.computeIfAbsent(index, each -> MemoryStorage.create(1)),
+              storages.computeIfAbsent(index, _ -> MemoryStorage.create(1)),
               rosters.computeIfAbsent(
                   index,
-                  each ->
+                  _ ->
                       options.snapshotEvery() > 0
                           ? new Roster.Restorable(all, () -> wanted)
                           : new Roster(all, () -> wanted)),
@@ -132,7 +132,7 @@ final class ChangingNetwork implements AutoCloseable {
       return EpochChangeMessageCodec.decode(Bytes.wrap(bytes))
               instanceof EpochChangeMessage.Ready ready
           && ready.next().value() == 0;
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       return false;
     }
   }

@@ -47,7 +47,7 @@ class ConnectionTest {
   void statusAndEventsTellWhatTheTransportSays() {
     try (TestNetwork network = TestNetwork.of(1)) {
       Knowing transport =
-          new Knowing(network.network.endpoint(network.keys.get(0).publicKey().toPeerId()));
+          new Knowing(network.network.endpoint(network.keys.getFirst().publicKey().toPeerId()));
       try (HotShotNode node =
           network
               .builder(0)
@@ -95,7 +95,7 @@ class ConnectionTest {
 
   /** A transport that has something to say. */
   private static final class Knowing extends ForwardingTransport {
-    Consumer<Optional<String>> listener = what -> {};
+    Consumer<Optional<String>> listener = _ -> {};
 
     Knowing(Transport frames) {
       super(frames);

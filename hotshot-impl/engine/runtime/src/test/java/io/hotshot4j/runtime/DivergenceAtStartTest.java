@@ -40,8 +40,8 @@ class DivergenceAtStartTest {
       new History(network.genesis, network.keys, 3, LENGTH, "true", this::next);
 
   private Hash next(Payload payload) {
-    states.add(states.get(states.size() - 1).after(payload));
-    return states.get(states.size() - 1).commitment();
+    states.add(states.getLast().after(payload));
+    return states.getLast().commitment();
   }
 
   private static class Reporting extends Tally {

@@ -54,8 +54,7 @@ class DivergenceTest {
             .withViewTimeout(Duration.ofMillis(200))
             .withProposeTimes(Duration.ZERO, Duration.ofMillis(20));
     MemoryStorage storage =
-        network.storages.computeIfAbsent(
-            index, each -> network.marked(index, MemoryStorage.create()));
+        network.storages.computeIfAbsent(index, _ -> network.marked(index, MemoryStorage.create()));
     network.with(TestNetwork.OPTIONS.withTiming(timing));
     HotShotNode node = network.builder(index).application(application).storage(storage).start();
     network.nodes.put(index, node);

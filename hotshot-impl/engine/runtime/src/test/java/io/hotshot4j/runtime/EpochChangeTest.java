@@ -87,7 +87,7 @@ class EpochChangeTest {
       Set<String> early = replaceFoundersByLateNodes(network, false);
       network.options = network.options.withRetrieval(true);
       network.start(8);
-      var unused = network.node(4).submit(Transaction.ofUtf8("later"));
+      var _ = network.node(4).submit(Transaction.ofUtf8("later"));
       Await.until("a later payload", () -> network.roster(8).transactions().contains("later"));
       assertFalse(network.roster(8).transactions().containsAll(early));
     }
@@ -105,7 +105,7 @@ class EpochChangeTest {
     if (retrieve) {
       network.await(
           "the payloads",
-          node ->
+          _ ->
               network.rosters.values().stream()
                   .allMatch(each -> each.transactions().containsAll(early)));
     }

@@ -49,7 +49,7 @@ class FailureTest {
           new Ledger() {
             @Override
             public CompletionStage<Void> onDecide(DecidedBlock block) {
-              return gate.thenCompose(open -> super.onDecide(block));
+              return gate.thenCompose(_ -> super.onDecide(block));
             }
           };
       network.start(0, slow);
@@ -318,7 +318,7 @@ class FailureTest {
           @Override
           public CompletionStage<Void> onDecide(DecidedBlock block) {
             if (!block.transactions().isEmpty()) {
-              self.get(0).close();
+              self.getFirst().close();
             }
             return super.onDecide(block);
           }

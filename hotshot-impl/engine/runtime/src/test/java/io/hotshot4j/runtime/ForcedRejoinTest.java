@@ -168,7 +168,7 @@ class ForcedRejoinTest {
   @Test
   void aStartFailsIfItsTransportIsClosedWhileItAsksItsPeers() {
     try (TestNetwork network = TestNetwork.of(1)) {
-      Transport own = network.network.endpoint(network.keys.get(0).publicKey().toPeerId());
+      Transport own = network.network.endpoint(network.keys.getFirst().publicKey().toPeerId());
       InboundHandler closesInsteadOfAnswering =
           new InboundHandler() {
             @Override

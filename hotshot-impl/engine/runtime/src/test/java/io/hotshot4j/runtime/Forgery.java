@@ -30,7 +30,7 @@ final class Forgery {
       signatures.put(member, signature(network, member, statement));
     }
     Bytes proof =
-        Ed25519.suite(network.keys.get(0))
+        Ed25519.suite(network.keys.getFirst())
             .quorums()
             .assemble(network.genesis.committee(), statement, signatures);
     return new QuorumCertificate(leaf, view, Epoch.FIRST, SignerSet.of(1, 2, 3), proof);

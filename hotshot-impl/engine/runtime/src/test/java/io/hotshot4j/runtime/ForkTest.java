@@ -34,7 +34,7 @@ class ForkTest {
       CompletableFuture<ForkEvidence> seen = new CompletableFuture<>();
       network.node(0).events().subscribe(new Forks(seen));
       try (ScriptedPeer<Message> byzantine =
-          new ScriptedPeer<>(network, 1, Message.class, any -> Optional.empty())) {
+          new ScriptedPeer<>(network, 1, Message.class, _ -> Optional.empty())) {
         for (String leaf : List.of("one", "another")) {
           QuorumCertificate qc =
               Forgery.certificate(network, new View(1), Sha256.hash(Bytes.ofUtf8(leaf)));
@@ -47,7 +47,7 @@ class ForkTest {
         assertEquals(SignerSet.of(1, 2, 3), cause.evidence().culprits());
         assertEquals(cause.evidence(), seen.get(30, TimeUnit.SECONDS));
       }
-      Threads.assertNoneOf(network.keys.get(0));
+      Threads.assertNoneOf(network.keys.getFirst());
     }
   }
 

@@ -50,7 +50,7 @@ class ForwardFloodTest {
       network.start(0, asked);
       IntStream.range(1, 4).forEach(network::start);
       try (ScriptedPeer<Certificates> nonMember =
-          new ScriptedPeer<>(network, 5, Certificates.class, question -> Optional.empty())) {
+          new ScriptedPeer<>(network, 5, Certificates.class, _ -> Optional.empty())) {
         long begun = System.nanoTime();
         for (int i = 0; i < FRAMES; i++) {
           nonMember.say(forward(i));

@@ -26,7 +26,7 @@ final class FullHeap extends Ledger {
       }
     } catch (OutOfMemoryError e) {
       for (int i = 0; i < 48; i++) {
-        leak.remove(leak.size() - 1); // Leaves 3 MiB, so that the node can report its end.
+        leak.removeLast(); // Leaves 3 MiB, so that the node can report its end.
       }
       throw e;
     }

@@ -47,7 +47,7 @@ final class History {
 
   /** Of so many blocks, certified by the first few members. */
   History(Genesis genesis, List<KeyPair> keys, int signers, int length, String flavour) {
-    this(genesis, keys, signers, length, flavour, payload -> Hash.ZERO);
+    this(genesis, keys, signers, length, flavour, _ -> Hash.ZERO);
   }
 
   /** The same over states, each named by the payload that leads to it from the one before. */
@@ -168,7 +168,7 @@ final class History {
     for (int i = 0; i < signers; i++) {
       signatures.put(i, Ed25519.signer(keys.get(i)).sign(statement).toCompletableFuture().join());
     }
-    CryptoSuite suite = Ed25519.suite(keys.get(0));
+    CryptoSuite suite = Ed25519.suite(keys.getFirst());
     return new QuorumCertificate(
         block.commitment(),
         block.view(),

@@ -112,7 +112,7 @@ class LatePayloadTest {
       two.say(new DaProposal(late.view(), full(101).encoded()));
       two.say(propose(late, certify(first)));
       given = true;
-      String text = payload.transactions().get(0).utf8();
+      String text = payload.transactions().getFirst().utf8();
       Await.until(
           () -> "the late block is decided, " + network,
           () -> network.ledger(0).transactions.equals(List.of(text)));
@@ -147,7 +147,7 @@ class LatePayloadTest {
       storage.broken = true;
       three.say(propose(child, certify(late)));
       three.say(new Certificates(certify(child), Optional.empty()));
-      String text = payload.transactions().get(0).utf8();
+      String text = payload.transactions().getFirst().utf8();
       Await.until(
           () -> "the block is decided, " + network,
           () -> network.ledger(0).transactions.equals(List.of(text)));

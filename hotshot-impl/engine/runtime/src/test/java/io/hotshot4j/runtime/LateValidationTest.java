@@ -66,7 +66,7 @@ class LateValidationTest {
               true,
               NETWORK.genesis.initialState(),
               PossiblyAppliedBlocks.verified(BlockHeight.GENESIS),
-              height -> Optional.of(NETWORK.genesis.block()),
+              _ -> Optional.of(NETWORK.genesis.block()),
               new TimeLimitedDecidedBlockValidator(time, Assertions::fail),
               troubles::add,
               Assertions::fail));
@@ -77,7 +77,7 @@ class LateValidationTest {
   }
 
   private void assertDiverges(CompletableFuture<Void> applying) {
-    verdicts.get(verdicts.size() - 1).complete(Verdict.reject("no"));
+    verdicts.getLast().complete(Verdict.reject("no"));
     time.advance(0);
     assertTrue(applying.isDone());
     Throwable cause = assertThrows(CompletionException.class, applying::join).getCause();
@@ -86,10 +86,10 @@ class LateValidationTest {
 
   @Test
   void eachSlowVerdictCounts() {
-    var unused = apply(1);
+    var _ = apply(1);
     time.advance(9 * SECOND);
     verdicts
-        .get(0)
+        .getFirst()
         .complete(Verdict.accept(StateRef.of(HISTORY.block(1).header().stateCommitment())));
     time.advance(0);
 
@@ -105,14 +105,14 @@ class LateValidationTest {
     CompletableFuture<Void> first = apply(1);
     time.advance(10 * SECOND);
     assertTrue(first.isDone());
-    assertFalse(verdicts.get(0).isDone(), "the application's own stage is left alone");
-    verdicts.get(0).complete(Verdict.reject("the state includes this block by now"));
+    assertFalse(verdicts.getFirst().isDone(), "the application's own stage is left alone");
+    verdicts.getFirst().complete(Verdict.reject("the state includes this block by now"));
 
     time.advance(99 * SECOND);
     assertTrue(apply(2).isDone());
     assertEquals(1, verdicts.size());
     assertEquals(1, troubles.size());
-    assertTrue(troubles.get(0).contains("did not complete within 10 s"), troubles::toString);
+    assertTrue(troubles.getFirst().contains("did not complete within 10 s"), troubles::toString);
 
     time.advance(SECOND);
     assertDiverges(apply(3));

@@ -46,7 +46,7 @@ class MisuseTest {
     assertTrue(String.valueOf(why.getMessage()).contains("STOPPED, not RUNNING"));
     assertTrue(node.termination().toCompletableFuture().isDone());
     assertTrue(node.decided(new BlockHeight(1_000_000)).isEmpty());
-    Threads.assertNoneOf(network.keys.get(0));
+    Threads.assertNoneOf(network.keys.getFirst());
   }
 
   @Test
@@ -59,7 +59,7 @@ class MisuseTest {
         first.submit(Transaction.ofUtf8("still there"));
         Await.until("a decide", () -> first.status().decidedHeight().value() > 0);
       }
-      Threads.assertNoneOf(network.keys.get(0));
+      Threads.assertNoneOf(network.keys.getFirst());
     }
   }
 
@@ -107,7 +107,7 @@ class MisuseTest {
     node.close();
     assertTrue(Thread.interrupted(), "close keeps the flag");
     assertEquals(NodeState.STOPPED, node.status().state());
-    Threads.assertNoneOf(network.keys.get(0));
+    Threads.assertNoneOf(network.keys.getFirst());
   }
 
   /** The same members twice, with chain ids of their own: nothing is shared. */
@@ -208,7 +208,7 @@ class MisuseTest {
               HotShotException.class,
               () -> network.start(0, new Ledger(), new Liar(storage, true)));
       assertTrue(String.valueOf(noRecord.getMessage()).contains("no safety record"));
-      Threads.assertNoneOf(network.keys.get(0));
+      Threads.assertNoneOf(network.keys.getFirst());
       // The storage was closed each time and serves as before.
       network.start(0, new Ledger(), storage);
       assertSame(NodeState.RUNNING, network.node(0).status().state());

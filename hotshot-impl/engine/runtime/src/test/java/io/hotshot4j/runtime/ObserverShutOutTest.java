@@ -34,8 +34,7 @@ class ObserverShutOutTest {
             Optional.empty());
     try (network;
         ScriptedPeer<Certificates> nonMember =
-            new ScriptedPeer<>(
-                network, NON_MEMBER, Certificates.class, question -> Optional.empty())) {
+            new ScriptedPeer<>(network, NON_MEMBER, Certificates.class, _ -> Optional.empty())) {
       network.startAll().start(OBSERVER);
       network.submit(OBSERVER, "before ", 1);
       network.awaitTransactions(1);

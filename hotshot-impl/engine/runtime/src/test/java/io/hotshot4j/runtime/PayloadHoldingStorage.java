@@ -35,13 +35,13 @@ final class PayloadHoldingStorage extends ForwardingStorage {
     if (released.isDone() || !addsPayload(batch)) {
       return super.append(batch, durability);
     }
-    return released.thenCompose(done -> super.append(batch, durability));
+    return released.thenCompose(_ -> super.append(batch, durability));
   }
 
   private synchronized boolean addsPayload(WriteBatch batch) {
     for (WriteBatch.BlockRecord each : batch.blocks()) {
       if (each.supersedes() && each.parts().size() == 2 && super.block(each.leaf()).isPresent()) {
-        held.add(read(each.parts().get(0)).block().height().value());
+        held.add(read(each.parts().getFirst()).block().height().value());
         return true;
       }
     }

@@ -27,7 +27,7 @@ class PrunedPeersTest {
 
   private final TestNetwork network = TestNetwork.of(4).mark(LATE);
   private final History history =
-      new History(network.genesis, network.keys, 3, LENGTH, "true", payload -> Hash.ZERO);
+      new History(network.genesis, network.keys, 3, LENGTH, "true", _ -> Hash.ZERO);
   private volatile RangeResponse answer = withoutBlocks(0);
 
   private static RangeResponse withoutBlocks(int decided) {

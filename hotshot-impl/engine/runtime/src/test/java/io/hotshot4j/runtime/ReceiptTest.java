@@ -165,8 +165,8 @@ class ReceiptTest {
           block -> assertEquals(block.block(), block.state().orElseThrow().reference()));
       Stateful second = new Stateful();
       network.start(0, second);
-      assertEquals(Optional.empty(), second.given.get(0).state());
-      assertEquals(first.given.get(0), second.given.get(0));
+      assertEquals(Optional.empty(), second.given.getFirst().state());
+      assertEquals(first.given.getFirst(), second.given.getFirst());
     }
   }
 

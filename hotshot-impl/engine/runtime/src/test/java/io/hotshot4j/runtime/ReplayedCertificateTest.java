@@ -35,7 +35,7 @@ class ReplayedCertificateTest {
   private static final int COPIES = 200;
 
   private final TestNetwork network = TestNetwork.of(MEMBERS);
-  private final CryptoSuite suite = Ed25519.suite(network.keys.get(0));
+  private final CryptoSuite suite = Ed25519.suite(network.keys.getFirst());
   private final AtomicLong verified = new AtomicLong();
 
   private final class Counting implements QuorumScheme {
@@ -92,7 +92,7 @@ class ReplayedCertificateTest {
   void aKnownCertificateIsNotVerifiedAgain() {
     try (network;
         ScriptedPeer<Vote> nonMember =
-            new ScriptedPeer<>(network, MEMBERS + 1, Vote.class, vote -> Optional.empty())) {
+            new ScriptedPeer<>(network, MEMBERS + 1, Vote.class, _ -> Optional.empty())) {
       HotShotNode node = start();
       for (int copy = 0; copy < COPIES; copy++) {
         nonMember.say(timeoutsOf(new View(1)));

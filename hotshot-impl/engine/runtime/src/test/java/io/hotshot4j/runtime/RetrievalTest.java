@@ -145,14 +145,14 @@ class RetrievalTest {
               lane,
               time::nanoTime,
               Assertions::fail);
-      var answers = new ResponseBuilder(log, epoch -> assignment, epochs::standInRoot, snapshots);
+      var answers = new ResponseBuilder(log, _ -> assignment, epochs::standInRoot, snapshots);
       server = new RequestServer(answers, outbound, nonMembers, time, Assertions::fail);
       retrieval =
           new PayloadRetrieval(
               epochs,
               log,
               outbound,
-              peer -> true,
+              _ -> true,
               it -> PayloadCommitmentCheck.of(APPLICATION, genesis, it),
               time,
               this,
@@ -172,7 +172,7 @@ class RetrievalTest {
               () -> new ReplicaConsensusPosition(view, view, view, log.lastDecided()),
               this,
               new EpochChangeMessageSink() {});
-      reader = new FrameVerifier(shared, max -> List.of());
+      reader = new FrameVerifier(shared, _ -> List.of());
     }
 
     BlockRecord record(Block block) {
@@ -310,7 +310,7 @@ class RetrievalTest {
               Optional.empty(),
               isWhole ? payload.encoded() : Bytes.EMPTY,
               Optional.of(new StoredShare(own.common(), own.share()))
-                  .filter(any -> site.assignment.keepsShares())));
+                  .filter(_ -> site.assignment.keepsShares())));
       site.log.onDurable(block);
     }
     return block;

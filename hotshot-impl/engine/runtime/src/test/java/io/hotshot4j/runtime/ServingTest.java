@@ -76,7 +76,7 @@ class ServingTest {
       new OutboundSender(
           network,
           new WireCodec(WireLimits.of(genesis, Ed25519.quorumScheme())),
-          peer(keys.get(0)),
+          peer(keys.getFirst()),
           new PendingRequests(),
           nonMembers,
           scheduling::nanoTime);
@@ -144,7 +144,7 @@ class ServingTest {
             lane,
             lane,
             scheduling::nanoTime,
-            trouble -> {});
+            _ -> {});
     snapshots.onApplied(
         new DecidedBlock(
             history.block(LENGTH), Payload.parse(history.payload(LENGTH)), history.proof(LENGTH)),
@@ -157,8 +157,8 @@ class ServingTest {
     return new RequestServer(
         new ResponseBuilder(
             new BlockLogReader(storage, history.block(LENGTH)),
-            epoch -> PayloadAssignment.of(genesis, keys.get(0).publicKey()),
-            epoch -> Optional.empty(),
+            _ -> PayloadAssignment.of(genesis, keys.getFirst().publicKey()),
+            _ -> Optional.empty(),
             snapshots),
         outbound,
         nonMembers,

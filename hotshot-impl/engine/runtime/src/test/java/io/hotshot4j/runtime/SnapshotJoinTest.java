@@ -75,8 +75,8 @@ class SnapshotJoinTest {
         LENGTH,
         flavour,
         payload -> {
-          into.add(into.get(into.size() - 1).after(payload));
-          return into.get(into.size() - 1).commitment();
+          into.add(into.getLast().after(payload));
+          return into.getLast().commitment();
         });
   }
 
@@ -192,7 +192,7 @@ class SnapshotJoinTest {
   void b41LiarsAreLeftForTheNext(Lie lie) throws IOException {
     startMember(0);
     startMember(1);
-    liar(2, request -> Optional.of(SnapshotResponse.NONE));
+    liar(2, _ -> Optional.of(SnapshotResponse.NONE));
     Answers answers = answers(lie);
     ScriptedPeer<SnapshotRequest> liar = liar(3, answers);
     Tally tally = new RejectingLate();
@@ -215,7 +215,7 @@ class SnapshotJoinTest {
   void aFalseSnapshotIsRejectedBeforeItIsStored() throws IOException {
     startMember(0);
     startMember(1);
-    liar(2, request -> Optional.of(SnapshotResponse.NONE));
+    liar(2, _ -> Optional.of(SnapshotResponse.NONE));
     Answers answers = answers(Lie.WRONG_STATE);
     liar(3, answers);
     Tally tally = new Tally();
@@ -296,7 +296,7 @@ class SnapshotJoinTest {
   @Tag("slow")
   void c21WithoutASnapshotItBeginsWithGenesisAndAsksAgainAtTheNextStart() throws IOException {
     for (int member = 0; member < 4; member++) {
-      liar(member, request -> Optional.of(SnapshotResponse.NONE));
+      liar(member, _ -> Optional.of(SnapshotResponse.NONE));
     }
     Tally tally = new Tally();
     HotShotNode node = start(OBSERVER, tally, storage(OBSERVER));
@@ -306,9 +306,9 @@ class SnapshotJoinTest {
     liars.forEach(ScriptedPeer::close);
     liars.clear();
     startMember(0);
-    liar(1, request -> Optional.of(SnapshotResponse.NONE));
-    liar(2, request -> Optional.of(SnapshotResponse.NONE));
-    liar(3, request -> Optional.of(SnapshotResponse.NONE));
+    liar(1, _ -> Optional.of(SnapshotResponse.NONE));
+    liar(2, _ -> Optional.of(SnapshotResponse.NONE));
+    liar(3, _ -> Optional.of(SnapshotResponse.NONE));
     start(OBSERVER, tally, storage(OBSERVER));
     assertJoined(tally);
   }
@@ -318,7 +318,7 @@ class SnapshotJoinTest {
   void c10ACrashBeforeTheChainBeginsIsMadeGoodEvenWithoutPeers() throws IOException {
     startMember(0);
     for (int member = 1; member < 4; member++) {
-      liar(member, request -> Optional.of(SnapshotResponse.NONE));
+      liar(member, _ -> Optional.of(SnapshotResponse.NONE));
     }
     Tally tally = new Tally();
     DyingStorage dying = new DyingStorage(storage(OBSERVER));
@@ -328,7 +328,7 @@ class SnapshotJoinTest {
     assertEquals(ANCHOR, tally.height);
 
     network.stop(0);
-    liar(0, request -> Optional.of(SnapshotResponse.NONE));
+    liar(0, _ -> Optional.of(SnapshotResponse.NONE));
     HotShotNode node = start(OBSERVER, tally, storage(OBSERVER));
     assertEquals(new BlockHeight(ANCHOR), node.status().decidedHeight());
     assertEquals(2, tally.restores.get());
@@ -353,14 +353,14 @@ class SnapshotJoinTest {
   void aCrashRightAfterTheFirstRestoreNeedsNoPeer() throws IOException {
     startMember(0);
     for (int member = 1; member < 4; member++) {
-      liar(member, request -> Optional.of(SnapshotResponse.NONE));
+      liar(member, _ -> Optional.of(SnapshotResponse.NONE));
     }
     Tally tally = new Tally();
     assertThrows(HotShotException.class, () -> start(OBSERVER, tally, dyingAfter(tally)));
     assertEquals(ANCHOR, tally.height);
 
     network.stop(0);
-    ScriptedPeer<SnapshotRequest> silent = liar(0, request -> Optional.empty());
+    ScriptedPeer<SnapshotRequest> silent = liar(0, _ -> Optional.empty());
     HotShotNode node = start(OBSERVER, tally, storage(OBSERVER));
     assertEquals(new BlockHeight(ANCHOR), node.status().decidedHeight());
     assertEquals(states.get(ANCHOR), tally.state);
@@ -372,7 +372,7 @@ class SnapshotJoinTest {
   void aFalseSnapshotThatACrashLeftHidesNoLowerOne() throws IOException {
     startMember(0);
     for (int member = 1; member < 4; member++) {
-      liar(member, request -> Optional.of(SnapshotResponse.NONE));
+      liar(member, _ -> Optional.of(SnapshotResponse.NONE));
     }
     try (ConsensusStorage storage = storage(OBSERVER)) {
       storage.recover();
@@ -403,7 +403,7 @@ class SnapshotJoinTest {
 
   private void offerNone(int members) {
     for (int member = 0; member < members; member++) {
-      liar(member, request -> Optional.of(SnapshotResponse.NONE));
+      liar(member, _ -> Optional.of(SnapshotResponse.NONE));
     }
   }
 
@@ -443,7 +443,7 @@ class SnapshotJoinTest {
   @Test
   void aRejectedSnapshotDoesNotStayInTheStorage() throws IOException {
     for (int member = 0; member < 3; member++) {
-      liar(member, request -> Optional.of(SnapshotResponse.NONE));
+      liar(member, _ -> Optional.of(SnapshotResponse.NONE));
     }
     liar(3, answers(Lie.WRONG_STATE));
     Tally tally = new RejectingLate();
@@ -459,7 +459,7 @@ class SnapshotJoinTest {
   void c08ASnapshotThatCannotBeKeptIsNotBegunWith() throws IOException {
     startMember(0);
     for (int member = 1; member < 4; member++) {
-      liar(member, request -> Optional.of(SnapshotResponse.NONE));
+      liar(member, _ -> Optional.of(SnapshotResponse.NONE));
     }
     ConsensusStorage full =
         new ForwardingStorage(storage(OBSERVER)) {
@@ -487,7 +487,7 @@ class SnapshotJoinTest {
     Files.write(file, bytes);
     start(0, applied(), storage(0));
     for (int member = 1; member < 4; member++) {
-      liar(member, request -> Optional.of(SnapshotResponse.NONE));
+      liar(member, _ -> Optional.of(SnapshotResponse.NONE));
     }
     Tally tally = new Tally();
     start(OBSERVER, tally, storage(OBSERVER));
@@ -523,8 +523,8 @@ class SnapshotJoinTest {
   @EnumSource(Damage.class)
   void c05ASnapshotThatIsDamagedOnTheWayIsFetchedAgain(Damage damage) throws IOException {
     startMember(0);
-    liar(1, request -> Optional.of(SnapshotResponse.NONE));
-    liar(2, request -> Optional.of(SnapshotResponse.NONE));
+    liar(1, _ -> Optional.of(SnapshotResponse.NONE));
+    liar(2, _ -> Optional.of(SnapshotResponse.NONE));
     writeOnTheWay(history);
     Path file = directory.resolve("node-" + AWAY).resolve("snapshot");
     byte[] bytes = Files.readAllBytes(file);
@@ -550,7 +550,7 @@ class SnapshotJoinTest {
   @Test
   void c05ADamagedSnapshotAloneDoesNotStopAMember() throws IOException {
     for (int member = 0; member < AWAY; member++) {
-      liar(member, request -> Optional.of(SnapshotResponse.NONE));
+      liar(member, _ -> Optional.of(SnapshotResponse.NONE));
     }
     writeOnTheWay(history);
     Path file = directory.resolve("node-" + AWAY).resolve("snapshot");
@@ -572,7 +572,7 @@ class SnapshotJoinTest {
   @Test
   void aStoredSnapshotAboveTheLogDoesNotReplaceRetainedBlocks() throws IOException {
     for (int member = 0; member < AWAY; member++) {
-      liar(member, request -> Optional.of(SnapshotResponse.NONE));
+      liar(member, _ -> Optional.of(SnapshotResponse.NONE));
     }
     writeOnTheWay(history);
     network.with(TestNetwork.OPTIONS.withRetainedBlocks(1_000));
@@ -583,14 +583,13 @@ class SnapshotJoinTest {
 
   /** B-46: another chain than the one whose snapshots the others have, decided in later views. */
   private History fork() {
-    return new History(
-        network.genesis, network.keys, 3, LEFT, "other", payload -> Hash.ZERO, LENGTH);
+    return new History(network.genesis, network.keys, 3, LEFT, "other", _ -> Hash.ZERO, LENGTH);
   }
 
   @Test
   void b46AMemberOnTheWayToAForkDoesNotStartAndKeepsItsChain() throws IOException {
     for (int member = 0; member < AWAY; member++) {
-      liar(member, request -> Optional.of(SnapshotResponse.NONE));
+      liar(member, _ -> Optional.of(SnapshotResponse.NONE));
     }
     writeOnTheWay(fork());
     Tally tally = new Tally();
@@ -653,7 +652,7 @@ class SnapshotJoinTest {
   void anApplicationThatForgetsIsRestoredFromTheOwnSnapshot() throws IOException {
     startMember(0);
     for (int member = 1; member < 4; member++) {
-      liar(member, request -> Optional.of(SnapshotResponse.NONE));
+      liar(member, _ -> Optional.of(SnapshotResponse.NONE));
     }
     start(OBSERVER, new Tally(), storage(OBSERVER));
     Await.until(

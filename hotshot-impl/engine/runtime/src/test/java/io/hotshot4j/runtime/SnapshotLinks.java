@@ -79,13 +79,13 @@ final class SnapshotLinks {
     private long freeAt;
 
     /** The snapshot that it serves, by the nanoseconds since the start. */
-    LongFunction<Optional<Served>> serves = nanos -> Optional.empty();
+    LongFunction<Optional<Served>> serves = _ -> Optional.empty();
 
     /** Bytes per second, by the index of the chunk. */
-    IntToLongFunction rate = chunk -> 64 * MIB;
+    IntToLongFunction rate = _ -> 64 * MIB;
 
     /** Whether a request is lost, by its number. */
-    IntPredicate loses = request -> false;
+    IntPredicate loses = _ -> false;
 
     /** How many of the chunks it sends. */
     int chunks = Integer.MAX_VALUE;
@@ -106,7 +106,7 @@ final class SnapshotLinks {
     Hashed hashed =
         contents.computeIfAbsent(
             length,
-            any -> {
+            _ -> {
               byte[] bytes = new byte[length];
               for (int i = 0; i < length; i += KIB) {
                 bytes[i] = (byte) (1 + i / CHUNK);
@@ -129,7 +129,7 @@ final class SnapshotLinks {
 
   Member member(Served served) {
     Member member = member();
-    member.serves = nanos -> Optional.of(served);
+    member.serves = _ -> Optional.of(served);
     return member;
   }
 
@@ -158,7 +158,7 @@ final class SnapshotLinks {
             SnapshotDownloads.whole(
                 CODEC.limits().chunkBytes(),
                 NodeOptions.defaults().maxSnapshotBytes(),
-                record -> CompletableFuture.completedFuture(true)),
+                _ -> CompletableFuture.completedFuture(true)),
             time,
             log::add);
     fetch[0].start();

@@ -41,7 +41,7 @@ class SnapshotTransferTest {
   void aLargeSnapshotArrivesFromFarAway(int roundTripMillis, int kibs, int queue, int seconds) {
     SnapshotLinks links = new SnapshotLinks(roundTripMillis, 128 * MIB);
     Member member = links.member(links.snapshot(1, 60 * MIB));
-    member.rate = chunk -> (long) kibs * KIB;
+    member.rate = _ -> (long) kibs * KIB;
     member.maxQueued = queue;
     assertArrives(links, 1, seconds);
   }
@@ -123,7 +123,7 @@ class SnapshotTransferTest {
   void membersThatOfferTheHighestAndTrickleAreOvertaken(int faulty, int rate, int seconds) {
     SnapshotLinks links = new SnapshotLinks(100, 2 * MIB);
     for (int i = 0; i < faulty; i++) {
-      links.member(links.snapshot(9, LENGTH)).rate = chunk -> rate;
+      links.member(links.snapshot(9, LENGTH)).rate = _ -> rate;
     }
     for (int i = 0; i < 2 * faulty; i++) {
       links.member(links.snapshot(5, LENGTH));
@@ -135,7 +135,7 @@ class SnapshotTransferTest {
   void silentMembersGainNothingByOfferingFirst() {
     SnapshotLinks links = new SnapshotLinks(100, 2 * MIB);
     for (int i = 0; i < 30; i++) {
-      links.member(links.snapshot(5, LENGTH)).rate = i < 10 ? chunk -> 1 : chunk -> 64 * MIB;
+      links.member(links.snapshot(5, LENGTH)).rate = i < 10 ? _ -> 1 : _ -> 64 * MIB;
     }
     assertArrives(links, 5, 75);
   }
@@ -146,7 +146,7 @@ class SnapshotTransferTest {
     SnapshotLinks links = new SnapshotLinks(100, 2 * MIB);
     for (int height : List.of(9, 7)) {
       Member faulty = links.member(links.snapshot(height, LENGTH));
-      faulty.rate = chunk -> 7_000;
+      faulty.rate = _ -> 7_000;
       faulty.maxQueued = 1;
     }
     for (int i = 0; i < 4; i++) {
@@ -160,7 +160,7 @@ class SnapshotTransferTest {
   void membersThatAreQuickOnlyAtFirstUndoProgressOnlyOnce() {
     SnapshotLinks links = new SnapshotLinks(100, 128 * MIB);
     Member honest = links.member(links.snapshot(5, LENGTH));
-    honest.rate = chunk -> 128 * KIB;
+    honest.rate = _ -> 128 * KIB;
     for (int i = 0; i < 2; i++) {
       links.member(links.snapshot(5, LENGTH)).chunks = 20;
     }
@@ -181,7 +181,7 @@ class SnapshotTransferTest {
     SnapshotLinks links = new SnapshotLinks(100, 128 * MIB);
     Member faulty = links.member(links.snapshot(1, KIB));
     for (int i = 0; i < 2; i++) {
-      links.member(links.snapshot(5, LENGTH)).rate = chunk -> 128 * KIB;
+      links.member(links.snapshot(5, LENGTH)).rate = _ -> 128 * KIB;
     }
     assertArrives(links, 5, 55);
     assertEquals(0, faulty.sent);
@@ -192,7 +192,7 @@ class SnapshotTransferTest {
   @ValueSource(ints = {1, 16 * KIB})
   void aSingleSlowOfferDoesNotHoldUpTheStart(int rate) {
     SnapshotLinks links = new SnapshotLinks(100, 128 * MIB);
-    links.member(links.snapshot(9, LENGTH)).rate = chunk -> rate;
+    links.member(links.snapshot(9, LENGTH)).rate = _ -> rate;
     links.member();
     links.member();
     assertArrives(links, 0, 65);
@@ -201,7 +201,7 @@ class SnapshotTransferTest {
   @Test
   void anOfferThatArrivesLateIsUsed() {
     SnapshotLinks links = new SnapshotLinks(100, 128 * MIB);
-    links.member(links.snapshot(9, LENGTH)).rate = chunk -> 1;
+    links.member(links.snapshot(9, LENGTH)).rate = _ -> 1;
     links.member(links.snapshot(5, LENGTH)).loses = request -> request < 5;
     assertArrives(links, 5, 10);
   }

@@ -487,7 +487,7 @@ class SnapshotsTest {
                 Bytes.wrap(state.toByteArray()))
             .encoded());
     AtomicBoolean fails = new AtomicBoolean(readFails);
-    tally = new Checking(height -> false);
+    tally = new Checking(_ -> false);
     SnapshotManager snapshots = everyTenOn(failingOnce(fails));
     snapshots.load();
     snapshots.start(new BlockHeight(12));
@@ -511,7 +511,7 @@ class SnapshotsTest {
         new Tally() {
           @Override
           public Optional<Hash> snapshotCommitment(Block at, Bytes snapshot) {
-            needed.add(manager.get(0).neededFrom());
+            needed.add(manager.getFirst().neededFrom());
             return Optional.of(at.header().stateCommitment());
           }
         };

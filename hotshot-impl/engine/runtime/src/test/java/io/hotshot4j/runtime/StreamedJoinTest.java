@@ -47,7 +47,7 @@ class StreamedJoinTest {
       for (int index = 1; index < OBSERVER; index++) {
         others.add(
             new ScriptedPeer<>(
-                network, index, SnapshotRequest.class, any -> Optional.of(SnapshotResponse.NONE)));
+                network, index, SnapshotRequest.class, _ -> Optional.of(SnapshotResponse.NONE)));
       }
       StreamedTally tally = new StreamedTally(CHUNKS);
       MemoryStorage storage = MemoryStorage.create();
@@ -96,7 +96,7 @@ class StreamedJoinTest {
     @Override
     public Optional<SnapshotStore> snapshotStore() {
       InvocationHandler counting =
-          (proxy, method, arguments) -> {
+          (_, method, arguments) -> {
             if (Set.of("write", "sync").contains(method.getName())) {
               step();
             }

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StreamedSnapshotsTest {
   private static final List<Integer> SMALL = List.of(10, 10, 10);
   private final VirtualScheduling time = new VirtualScheduling();
-  private IntConsumer onChunk = index -> {};
+  private IntConsumer onChunk = _ -> {};
   private final StreamingNode node =
       new StreamingNode(
           time,
@@ -59,7 +59,7 @@ class StreamedSnapshotsTest {
   void appliesAndServesWhileASnapshotIsTaken() {
     node.snapshotUpTo(1);
     onChunk =
-        index -> {
+        _ -> {
           node.apply();
           assertEquals(1, node.offer().block().height().value());
         };
@@ -76,7 +76,7 @@ class StreamedSnapshotsTest {
     node.snapshotUpTo(1);
     onChunk = index -> Objects.checkIndex(index, 2);
     node.snapshotUpTo(2);
-    onChunk = index -> {};
+    onChunk = _ -> {};
     node.tally.state = Tally.State.EMPTY;
     node.snapshotUpTo(3);
 
@@ -136,7 +136,7 @@ class StreamedSnapshotsTest {
     }
     time.advance(100 * SECOND);
     assertEquals(List.of(1L, 2L, 5L), node.files());
-    assertFalse(node.answer(requests.get(0)).bytes().isEmpty());
+    assertFalse(node.answer(requests.getFirst()).bytes().isEmpty());
     assertEquals(1, node.snapshots.neededFrom());
 
     for (int i = 0; i < 20; i++) {
@@ -162,7 +162,7 @@ class StreamedSnapshotsTest {
 
   @Test
   void reportsAMissingFile() throws IOException {
-    node.snapshotUpTo(1).store().delete(node.store().names().get(0));
+    node.snapshotUpTo(1).store().delete(node.store().names().getFirst());
 
     assertEquals(SnapshotResponse.NONE, node.answer(new SnapshotRequest(node.offer().hash(), 0)));
     assertEquals(Optional.empty(), node.snapshots.load());
@@ -178,7 +178,8 @@ class StreamedSnapshotsTest {
     StreamingNode rare = new StreamingNode(time, node.tally, node.storage, 100);
     Hash id = rare.offer().hash();
     time.advance(SECOND);
-    rare.store().write(rare.store().names().get(0), 50, Bytes.wrap(new byte[truncated ? 0 : 36]));
+    rare.store()
+        .write(rare.store().names().getFirst(), 50, Bytes.wrap(new byte[truncated ? 0 : 36]));
 
     rare.answer(new SnapshotRequest(id, 0));
     time.advance(10 * SECOND);
@@ -197,7 +198,7 @@ class StreamedSnapshotsTest {
   @Test
   void offersAWithdrawnFileAgainOnceItCanBeVerified() throws IOException {
     Hash id = node.snapshotUpTo(1).offer().hash();
-    String file = node.store().names().get(0);
+    String file = node.store().names().getFirst();
     Bytes content = node.store().read(file, 0, (int) node.store().length(file));
     node.store().write(file, 50, Bytes.EMPTY);
     assertEquals(SnapshotResponse.NONE, node.answer(new SnapshotRequest(id, 0)));
@@ -233,7 +234,7 @@ class StreamedSnapshotsTest {
             Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {StreamingSnapshotApplication.class},
-                (proxy, method, arguments) -> method.invoke(node.tally, arguments));
+                (_, method, arguments) -> method.invoke(node.tally, arguments));
     var snapshots =
         new StreamedSnapshotManager(
             node.storage,

@@ -151,7 +151,7 @@ class StreamedTransferTest {
             BlockHeight.GENESIS,
             CODEC,
             (to, request) -> Objects.requireNonNull(members.get(to)).requests.add(request),
-            proof -> true,
+            _ -> true,
             node.downloads(),
             time,
             node.log::add);
@@ -181,7 +181,7 @@ class StreamedTransferTest {
     Bytes payload = StreamingNode.HISTORY.payload((int) record.block().height().value());
     Lane lane = time.lane("app", Assertions::fail);
     var restored =
-        new Restorer(node.snapshots, (header, bytes) -> bytes.equals(payload), lane, node.log::add)
+        new Restorer(node.snapshots, (_, bytes) -> bytes.equals(payload), lane, node.log::add)
             .restore(record)
             .thenApply(Restorer.Outcome::isRestored);
     time.advance(0);
@@ -242,7 +242,7 @@ class StreamedTransferTest {
   @ParameterizedTest
   @ValueSource(ints = {1, Integer.MAX_VALUE})
   void aFalseLengthNeitherStopsTheSearchNorFillsMemory(int length) throws IOException {
-    new Member(2).claim = honest -> length;
+    new Member(2).claim = _ -> length;
     members(1, 1);
     fault = Fault.WITHHOLDS_ONE_PIECE;
     faulty = 1;
@@ -273,7 +273,7 @@ class StreamedTransferTest {
     members(1, 1, 1);
     assertEquals(0, fetch(2, () -> sent == MIDDLE));
     node.snapshots.close();
-    String name = node.store().names().get(0);
+    String name = node.store().names().getFirst();
     if (torn) {
       node.store().write(name, node.store().length(name) - 5_000, Bytes.wrap(new byte[9_000]));
     }
@@ -346,7 +346,7 @@ class StreamedTransferTest {
     assertEquals(0, fetch(1));
     assertEquals(0, sent);
     assertTrue(
-        node.log.get(0).contains("only " + node.diskBytes + " are free"), node.log::toString);
+        node.log.getFirst().contains("only " + node.diskBytes + " are free"), node.log::toString);
 
     BooleanSupplier othersUseTheDisk =
         () -> {

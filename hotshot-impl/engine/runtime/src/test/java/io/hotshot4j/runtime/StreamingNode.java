@@ -103,7 +103,7 @@ final class StreamingNode {
 
   private SnapshotStore limitedStore() {
     InvocationHandler limited =
-        (proxy, method, arguments) -> {
+        (_, method, arguments) -> {
           if (method.getName().equals("freeBytes")) {
             return freeBytes();
           }
@@ -164,7 +164,7 @@ final class StreamingNode {
 
   SnapshotDownloads downloads() {
     PayloadAssignment assignment =
-        PayloadAssignment.of(NETWORK.genesis, NETWORK.keys.get(0).publicKey());
+        PayloadAssignment.of(NETWORK.genesis, NETWORK.keys.getFirst().publicKey());
     return snapshots.downloads(
         BlockHeight.GENESIS, PayloadCommitmentCheck.of(tally, NETWORK.genesis, assignment), 0);
   }

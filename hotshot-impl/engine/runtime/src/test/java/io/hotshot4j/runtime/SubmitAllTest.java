@@ -24,7 +24,7 @@ class SubmitAllTest {
   private static final class Picky extends Ledger {
     @Override
     public Optional<String> objectionTo(Transaction transaction) {
-      return Optional.of("it is bad").filter(any -> transaction.utf8().equals("bad"));
+      return Optional.of("it is bad").filter(_ -> transaction.utf8().equals("bad"));
     }
   }
 

@@ -105,19 +105,18 @@ final class TestNetwork implements AutoCloseable {
   }
 
   HotShotNode start(int index) {
-    ConsensusStorage storage = storages.computeIfAbsent(index, each -> MemoryStorage.create());
+    ConsensusStorage storage = storages.computeIfAbsent(index, _ -> MemoryStorage.create());
     return genesis.availability().isDispersed()
         ? startDispersed(index, storage)
-        : start(index, ledgers.computeIfAbsent(index, each -> new Ledger()), storage);
+        : start(index, ledgers.computeIfAbsent(index, _ -> new Ledger()), storage);
   }
 
   HotShotNode startDispersed(int index, ConsensusStorage storage) {
-    return run(
-        index, dispersedLedgers.computeIfAbsent(index, each -> new DispersedLedger()), storage);
+    return run(index, dispersedLedgers.computeIfAbsent(index, _ -> new DispersedLedger()), storage);
   }
 
   HotShotNode start(int index, Ledger ledger) {
-    return start(index, ledger, storages.computeIfAbsent(index, each -> MemoryStorage.create()));
+    return start(index, ledger, storages.computeIfAbsent(index, _ -> MemoryStorage.create()));
   }
 
   HotShotNode start(int index, Ledger ledger, ConsensusStorage storage) {

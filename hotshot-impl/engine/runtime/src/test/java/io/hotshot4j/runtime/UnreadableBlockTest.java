@@ -93,8 +93,8 @@ class UnreadableBlockTest {
         length,
         "true",
         payload -> {
-          into.add(into.get(into.size() - 1).after(payload));
-          return into.get(into.size() - 1).commitment();
+          into.add(into.getLast().after(payload));
+          return into.getLast().commitment();
         });
   }
 
@@ -286,7 +286,7 @@ class UnreadableBlockTest {
 
   /** Sends the certificate of the block's child, which the node then fetches. */
   private void decideTheUndecidedBlock() {
-    others.get(0).say(new Certificates(history.proof(STORED + 1).childQc(), Optional.empty()));
+    others.getFirst().say(new Certificates(history.proof(STORED + 1).childQc(), Optional.empty()));
   }
 
   @ParameterizedTest
@@ -355,7 +355,7 @@ class UnreadableBlockTest {
 
   private static void assertIntact(Path directory, BlockHeight height) throws IOException {
     try (StorageView view = StorageView.open(directory)) {
-      view.checkLog(bytes -> {});
+      view.checkLog(_ -> {});
       assertTrue(view.decided(height).isPresent());
     }
   }

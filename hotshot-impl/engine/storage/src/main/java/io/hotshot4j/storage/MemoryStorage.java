@@ -199,7 +199,7 @@ public final class MemoryStorage implements ConsensusStorage {
     }
     batch.safetyRecord().ifPresent(record -> safetyRecord = Optional.of(record));
     batch.blocks().forEach(this::add);
-    WriteBatch.DecidedRecord first = batch.decided().get(0);
+    WriteBatch.DecidedRecord first = batch.decided().getFirst();
     while (!decided.isEmpty()) {
       forgetOldest();
     }
@@ -370,7 +370,7 @@ public final class MemoryStorage implements ConsensusStorage {
 
   private static Bytes join(List<Bytes> parts) {
     if (parts.size() == 1) {
-      return parts.get(0);
+      return parts.getFirst();
     }
     byte[] whole = new byte[parts.stream().mapToInt(Bytes::length).reduce(0, Math::addExact)];
     int position = 0;

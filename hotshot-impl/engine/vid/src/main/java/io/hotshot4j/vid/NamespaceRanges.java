@@ -94,7 +94,7 @@ public final class NamespaceRanges {
 
   /** Returns the minimum payload length that contains all ranges. */
   public int end() {
-    Range last = ranges.isEmpty() ? new Range(0, 0, 0) : ranges.get(ranges.size() - 1);
+    Range last = ranges.isEmpty() ? new Range(0, 0, 0) : ranges.getLast();
     return last.offset() + last.length();
   }
 

@@ -25,7 +25,7 @@ final class ShareTree {
         above.add(node(level.get(i), level.get(i + 1)));
       }
       if (level.size() % 2 == 1) {
-        above.add(level.get(level.size() - 1));
+        above.add(level.getLast());
       }
       levels.add(above);
       level = above;
@@ -33,7 +33,7 @@ final class ShareTree {
   }
 
   Hash root() {
-    return levels.get(levels.size() - 1).get(0);
+    return levels.getLast().getFirst();
   }
 
   /** Siblings from a leaf to the root. */

@@ -145,7 +145,7 @@ class VidProperties {
     if (ranges.isEmpty()) {
       ranges.add(new NamespaceRanges.Range(random.nextLong(), 0, 1));
     } else {
-      NamespaceRanges.Range last = ranges.remove(ranges.size() - 1);
+      NamespaceRanges.Range last = ranges.removeLast();
       altered.add(new VidCommon(length, NamespaceRanges.of(ranges), common.sharesRoot()));
       ranges.add(new NamespaceRanges.Range(last.namespace() + 1, last.offset(), last.length()));
     }
@@ -177,7 +177,7 @@ class VidProperties {
       Collections.shuffle(all, random);
       List<VidShare> some = new ArrayList<>();
       for (int count = 0; count < shape.dataShares(); ) {
-        VidShare share = all.remove(0);
+        VidShare share = all.removeFirst();
         assertTrue(scheme.verify(forgery.commitment(), forgery.common(), share), "it is proven");
         some.add(share);
         count += shape.sharesOf(share.member());

@@ -243,7 +243,7 @@ final class BatchReader {
     for (long number : named) {
       try {
         lower.put(number, batch(first, number));
-      } catch (IOException e) {
+      } catch (IOException _) {
         return;
       }
     }

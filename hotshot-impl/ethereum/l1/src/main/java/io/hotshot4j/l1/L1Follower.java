@@ -67,7 +67,7 @@ public final class L1Follower implements L1Source {
   private final boolean needsBridge;
   private volatile Optional<L1Position> decided = Optional.empty();
   private volatile boolean hasDecided;
-  private volatile Function<L1Bridge, Optional<String>> restriction = any -> Optional.empty();
+  private volatile Function<L1Bridge, Optional<String>> restriction = _ -> Optional.empty();
   private volatile @Nullable Channel channel;
   private volatile @Nullable Signing signing;
   private volatile Optional<BatchReader> reading = Optional.empty();
@@ -179,7 +179,7 @@ public final class L1Follower implements L1Source {
     if (position.isPresent()) {
       reader.checkAtStart(position); // With a position, the check sends no request.
     } else {
-      l1.within(limit, provider -> reader.poll(position, List.of(), false, false));
+      l1.within(limit, _ -> reader.poll(position, List.of(), false, false));
     }
   }
 

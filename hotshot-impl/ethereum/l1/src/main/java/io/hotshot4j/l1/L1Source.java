@@ -13,7 +13,7 @@ public interface L1Source {
    * A source that never supplies an entry, for a node that does not read L1. Such a node still
    * validates the entries in other leaders' blocks.
    */
-  L1Source NONE = (parent, committee) -> Optional.empty();
+  L1Source NONE = (_, _) -> Optional.empty();
 
   /**
    * Returns a signed batch of L1 messages for the block being built, which {@link L1Rules} accepts

@@ -35,7 +35,7 @@ final class Mailbox {
     received.keySet().retainAll(members);
     for (PeerId member : members) {
       received
-          .computeIfAbsent(member, ignored -> new LinkedHashMap<>())
+          .computeIfAbsent(member, _ -> new LinkedHashMap<>())
           .values()
           .removeIf(seen -> seen + POLLS < poll);
     }
@@ -61,7 +61,7 @@ final class Mailbox {
       if (own.size() > POLLS * received.size()) {
         own.remove(own.keySet().iterator().next());
       }
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       dropped++;
     }
   }
@@ -82,7 +82,7 @@ final class Mailbox {
    */
   synchronized void reject(PublicKey member) {
     dropped++;
-    received.computeIfPresent(member.toPeerId(), (peer, own) -> new LinkedHashMap<>());
+    received.computeIfPresent(member.toPeerId(), (_, _) -> new LinkedHashMap<>());
   }
 
   /** Returns, for each member with a buffered signature, the highest L1 block number it signed. */

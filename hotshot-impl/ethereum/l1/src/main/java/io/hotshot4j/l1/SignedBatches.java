@@ -72,7 +72,7 @@ final class SignedBatches {
   }
 
   synchronized void keep(Hash hash, L1Batch batch) {
-    signed.computeIfAbsent(hash, ignored -> new Signed(batch)).poll = poll;
+    signed.computeIfAbsent(hash, _ -> new Signed(batch)).poll = poll;
   }
 
   /**

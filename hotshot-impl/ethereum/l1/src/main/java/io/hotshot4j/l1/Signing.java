@@ -110,7 +110,7 @@ final class Signing {
         sign(batches, committee);
         // Count only a batch that advances the position. One that does not is signed too, but only
         // to show that this member is reading L1.
-        waited += L1Rules.objectionTo(batches.get(0), position).isEmpty() ? 1 : 0;
+        waited += L1Rules.objectionTo(batches.getFirst(), position).isEmpty() ? 1 : 0;
       }
       signs = isMember;
       undelivered = reading.undelivered();
@@ -138,7 +138,7 @@ final class Signing {
    * faulty leader could deliver fewer messages.
    */
   private List<Integer> allowedLengths(List<L1Batch> batches) {
-    int own = batches.get(0).messages().size();
+    int own = batches.getFirst().messages().size();
     return batches.stream()
         .map(batch -> batch.messages().size())
         .filter(length -> length > 0 || own == 0)

@@ -55,8 +55,7 @@ class BatchReaderTest {
     provider.messages = 2;
     refusal = assertThrows(IOException.class, () -> reader.read(position, List.of()));
     assertEquals(EXIT.toHex(), refusal.getMessage());
-    BatchReader active =
-        reader(Optional.of(it -> Optional.of("new").filter(any -> !it.isActive())));
+    BatchReader active = reader(Optional.of(it -> Optional.of("new").filter(_ -> !it.isActive())));
     assertThrows(IOException.class, () -> active.read(Optional.empty(), List.of()));
     assertEquals(List.of(Samples.batch(2, 0, 2)), active.read(position, List.of()));
   }
@@ -65,7 +64,7 @@ class BatchReaderTest {
   void aDepositOfAPlainInboxIsRefused() {
     provider.finalized = 2;
     provider.messages = 2;
-    BatchReader reader = reader(Optional.of(any -> Optional.empty()));
+    BatchReader reader = reader(Optional.of(_ -> Optional.empty()));
     for (Optional<L1Position> position :
         List.of(Optional.<L1Position>empty(), Optional.of(Samples.batch(0, 0, 0).position()))) {
       IOException refusal = assertThrows(IOException.class, () -> reader.read(position, List.of()));
@@ -75,7 +74,7 @@ class BatchReaderTest {
 
   @Test
   void oneFalseAnswerAboutTheExitIsNotKept() throws IOException {
-    BatchReader reader = reader(Optional.of(any -> Optional.empty()));
+    BatchReader reader = reader(Optional.of(_ -> Optional.empty()));
     Optional<L1Position> position = Optional.of(Samples.batch(0, 0, 0).position());
     Provider.Terms plain = provider.terms;
     provider.terms = new Provider.Terms(Samples.GENESIS.hash(), 1, Optional.of(BRIDGE));
@@ -132,11 +131,11 @@ class BatchReaderTest {
     provider.messages = 2;
     provider.confirmed = 2;
     provider.terms = new Provider.Terms(Samples.GENESIS.hash(), 1, Optional.of(BRIDGE));
-    BatchReader reader = reader(Optional.of(any -> Optional.empty()));
+    BatchReader reader = reader(Optional.of(_ -> Optional.empty()));
     assertThrows(IOException.class, () -> reader.read(Optional.empty(), List.of()));
     Optional<L1Position> below = Optional.of(new L1Position(Samples.INBOX, Samples.block(5), 1));
     assertThrows(IOException.class, () -> reader.read(below, List.of()));
     provider.confirmed = 1;
-    assertEquals(1, reader.read(below, List.of()).get(0).first());
+    assertEquals(1, reader.read(below, List.of()).getFirst().first());
   }
 }

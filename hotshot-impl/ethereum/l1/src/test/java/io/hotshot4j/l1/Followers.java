@@ -59,7 +59,7 @@ final class Followers {
                   sources.isEmpty() ? providers.get(i) : sources.get(i),
                   Samples.INBOX,
                   Samples.GENESIS.hash(),
-                  Optional.of(any -> Optional.empty()),
+                  Optional.of(_ -> Optional.empty()),
                   false),
               mailboxes.get(i),
               Samples.GENESIS.domain(),
@@ -72,7 +72,7 @@ final class Followers {
   private void broadcast(int from, ByteBuffer frame) {
     try {
       BatchSignature sent = BatchSignature.of(frame);
-      seen.computeIfAbsent(sent.batch(), hash -> new HashMap<>()).put(from, sent.signature());
+      seen.computeIfAbsent(sent.batch(), _ -> new HashMap<>()).put(from, sent.signature());
     } catch (DecodeException e) {
       throw new AssertionError(e);
     }
@@ -114,7 +114,7 @@ final class Followers {
   /** Returns the valid entry with the fewest messages that the faulty members can assemble. */
   Optional<L1Entry> worstEntry() {
     long first = position.map(L1Position::next).orElse(0L);
-    MemoryProvider truth = providers.get(0);
+    MemoryProvider truth = providers.getFirst();
     long highest = providers.stream().mapToLong(each -> each.finalized).max().orElseThrow();
     int[] faulty = IntStream.range(members.size(), committee.size()).toArray();
     for (long number = 0; number <= highest; number++) {

@@ -81,7 +81,7 @@ class FormatsTest {
       try {
         assertEquals(input, L1Entry.decode(input).encoded());
         accepted++;
-      } catch (DecodeException e) {
+      } catch (DecodeException _) {
         assertFalse(input.equals(Bytes.wrap(valid)));
       }
     }

@@ -371,7 +371,7 @@ class L1ClientTest {
     FinalizedValue<Long> value = new FinalizedValue<>();
     first.finalityDelay = 640;
     assertEquals(Optional.empty(), value.read(one, this::blockAt));
-    value.read(second.rpc, block -> Optional.of(1L));
+    value.read(second.rpc, _ -> Optional.of(1L));
     time.sleep(Duration.ofSeconds(640 * 12));
     assertEquals(Optional.of(TimedProvider.FIRST), value.read(one, this::blockAt));
   }

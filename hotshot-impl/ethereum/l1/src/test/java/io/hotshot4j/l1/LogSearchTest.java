@@ -47,7 +47,7 @@ class LogSearchTest {
   private Http.Response answer(byte[] body) throws RpcException {
     try {
       Json request = Json.parse("the request", body);
-      Json filter = request.field("params").items().get(0);
+      Json filter = request.field("params").items().getFirst();
       long from = filter.field("fromBlock").counter();
       long to = filter.field("toBlock").counter();
       if (to - from < limit) {
@@ -145,6 +145,7 @@ class LogSearchTest {
       time.sleep(Duration.ofSeconds(1));
     }
     assertEquals(2, lines.size());
-    assertTrue(lines.get(0).endsWith("48 of 128 L1 blocks read, 5 in each request"), lines.get(0));
+    assertTrue(
+        lines.getFirst().endsWith("48 of 128 L1 blocks read, 5 in each request"), lines.getFirst());
   }
 }

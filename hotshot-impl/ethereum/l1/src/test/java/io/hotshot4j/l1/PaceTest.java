@@ -62,13 +62,13 @@ class PaceTest {
   }
 
   private String problem() {
-    return network.members.get(0).status(Optional.empty()).problem().orElse("");
+    return network.members.getFirst().status(Optional.empty()).problem().orElse("");
   }
 
   @Test
   void anIdleMemberMakesFewRequests() throws InterruptedException {
     FinalityPoller.Reader reader =
-        (provider, known, found) -> {
+        (provider, _, found) -> {
           Contract contract = new Contract(provider, EthereumAddress.ZERO);
           contract.hash("genesis()");
           found.accept(

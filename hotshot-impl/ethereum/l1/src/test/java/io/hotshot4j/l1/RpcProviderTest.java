@@ -109,7 +109,7 @@ class RpcProviderTest {
 
     assertEquals(List.of(31L, 100L), List.of(block.number(), block.timeSeconds()));
     assertEquals(Hash.of(Bytes.ofHex(HASH).toByteArray()), block.hash());
-    assertEquals("0x1f", requests.get(0).field("params").items().get(0).text());
+    assertEquals("0x1f", requests.getFirst().field("params").items().getFirst().text());
   }
 
   @Test
@@ -124,7 +124,7 @@ class RpcProviderTest {
     assertEquals(
         List.of(22L, -1L, Long.MAX_VALUE), List.of(last.index(), last.namespace(), last.gwei()));
     assertEquals(66_272, answer.length() / 2);
-    List<Json> parameters = requests.get(0).field("params").items();
+    List<Json> parameters = requests.getFirst().field("params").items();
     assertEquals("0x9a22228d" + word(7) + word(12), parameters.get(0).field("data").text());
     assertEquals(INBOX, parameters.get(0).field("to").text());
     assertEquals("latest", parameters.get(1).text());

@@ -164,7 +164,7 @@ class SigningTest {
     }
     assertEquals(12, mailbox.from(FOUR.member(3).key()).size());
     assertEquals(List.of(999L), mailbox.numbers());
-    IntStream.rangeClosed(0, Mailbox.POLLS).forEach(poll -> mailbox.advance(FOUR));
+    IntStream.rangeClosed(0, Mailbox.POLLS).forEach(_ -> mailbox.advance(FOUR));
     assertEquals(List.of(), mailbox.numbers());
   }
 
@@ -177,13 +177,14 @@ class SigningTest {
     List<Member> reversed = new ArrayList<>(FOUR.members());
     Collections.reverse(reversed);
     L1Entry entry =
-        net.members.get(0).entry(Optional.empty(), Committee.of(reversed)).orElseThrow();
+        net.members.getFirst().entry(Optional.empty(), Committee.of(reversed)).orElseThrow();
     assertEquals(Set.of(1, 2, 3), entry.signatures().keySet());
     assertEquals(
         Optional.empty(),
-        net.members.get(0).entry(Optional.empty(), Samples.committee(1, 1, 1, 1, 1)));
+        net.members.getFirst().entry(Optional.empty(), Samples.committee(1, 1, 1, 1, 1)));
     assertEquals(
-        Optional.empty(), net.members.get(0).entry(Optional.of(entry.batch().position()), FOUR));
+        Optional.empty(),
+        net.members.getFirst().entry(Optional.of(entry.batch().position()), FOUR));
   }
 
   @Test

@@ -54,12 +54,12 @@ final class TimedProvider {
   static JsonRpc.Exchange error(int status, int code, String text, String retryAfter) {
     String body =
         code == 0 ? text : "{\"error\":{\"code\":%d,\"message\":\"%s\"}}".formatted(code, text);
-    return request ->
+    return _ ->
         new Http.Response(status, body.getBytes(StandardCharsets.UTF_8), Optional.of(retryAfter));
   }
 
   static JsonRpc.Exchange failing(RpcException.Kind kind) {
-    return request -> {
+    return _ -> {
       throw new RpcException(kind.name(), kind);
     };
   }

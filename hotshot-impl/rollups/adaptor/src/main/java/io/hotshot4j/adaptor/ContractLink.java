@@ -140,7 +140,7 @@ final class ContractLink {
       Optional<Path> storage) {
     if (payer.isPresent()) {
       LightClientCalls calls = parts.add(AdaptorClients.lightClientCalls(hotshot, nodes, l1));
-      RollupTransactionScan.Filter all = () -> any -> true;
+      RollupTransactionScan.Filter all = () -> _ -> true;
       RollupTransactionScan transactionScan =
           new RollupTransactionScan(RollupTransactionScan.of(source), () -> all);
       Batches states =

@@ -50,7 +50,7 @@ final class NetworkLink implements AutoCloseable {
       while (!closed && !attempt(onConnected)) {
         Scheduler.SYSTEM.sleep(AdaptorClients.RETRY);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
@@ -88,7 +88,7 @@ final class NetworkLink implements AutoCloseable {
     Optional<RuntimeException> failure;
     try {
       failure = firstAttempt.get(limit.toNanos(), TimeUnit.NANOSECONDS);
-    } catch (TimeoutException | ExecutionException e) {
+    } catch (TimeoutException | ExecutionException _) {
       return;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -123,7 +123,7 @@ final class NodeFeed implements AutoCloseable {
       storedAt = time.nanoTime();
       LOG.info("feeding the rollup node from height {}", stored);
       follower.follow(stored, this::take);
-    } catch (IOException e) {
+    } catch (IOException _) {
       if (!closed) {
         LOG.warn(
             "the rollup node has lost blocks; feeding it again. This is expected if it was"
@@ -150,7 +150,7 @@ final class NodeFeed implements AutoCloseable {
       hasRead = true;
       onDecided.accept(blocks.get());
       for (List<OrderedTransaction> block : OpaqueData.byBlock(blocks.get().transactions())) {
-        execute(block, block.get(0).height() + 1);
+        execute(block, block.getFirst().height() + 1);
       }
       follower.reached(blocks.get().until());
     }
@@ -209,7 +209,7 @@ final class NodeFeed implements AutoCloseable {
       if (calling.tryLock(CLOSE_SECONDS, TimeUnit.SECONDS)) {
         calling.unlock();
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
     follower.close();

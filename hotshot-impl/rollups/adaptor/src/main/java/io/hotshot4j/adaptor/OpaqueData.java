@@ -62,9 +62,10 @@ final class OpaqueData {
    * into parts that each fit into a contract call.
    */
   static DataBatches.Cut cut(List<OrderedTransaction> block) {
-    CanonicalWriter body = new CanonicalWriter(1024).i64(block.get(0).timestampMillis());
+    CanonicalWriter body = new CanonicalWriter(1024).i64(block.getFirst().timestampMillis());
     block.forEach(transaction -> body.bytes(transaction.payload()));
-    return new DataBatches.Cut(block.get(0).height(), Records.cut(FORMAT, body.toBytes()), true);
+    return new DataBatches.Cut(
+        block.getFirst().height(), Records.cut(FORMAT, body.toBytes()), true);
   }
 
   /**

@@ -105,7 +105,7 @@ public final class RollupContract {
       start.ifPresent(it -> NodeFeed.requireOwn(it, genesis, rollup.namespace()));
       OpaqueData reader = new OpaqueData(rollup.namespace());
       try (PostedParts parts =
-          PostedParts.download(l1.patientProviders().get(0), rollup.address(), PAUSE)) {
+          PostedParts.download(l1.patientProviders().getFirst(), rollup.address(), PAUSE)) {
         parts.forEach((height, part) -> {
           List<OrderedTransaction> block = read(reader, height, part);
           if (!block.isEmpty() && height >= start.map(Position::height).orElse(0L)) {

@@ -155,7 +155,7 @@ class FeedTest {
     node.fault = Fault.DEFECT;
     node.failFrom = 1;
     node.failUntil = Integer.MAX_VALUE;
-    try (NodeFeed feed = start(network, node, any -> {})) {
+    try (NodeFeed feed = start(network, node, _ -> {})) {
       pass(20);
       assertEquals(
           "cannot feed the rollup node: java.lang.ArithmeticException: overflow", feed.problem());
@@ -169,7 +169,7 @@ class FeedTest {
 
   @Test
   void anIdleRollupStoresItsPositionOnceASecond() throws Exception {
-    try (NodeFeed feed = start(network, node, any -> {})) {
+    try (NodeFeed feed = start(network, node, _ -> {})) {
       for (int i = 0; i < 30; i++) {
         network.decide();
         time.sleep(Duration.ofMillis(100));
@@ -186,7 +186,7 @@ class FeedTest {
     network.decide("a");
     network.decide("b");
     network.prunedBelow = 2;
-    try (NodeFeed feed = start(network, node, any -> {})) {
+    try (NodeFeed feed = start(network, node, _ -> {})) {
       pass(5);
       assertEquals("no HotShot node serves block 1: http://node.invalid: pruned", feed.problem());
       assertEquals(Optional.empty(), node.position);
@@ -200,7 +200,7 @@ class FeedTest {
   @Test
   void aPositionBeyondTheNetworkIsNotReady() throws Exception {
     node.position = Optional.of(FakeNetwork.at(9));
-    try (NodeFeed feed = start(network, node, any -> {})) {
+    try (NodeFeed feed = start(network, node, _ -> {})) {
       pass(5);
       assertEquals("HotShot has not reached the rollup node's height 9", feed.problem());
       network.height = 8;
@@ -234,7 +234,7 @@ class FeedTest {
     network.decide("b");
     NodeFeed feed =
         new NodeFeed(
-            network.namespace(), slow, () -> 1L, FakeNetwork::at, any -> {}, Scheduler.SYSTEM);
+            network.namespace(), slow, () -> 1L, FakeNetwork::at, _ -> {}, Scheduler.SYSTEM);
     feed.follower().start();
     entered.join();
     Thread closing = new Thread(feed::close);

@@ -41,7 +41,7 @@ class StartTest implements RollupNode {
 
   StartTest() throws IOException {
     server.createContext("/", this::serve);
-    server.createContext("/" + SILENT, exchange -> {});
+    server.createContext("/" + SILENT, _ -> {});
     server.start();
   }
 
@@ -99,7 +99,7 @@ class StartTest implements RollupNode {
       awaitProblem(adaptor, "cannot use HotShot: .* its genesis is " + OTHER.hash() + ".*");
       up.put("a", OWN);
       Eventually.until("it submits", () -> !submitted.isEmpty(), adaptor::status);
-      assertEquals(Integer.BYTES + Long.BYTES + "fits".length(), submitted.get(0).length());
+      assertEquals(Integer.BYTES + Long.BYTES + "fits".length(), submitted.getFirst().length());
       assertEquals(1, adaptor.status().pending());
       awaitProblem(adaptor, "no HotShot node has responded .* with a proven height: .* 503 .*");
     }

@@ -48,7 +48,7 @@ final class Connections implements AutoCloseable {
   private static void execute(Executor threads, Runnable task) {
     try {
       threads.execute(task);
-    } catch (RejectedExecutionException closed) {
+    } catch (RejectedExecutionException _) {
       task.run(); // It ends at its first request, and completes its result.
     }
   }
@@ -70,7 +70,7 @@ final class Connections implements AutoCloseable {
         () -> {
           try {
             pause(delay.toNanos());
-          } catch (InterruptedException e) {
+          } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
           }
         },
@@ -107,7 +107,7 @@ final class Connections implements AutoCloseable {
   static <T> T await(Future<T> task) {
     try {
       return task.get();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       throw interrupted();
     } catch (ExecutionException e) {
       throw FutureFailures.cause(e) instanceof RuntimeException known
@@ -120,7 +120,7 @@ final class Connections implements AutoCloseable {
   static void awaitEnd(Future<?> task, long nanos) {
     try {
       task.get(nanos, TimeUnit.NANOSECONDS);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       throw interrupted();
     } catch (ExecutionException | TimeoutException _) {
       // The caller does not need the result.

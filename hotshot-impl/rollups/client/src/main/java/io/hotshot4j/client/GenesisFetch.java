@@ -66,7 +66,7 @@ final class GenesisFetch {
       problems.add(NodeUrls.shown(uris.get(i)) + ": " + problem);
     }
     return new ClientException(
-        uris.get(uris.size() - 1),
+        uris.getLast(),
         "no node returned the genesis " + wanted + ": " + String.join("; ", problems),
         cause);
   }

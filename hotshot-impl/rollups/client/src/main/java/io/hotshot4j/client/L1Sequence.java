@@ -47,7 +47,7 @@ final class L1Sequence {
       return List.of();
     }
     require(entries.size() == 1, "it has " + entries.size() + " entries");
-    L1Batch batch = L1Entry.of(entries.get(0)).batch();
+    L1Batch batch = L1Entry.of(entries.getFirst()).batch();
     require(batch.position().equals(header.get()), "its entry does not lead to its position");
     long next = position.map(L1Position::next).orElse(0L);
     require(

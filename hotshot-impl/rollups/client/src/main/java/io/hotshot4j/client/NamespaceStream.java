@@ -127,7 +127,7 @@ public final class NamespaceStream implements AutoCloseable {
             System.nanoTime() + NANOS_BETWEEN_POLLS; // The node did not wait; avoid a busy loop.
       }
       return compare(asked.node(), 0);
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       return compare(asked.node(), asked.takenNanos());
     } catch (NodeFault e) {
       request = null;
@@ -137,7 +137,7 @@ public final class NamespaceStream implements AutoCloseable {
       lag.answered(asked.takenNanos(), 0);
       fail(asked.node(), e);
       return Optional.empty();
-    } catch (CancellationException e) {
+    } catch (CancellationException _) {
       request = null;
       return Optional.empty(); // Closed, which the caller finds out.
     }
@@ -208,7 +208,7 @@ public final class NamespaceStream implements AutoCloseable {
               .formatted(other, next, lag.maxMillis()));
       cancelRequest();
       return Optional.of(take(answer.get()));
-    } catch (TimeoutException | NodeFault | CancellationException e) {
+    } catch (TimeoutException | NodeFault | CancellationException _) {
       asked.cancel();
       return Optional.empty(); // The other node did not prove its claim, so do not switch.
     }

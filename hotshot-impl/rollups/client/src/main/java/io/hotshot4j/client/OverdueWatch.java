@@ -100,7 +100,7 @@ final class OverdueWatch {
         check();
         hasMore = staysRunning();
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } finally {
       if (hasMore) {
@@ -162,7 +162,7 @@ final class OverdueWatch {
     try {
       return HotShotClient.call(entry.node().uri(), () -> entry.node().status(entry.hash()))
           .isDecided();
-    } catch (NodeFault | ClientException e) {
+    } catch (NodeFault | ClientException _) {
       return false;
     }
   }

@@ -129,14 +129,14 @@ final class SubmitQueue {
       return Optional.empty();
     }
     inFlight++;
-    return Optional.of(new Load(entries, batches && !entries.get(0).isOversized()));
+    return Optional.of(new Load(entries, batches && !entries.getFirst().isOversized()));
   }
 
   private CompletableFuture<List<Optional<NodeFault>>> send(Load load) {
     if (load.isBatch()) {
       return routes.batch(load.entries().stream().map(Entry::transaction).toList());
     }
-    Entry entry = load.entries().get(0);
+    Entry entry = load.entries().getFirst();
     return routes
         .single(entry.transaction())
         .exceptionallyCompose(failure ->
@@ -190,7 +190,7 @@ final class SubmitQueue {
       if (load.isBatch() && isUndelivered(cause)) {
         singlesUntilNanos = nanoClock.getAsLong() + fallbackNanos;
         while (!lost.isEmpty()) {
-          waiting.addFirst(lost.remove(lost.size() - 1));
+          waiting.addFirst(lost.removeLast());
         }
       } else if (cause instanceof CancellationException
           || (cause instanceof NodeFault fault && fault.isSilence())) {

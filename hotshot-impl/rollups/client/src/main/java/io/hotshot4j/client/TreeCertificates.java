@@ -26,7 +26,7 @@ final class TreeCertificates {
     SettlementProof.Tree tree =
         trees.computeIfAbsent(
             new Verified(certificate, latest.epoch()),
-            unknown -> {
+            _ -> {
               NodeFault.refuse(certificate.objectionOfClient(latest));
               return new SettlementProof.Tree(
                   certificate.height(), certificate.leaf(), certificate.blocks());

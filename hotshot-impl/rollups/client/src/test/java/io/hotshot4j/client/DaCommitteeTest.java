@@ -118,7 +118,7 @@ class DaCommitteeTest {
   @Test
   void refusesARangeWithoutACertificate() throws Exception {
     forgeTree();
-    lies.lie = proof -> SettlementProof.NONE;
+    lies.lie = _ -> SettlementProof.NONE;
     requireRefusal("no certificate shows");
   }
 
@@ -153,7 +153,7 @@ class DaCommitteeTest {
   @Test
   void refusesACertificateOfALowerHeight() throws Exception {
     lies.claimedVoid = Set.of();
-    lies.stateHeight = top -> 1;
+    lies.stateHeight = _ -> 1;
     requireRefusal("block 2 is not void");
   }
 
@@ -162,7 +162,7 @@ class DaCommitteeTest {
     ScriptedTree.endFirstEpoch(chain);
     forgeTree();
     lies.signers = List.of(0, 1, 2, 3);
-    lies.epoch = latest -> Epoch.FIRST;
+    lies.epoch = _ -> Epoch.FIRST;
     requireRefusal("not from the members of epoch 2");
   }
 
@@ -211,7 +211,7 @@ class DaCommitteeTest {
 
   @Test
   void aNodeThatHidesTheSwitchToVersion3CannotEndAStream() throws Exception {
-    TestChain upgraded = new TestChain(ScriptedTree.GENESIS.withProtocolVersion(2), any -> true);
+    TestChain upgraded = new TestChain(ScriptedTree.GENESIS.withProtocolVersion(2), _ -> true);
     ScriptedTree.endFirstEpoch(upgraded);
     ScriptedTree tree = new ScriptedTree(upgraded.grow(1, MINE), Set.of());
     try (ScriptedNode node = new ScriptedNode(upgraded);
@@ -230,11 +230,11 @@ class DaCommitteeTest {
   @Test
   void aVoidBlocksTransactionIsNeverDecided() {
     assertEquals(
-        TransactionStatus.decided(1), client.status(chain.expected(1, MINE).get(0).hash()));
+        TransactionStatus.decided(1), client.status(chain.expected(1, MINE).getFirst().hash()));
     forgeTree();
     lies.signers = List.of(1);
     assertThrows(
-        ClientException.class, () -> client.status(chain.expected(VOID, MINE).get(0).hash()));
+        ClientException.class, () -> client.status(chain.expected(VOID, MINE).getFirst().hash()));
     assertTrue(
         told.get(0).contains("more than a third") && told.get(1).contains("failed to prove"),
         told::toString);

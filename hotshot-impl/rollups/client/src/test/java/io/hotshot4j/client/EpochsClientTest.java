@@ -59,7 +59,7 @@ class EpochsClientTest {
     told.clear();
     return HotShotClient.of(
             chain.genesis(), List.of(used).stream().map(ScriptedNode::uri).toList(), TIMEOUTS)
-        .withListener((node, reason) -> told.add(reason));
+        .withListener((_, reason) -> told.add(reason));
   }
 
   private static Checkpoint checkpoint(TestChain of, long epoch) {
@@ -121,9 +121,9 @@ class EpochsClientTest {
     EpochEnd first = chain.epochs().end(Epoch.FIRST).orElseThrow();
     EpochEnd weak =
         EpochEnd.of(first.block(), chain.proof(first.block().leaf(), 0, 1)).orElseThrow();
-    requireFoundOut(page -> List.of(), "does not prove the end of epoch 1");
-    requireFoundOut(page -> List.of(first), "the end of epoch 1 at height 3 for epoch 2");
-    requireFoundOut(page -> List.of(weak), "not from a quorum of epoch 1");
+    requireFoundOut(_ -> List.of(), "does not prove the end of epoch 1");
+    requireFoundOut(_ -> List.of(first), "the end of epoch 1 at height 3 for epoch 2");
+    requireFoundOut(_ -> List.of(weak), "not from a quorum of epoch 1");
   }
 
   @Test
@@ -177,7 +177,7 @@ class EpochsClientTest {
     for (boolean asStream : List.of(true, false)) {
       ScriptedNode bad = node(forged);
       bad.most = 1;
-      bad.ends = page -> chain.epochs().ends(Epoch.FIRST, 64);
+      bad.ends = _ -> chain.epochs().ends(Epoch.FIRST, 64);
       try (HotShotClient client = client(bad, node(chain)).withCheckpoint(checkpoint(chain, 2))) {
         if (asStream) {
           requireTruth(client, chain, 1);
@@ -193,7 +193,7 @@ class EpochsClientTest {
   @Test
   void aFormerCommitteeCannotPassOffABlockAsOneOfTheLatestEpoch() throws Exception {
     TestChain forged = new TestChain().grow(2, MINE).add(transaction(MINE, "forged"));
-    RangeProof.Content content = forged.range(3, 4, MINE).blocks().get(0);
+    RangeProof.Content content = forged.range(3, 4, MINE).blocks().getFirst();
     // Below the first end, and in its place.
     for (int height : List.of(1, 3)) {
       Leaf parent = chain.range(height - 1, height, MINE).last();
@@ -204,7 +204,7 @@ class EpochsClientTest {
           Block.extending(block.leaf(), block.view().next(), former, block.header()).leaf();
       ScriptedNode bad = node(chain);
       bad.lie =
-          truth ->
+          _ ->
               new RangeProof(
                   List.of(new RangeProof.Content(block, content.proof(), content.transactions())),
                   List.of(above),
@@ -250,7 +250,7 @@ class EpochsClientTest {
   @Test
   void oneHonestNodeGivesAVerifierAllEnds() {
     ScriptedNode silent = node(chain);
-    silent.ends = page -> List.of();
+    silent.ends = _ -> List.of();
     ScriptedNode failing = node(chain);
     failing.fails = true;
     FinalityVerifier verifier = new FinalityVerifier(chain.genesis(), Ed25519.quorumScheme());

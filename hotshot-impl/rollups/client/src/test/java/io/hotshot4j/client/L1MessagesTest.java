@@ -85,7 +85,7 @@ class L1MessagesTest {
     }
     L1Batch last = batch(2, 1);
     try (L1MessageStream stream = client.l1Messages(6)) {
-      OrderedL1Message expected = new OrderedL1Message(6, last.block(), last.messages().get(0));
+      OrderedL1Message expected = new OrderedL1Message(6, last.block(), last.messages().getFirst());
       assertEquals(
           new L1Blocks(6, 7, List.of(expected), Optional.of(last.position())), stream.next());
     }

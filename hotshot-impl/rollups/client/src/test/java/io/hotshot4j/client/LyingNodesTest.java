@@ -92,13 +92,13 @@ class LyingNodesTest {
 
   @Test
   void aFalseBlockOrAuditPathIsNotReturned() {
-    bad.lie = truth -> chain.range(1, 2, 0);
+    bad.lie = _ -> chain.range(1, 2, 0);
     try (HotShotClient client = client(timeouts(20_000, 20_000))) {
       Block older = client.block(3);
       Block newer = client.block(8);
       assertEquals(3, older.height().value());
       assertTrue(new BlockProof(client.auditPath(older, newer)).verify(older.leaf(), newer));
-      Block foreign = new TestChain().grow(9, MINE + 1).range(8, 9, 0).blocks().get(0).block();
+      Block foreign = new TestChain().grow(9, MINE + 1).range(8, 9, 0).blocks().getFirst().block();
       assertThrows(ClientException.class, () -> client.auditPath(older, foreign));
     }
   }
@@ -124,13 +124,13 @@ class LyingNodesTest {
 
   @Test
   void oneThatLeavesOutATransaction() throws Exception {
-    bad.lie = inOneBlock(all -> List.of());
+    bad.lie = inOneBlock(_ -> List.of());
     requireFoundOut("the 0 transactions of block 4 do not match");
   }
 
   @Test
   void oneThatAltersATransaction() throws Exception {
-    bad.lie = inOneBlock(all -> List.of(transaction(MINE, "of block 5").toTransaction()));
+    bad.lie = inOneBlock(_ -> List.of(transaction(MINE, "of block 5").toTransaction()));
     requireFoundOut("the 1 transactions of block 4 do not match");
   }
 
@@ -174,7 +174,7 @@ class LyingNodesTest {
 
   @Test
   void oneThatSaysTheGenesisAndTellsAnotherNetworksBlocks() throws Exception {
-    TestChain other = new TestChain(5, height -> true).grow(9, MINE);
+    TestChain other = new TestChain(5, _ -> true).grow(9, MINE);
     bad.lie = truth -> other.range(1, truth.until(), MINE);
     requireFoundOut("no proof that a quorum decided block 9");
   }
@@ -183,7 +183,7 @@ class LyingNodesTest {
   void oneWithBlocksThatTooFewHaveSigned() throws Exception {
     bad.lie =
         truth -> {
-          Leaf last = truth.blocks().get(truth.blocks().size() - 1).block().leaf();
+          Leaf last = truth.blocks().getLast().block().leaf();
           return new RangeProof(
               truth.blocks(), truth.above(), Optional.of(chain.proof(last, 1, 2)));
         };
@@ -192,7 +192,7 @@ class LyingNodesTest {
 
   @Test
   void theConfiguredSchemeVerifiesCertificates() throws Exception {
-    QuorumScheme rejectsAll = new SignatureList(64, (key, message, signature) -> false);
+    QuorumScheme rejectsAll = new SignatureList(64, (_, _, _) -> false);
     try (HotShotClient client = client(timeouts(20_000, 20_000));
         NamespaceStream stream = client.withQuorumScheme(rejectsAll).stream(MINE, 1)) {
       while (!told.contains("all: 1")) {
@@ -212,7 +212,7 @@ class LyingNodesTest {
 
   @Test
   void oneThatAnswersWithoutEnd() throws Exception {
-    bad.garble = bytes -> new byte[11 << 20];
+    bad.garble = _ -> new byte[11 << 20];
     requireFoundOut("the response exceeds the limit of 10485760 bytes");
   }
 
@@ -261,7 +261,7 @@ class LyingNodesTest {
     good.last = 5;
     bad.fails = false;
     bad.last = 9;
-    bad.lie = truth -> new TestChain(5, height -> true).grow(9, MINE).range(1, 2, MINE);
+    bad.lie = _ -> new TestChain(5, _ -> true).grow(9, MINE).range(1, 2, MINE);
     try (HotShotClient client = client(timeouts(20_000, 20));
         NamespaceStream stream = client.stream(MINE, 1)) {
       assertEquals(6, stream.next().until());

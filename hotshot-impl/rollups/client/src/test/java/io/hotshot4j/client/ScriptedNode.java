@@ -80,7 +80,7 @@ final class ScriptedNode implements AutoCloseable {
   volatile int asked;
 
   /** The result code that it gives a transaction of a batch. */
-  volatile ToIntFunction<Transaction> verdict = transaction -> 0;
+  volatile ToIntFunction<Transaction> verdict = _ -> 0;
 
   /** Submissions are answered once this is open. */
   volatile CountDownLatch gate = new CountDownLatch(0);
@@ -93,7 +93,7 @@ final class ScriptedNode implements AutoCloseable {
   volatile boolean hasSeenToken;
 
   /** Answers the routes that it does not know itself. */
-  volatile Function<String, Answer> other = path -> notFound("unknown_route");
+  volatile Function<String, Answer> other = _ -> notFound("unknown_route");
 
   ScriptedNode(TestChain chain) {
     this(chain, 0);
@@ -163,7 +163,7 @@ final class ScriptedNode implements AutoCloseable {
         Answer given = other.apply(path);
         answer(exchange, given.status(), given.body());
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

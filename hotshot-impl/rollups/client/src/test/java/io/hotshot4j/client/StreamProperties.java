@@ -79,7 +79,7 @@ class StreamProperties {
     long namespace = namespace(random);
     long from = random.nextInt(early + 1);
     List<ScriptedNode> nodes =
-        IntStream.range(0, 1 + random.nextInt(3)).mapToObj(i -> new ScriptedNode(chain)).toList();
+        IntStream.range(0, 1 + random.nextInt(3)).mapToObj(_ -> new ScriptedNode(chain)).toList();
     for (ScriptedNode node : nodes) {
       node.most = 1 + random.nextInt(12);
       Random lies = new Random(random.nextLong());
@@ -88,7 +88,7 @@ class StreamProperties {
     try (HotShotClient client =
             HotShotClient.of(
                     chain.genesis(), nodes.stream().map(ScriptedNode::uri).toList(), TIMEOUTS)
-                .withListener((node, reason) -> {});
+                .withListener((_, _) -> {});
         NamespaceStream stream = client.stream(namespace, from)) {
       List<OrderedTransaction> got = new ArrayList<>();
       long next = from;

@@ -196,7 +196,7 @@ class SubmissionsTest {
 
   @Test
   void aNodeThatGarblesItsResponsesIsLeft() {
-    first.garble = bytes -> new byte[1 << 20];
+    first.garble = _ -> new byte[1 << 20];
     assertAccepted(submitAtOnce(client(SHORT, first, second), 40));
     assertEquals(40, second.offered.size());
     assertEquals(List.of("the response exceeds the limit of 65536 bytes"), told);
@@ -204,7 +204,7 @@ class SubmissionsTest {
 
   @Test
   void aFailedBatchIsReportedOnce() {
-    first.garble = bytes -> new byte[0];
+    first.garble = _ -> new byte[0];
     submitAtOnce(client(SHORT, first), 40).forEach(result -> assertFails("malformed", result));
     assertEquals(first.batches.get(), told.size());
     assertEquals(40, first.offered.size(), "no pool was full, so nothing is retried");
@@ -225,7 +225,7 @@ class SubmissionsTest {
   @Test
   void aFullPoolIsRetriedOnlyForAsynchronousSubmissions() {
     HotShotClient client = client(SHORT, first);
-    first.verdict = each -> 2;
+    first.verdict = _ -> 2;
     assertThrows(ClientException.class, () -> client.submit(NAMESPACE, payload(0)));
     assertEquals(1, first.offered.size());
     assertFails("pool_full", client.submitAsync(NAMESPACE, payload(0)));
@@ -256,11 +256,11 @@ class SubmissionsTest {
   void pendingBytesAreLimitedAndClosingFailsThem() throws InterruptedException {
     HotShotClient client = client(SHORT, first);
     client.submitAsync(NAMESPACE, LARGE).join();
-    first.verdict = each -> 3;
+    first.verdict = _ -> 3;
     assertFails("too_large", client.submitAsync(NAMESPACE, LARGE));
     first.gate = new CountDownLatch(1);
     List<CompletableFuture<Hash>> results = new CopyOnWriteArrayList<>();
-    IntStream.range(0, 32).forEach(i -> results.add(client.submitAsync(NAMESPACE, LARGE)));
+    IntStream.range(0, 32).forEach(_ -> results.add(client.submitAsync(NAMESPACE, LARGE)));
     Runnable oneMore = () -> results.add(client.submitAsync(NAMESPACE, payload(0)));
 
     Thread interrupted = new Thread(oneMore);
@@ -288,7 +288,7 @@ class SubmissionsTest {
     CompletableFuture<Hash> last =
         client
             .submitAsync(NAMESPACE, payload(0))
-            .thenCompose(hash -> {
+            .thenCompose(_ -> {
               first.gate = new CountDownLatch(1);
               client.submitAsync(NAMESPACE, payload(1));
               return client.submitAsync(NAMESPACE, Bytes.wrap(new byte[32 << 20]));
@@ -300,7 +300,7 @@ class SubmissionsTest {
   @Test
   void closingEndsThePauseBeforeARetry() throws InterruptedException {
     HotShotClient client = client(LONG, first);
-    first.verdict = each -> 2;
+    first.verdict = _ -> 2;
     CompletableFuture<Hash> result = client.submitAsync(NAMESPACE, payload(0));
     paused.await();
     client.close();
@@ -312,7 +312,7 @@ class SubmissionsTest {
     first.fails = true;
     HotShotClient client =
         client(SHORT, first)
-            .withListener((node, reason) -> {
+            .withListener((_, _) -> {
               throw new ArithmeticException();
             });
     CompletableFuture<Hash> result = client.submitAsync(NAMESPACE, payload(0));

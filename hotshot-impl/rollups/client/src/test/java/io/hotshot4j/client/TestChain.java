@@ -54,7 +54,7 @@ final class TestChain {
   private BlockTree tree = BlockTree.EMPTY;
 
   TestChain() {
-    this(0, height -> true);
+    this(0, _ -> true);
   }
 
   /**
@@ -122,7 +122,7 @@ final class TestChain {
   synchronized TestChain end(int first, int version, Bytes application) {
     Committee next = Committee.ofEqualStake(Ed25519.publicKeys(ALL_KEYS.subList(first, first + 4)));
     add(header -> with(application, header).ending(NextEpoch.of(version, next)));
-    Block ending = blocks.get(blocks.size() - 1);
+    Block ending = blocks.getLast();
     epochs.addVerified(EpochEnd.of(ending, proof(ending.leaf(), 0, 1, 2)).orElseThrow());
     return this;
   }
@@ -163,7 +163,7 @@ final class TestChain {
             .sorted(Comparator.comparing(NamespacedTransaction::namespaceOf, Long::compareUnsigned))
             .toList();
     NamespaceTree payload = NamespaceTree.of(Payload.of(grouped));
-    Leaf parent = blocks.get(blocks.size() - 1).leaf();
+    Leaf parent = blocks.getLast().leaf();
     tree = tree.append(parent.commitment());
     blocks.add(
         Block.extending(

@@ -45,11 +45,11 @@ class WithholdingNodesTest {
       new FailoverList(
           Stream.of(bad, good).map(this::connect).toList(),
           List::of,
-          uri -> connect(good),
+          _ -> connect(good),
           listener,
           nanos::get);
   private final OverdueWatch watch =
-      new OverdueWatch(failover, connections, ClientTimeouts.DEFAULT, nanos::get, task -> {});
+      new OverdueWatch(failover, connections, ClientTimeouts.DEFAULT, nanos::get, _ -> {});
   private final ProvenHeight heights =
       new ProvenHeight(failover, ClientTimeouts.DEFAULT, connections::executeVerifying, nanos::get);
 
@@ -86,7 +86,7 @@ class WithholdingNodesTest {
   }
 
   private void requireLeftOnce(String reason) {
-    assertTrue(told.size() == 1 && told.get(0).startsWith("bad: " + reason), told::toString);
+    assertTrue(told.size() == 1 && told.getFirst().startsWith("bad: " + reason), told::toString);
   }
 
   @Tag("slow")
@@ -169,7 +169,7 @@ class WithholdingNodesTest {
 
   @Test
   void aNodeThatCannotProveItsHeightIsLeft() {
-    bad.claim = height -> 1_000_000_000;
+    bad.claim = _ -> 1_000_000_000;
     try (HotShotClient client = client(LONG, LONG)) {
       assertEquals(9, client.height());
       requireLeftOnce("the node claims height 1000000000, but does not prove it");
@@ -180,7 +180,7 @@ class WithholdingNodesTest {
 
   @Test
   void anUnderstatedHeightIsCorrectedByOtherNodesAndByStreams() throws InterruptedException {
-    bad.claim = height -> 2;
+    bad.claim = _ -> 2;
     try (HotShotClient client = client(LONG, LONG);
         NamespaceStream stream = client.stream(MINE, 10)) {
       assertEquals(9, client.height());

@@ -77,7 +77,7 @@ final class BlockProducer {
       return parts
           .worker()
           .after(waitingTime(parent.get(), context, stamp))
-          .thenApply(over -> empty(context));
+          .thenApply(_ -> empty(context));
     }
     Job job = new Job(context, stamp, parent.get());
     Duration wait = shorter(buildTime.current(), context.timeLeft().dividedBy(4));
@@ -88,7 +88,7 @@ final class BlockProducer {
           build.id(), wait.minusMillis(Math.max(0, clock.millis() - build.beganMillis())));
     }
     return (filled.isDone() ? filled : CompletableFuture.anyOf(filled, parts.worker().after(wait)))
-        .thenCompose(ready -> parts.worker().call(job::start))
+        .thenCompose(_ -> parts.worker().call(job::start))
         .thenCompose(id -> job.fetchAfter(id, wait));
   }
 
@@ -161,14 +161,14 @@ final class BlockProducer {
     Bytes start() throws JsonException {
       try {
         return parts.client().startBuilding(parent.id(), attributes, Withdrawal.of(entry));
-      } catch (JsonException e) {
+      } catch (JsonException _) {
         parts.worker().resynchronize();
         return parts.client().startBuilding(parent.id(), attributes, Withdrawal.of(entry));
       }
     }
 
     CompletableFuture<BlockDraft> fetchAfter(Bytes id, Duration wait) {
-      return parts.worker().after(wait).thenCompose(over -> parts.worker().call(() -> fetch(id)));
+      return parts.worker().after(wait).thenCompose(_ -> parts.worker().call(() -> fetch(id)));
     }
 
     private void adaptBuildTime(ExecutionBlock block, long fetchMillis) {

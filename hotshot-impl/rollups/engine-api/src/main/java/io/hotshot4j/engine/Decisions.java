@@ -56,8 +56,8 @@ final class Decisions {
    */
   synchronized void start() {
     try {
-      var unused = positions.decided();
-    } catch (UncheckedIOException e) {
+      var _ = positions.decided();
+    } catch (UncheckedIOException _) {
       // The block is damaged. Synchronization reports that, and the next block reads it again.
     }
     isStarted = true;
@@ -108,7 +108,7 @@ final class Decisions {
     Optional<EmbeddedExecutionBlock> embedded = DecidedChain.carried(block);
     follower.record(block.height(), embedded);
     positions.onDecided(block.block());
-    embedded.ifPresent(any -> stalls.onProgress());
+    embedded.ifPresent(_ -> stalls.onProgress());
     embedded.flatMap(it -> it.block().l1Entry()).ifPresent(pool::force);
     return worker.ensure(() -> {
       if (embedded.isPresent()) {
@@ -121,7 +121,7 @@ final class Decisions {
 
   void onSettled(BlockHeight height) {
     settled.accumulateAndGet(height.value(), Math::max);
-    var unused = worker.call(() -> worker.ensure(this::settle));
+    var _ = worker.call(() -> worker.ensure(this::settle));
   }
 
   private void settle() throws JsonException {

@@ -217,7 +217,7 @@ final class EngineApi {
   Optional<BlockId> marked(String tag) throws JsonException {
     try {
       return block(tag);
-    } catch (RpcErrorException e) {
+    } catch (RpcErrorException _) {
       return Optional.empty();
     }
   }
@@ -229,7 +229,7 @@ final class EngineApi {
   boolean isSyncing() throws JsonException {
     try {
       return rpc.call("eth_syncing").isObject();
-    } catch (RpcErrorException e) {
+    } catch (RpcErrorException _) {
       return false;
     }
   }

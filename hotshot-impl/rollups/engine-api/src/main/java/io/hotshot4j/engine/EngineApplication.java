@@ -165,8 +165,7 @@ public abstract sealed class EngineApplication implements ManagedApplication
     private Duration blockPeriod = Duration.ofSeconds(1);
     private Optional<Duration> buildTime = Optional.empty();
     private Optional<Duration> idlePeriod = Optional.empty();
-    private FeeRecipients recipients =
-        (epoch, proposer) -> Bytes.wrap(new byte[Attributes.ADDRESS_LENGTH]);
+    private FeeRecipients recipients = (_, _) -> Bytes.wrap(new byte[Attributes.ADDRESS_LENGTH]);
     private Optional<Bytes> feeAddress = Optional.empty();
     private boolean approvesFeeAddresses;
     private boolean finalizesOnSettlement;
@@ -439,7 +438,7 @@ public abstract sealed class EngineApplication implements ManagedApplication
   }
 
   private Optional<Tip> usableTip() {
-    return follower.tip().filter(any -> worker.trouble().isEmpty());
+    return follower.tip().filter(_ -> worker.trouble().isEmpty());
   }
 
   private void onProgress(String progress) {
@@ -480,7 +479,7 @@ public abstract sealed class EngineApplication implements ManagedApplication
     return producer
         .build(context, stamp)
         .whenComplete(
-            (draft, failure) -> Optional.ofNullable(failure).ifPresent(stalls::onBuildFailed));
+            (_, failure) -> Optional.ofNullable(failure).ifPresent(stalls::onBuildFailed));
   }
 
   @Override

@@ -78,13 +78,13 @@ public final class ExecutionBlock {
     if (!orderError.isEmpty()) {
       throw new DecodeException(orderError);
     }
-    NamespacedTransaction first = NamespacedTransaction.of(entries.get(0));
+    NamespacedTransaction first = NamespacedTransaction.of(entries.getFirst());
     if (first.namespace() != FIELDS_NAMESPACE) {
       throw new DecodeException("the payload does not start with an execution block's fields");
     }
     List<Bytes> transactions = new ArrayList<>();
     List<Bytes> requests = new ArrayList<>();
-    Transaction last = entries.get(entries.size() - 1);
+    Transaction last = entries.getLast();
     Optional<L1Entry> l1Entry =
         L1Entry.isIn(last) ? Optional.of(L1Entry.of(last)) : Optional.empty();
     for (Transaction each : entries.subList(1, entries.size() - (l1Entry.isPresent() ? 1 : 0))) {

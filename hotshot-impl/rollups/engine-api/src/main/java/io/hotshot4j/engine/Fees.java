@@ -96,9 +96,7 @@ final class Fees {
   private Attributes attributes(
       Place place, long timestamp, boolean isSecond, Optional<Bytes> named) {
     Bytes recipient =
-        named
-            .filter(any -> isSecond)
-            .orElseGet(() -> recipients.of(place.epoch(), place.proposer()));
+        named.filter(_ -> isSecond).orElseGet(() -> recipients.of(place.epoch(), place.proposer()));
     return Attributes.of(timestamp, recipient, place.view(), place.parentLeaf(), isSecond);
   }
 
@@ -111,7 +109,7 @@ final class Fees {
     if (allowsAddressesAfter(Optional.of(parent)) || !block.hasSecondRules()) {
       return Optional.empty();
     }
-    var unused = attempts.begin();
+    var _ = attempts.begin();
     return obstacle;
   }
 

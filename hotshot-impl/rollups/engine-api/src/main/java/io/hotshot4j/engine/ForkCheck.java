@@ -42,11 +42,11 @@ final class ForkCheck {
    * because a client can be restarted with another genesis file.
    */
   void start(Worker worker) {
-    var unused =
+    var _ =
         worker
             .call(this::check)
-            .exceptionally(unavailable -> mismatch)
-            .thenCompose(done -> worker.after(INTERVAL))
+            .exceptionally(_ -> mismatch)
+            .thenCompose(_ -> worker.after(INTERVAL))
             .thenRun(() -> start(worker));
   }
 
@@ -97,7 +97,7 @@ final class ForkCheck {
     expected.put(Math.min(end, Math.max(current.seconds(), now - SKEW_SECONDS)), current.fork());
     expected.put(end, current.fork());
     theirs.stream().skip(1).forEach(later -> expected.put(later.seconds(), later.fork()));
-    expected.put(Long.MAX_VALUE, theirs.get(theirs.size() - 1).fork());
+    expected.put(Long.MAX_VALUE, theirs.getLast().fork());
     boolean agree =
         expected.entrySet().stream().allMatch(at -> forks.at(at.getKey()) == at.getValue());
     return agree

@@ -128,7 +128,7 @@ public final class ForkSchedule {
     String text = timestamp.text().toLowerCase(Locale.ROOT);
     try {
       return text.startsWith("0x") ? Long.parseLong(text.substring(2), 16) : Long.parseLong(text);
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       throw new RpcException(
           "'timestamp' must be a decimal or hexadecimal number, but is " + Json.excerpt(text));
     }

@@ -74,11 +74,11 @@ final class HeadStart {
     long left = due - clock.millis();
     if (left > 0) {
       var place = new BlockRules.Place(block.leaf().epoch(), view, leader, block.commitment(), due);
-      var unused =
+      var _ =
           parts
               .worker()
               .after(Duration.ofMillis(left).minus(buildTime.current()))
-              .thenCompose(now -> parts.worker().call(() -> begin(block, parent.get(), place)));
+              .thenCompose(_ -> parts.worker().call(() -> begin(block, parent.get(), place)));
     }
   }
 

@@ -54,7 +54,7 @@ final class Pacer {
 
   private void tick() {
     long now = clock.millis();
-    var unused = timer.schedule(this::tick, pace.nextSlot(now) - now, TimeUnit.MILLISECONDS);
+    var _ = timer.schedule(this::tick, pace.nextSlot(now) - now, TimeUnit.MILLISECONDS);
     consider();
   }
 

@@ -87,7 +87,7 @@ final class PeerSync {
     BlockId head = new BlockId(0, hash);
     BlockId finalized = finalizesOnSettlement ? new BlockId(0, Hash.ZERO) : head;
     Status status = api.choose(new ForkChoice(head, head, finalized));
-    target = Optional.of(hash).filter(any -> !status.isValid());
+    target = Optional.of(hash).filter(_ -> !status.isValid());
     return new Underway(
         "the execution client must sync from its peers to %s, because %s. %s"
             .formatted(block.map(Object::toString).orElse("block " + hash), lack, outlook(status)));
@@ -119,7 +119,7 @@ final class PeerSync {
       return eth.isEmpty()
           ? Optional.empty()
           : Optional.of(eth.get().call("net_peerCount").counter());
-    } catch (JsonException e) {
+    } catch (JsonException _) {
       return Optional.empty();
     }
   }

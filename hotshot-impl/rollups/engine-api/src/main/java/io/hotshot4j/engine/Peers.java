@@ -52,7 +52,7 @@ final class Peers {
             forks.check(survey);
             fees.onSurvey(survey, decided.get());
           };
-      var unused = thread.scheduleWithFixedDelay(tick, 0, 1, TimeUnit.SECONDS);
+      var _ = thread.scheduleWithFixedDelay(tick, 0, 1, TimeUnit.SECONDS);
     }
   }
 }

@@ -20,6 +20,6 @@ final class PoolEntries {
   synchronized RawTransaction read(Transaction entry) {
     int prefix = NamespacedTransaction.PREFIX_LENGTH;
     Bytes raw = entry.bytes().slice(prefix, entry.bytes().length() - prefix);
-    return new RawTransaction(hashes.computeIfAbsent(entry, key -> RawTransactions.hash(raw)), raw);
+    return new RawTransaction(hashes.computeIfAbsent(entry, _ -> RawTransactions.hash(raw)), raw);
   }
 }

@@ -109,7 +109,7 @@ final class Positions {
    */
   Optional<BlockHeight> oldestNeeded() {
     Shown known = shown;
-    return following.map(any -> known == null ? BlockHeight.GENESIS : known.height());
+    return following.map(_ -> known == null ? BlockHeight.GENESIS : known.height());
   }
 
   // ---------------------------------------------------------------- decided blocks
@@ -240,10 +240,10 @@ final class Positions {
    */
   Optional<String> violation(Block block, Optional<L1Entry> entry, Optional<L1Position> parent) {
     if (following.isEmpty()) {
-      return entry.map(any -> "the payload has an L1 entry, but this node does not follow L1 (X1)");
+      return entry.map(_ -> "the payload has an L1 entry, but this node does not follow L1 (X1)");
     }
     Optional<L1Position> expected =
-        L1Step.after(entry, parent).filter(any -> L1PositionSearch.showsPosition(block));
+        L1Step.after(entry, parent).filter(_ -> L1PositionSearch.showsPosition(block));
     try {
       if (!L1Position.ofHeader(block.header().application()).equals(expected)) {
         return Optional.of(

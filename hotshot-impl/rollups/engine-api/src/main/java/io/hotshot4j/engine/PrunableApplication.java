@@ -58,7 +58,7 @@ final class PrunableApplication extends BasicApplication implements SnapshotAppl
           new EngineException("block " + at.height() + " does not show the L1 position"));
     }
     return snapshot.isEmpty()
-        ? decisions.restore(at).thenApply(done -> at.header().stateCommitment())
+        ? decisions.restore(at).thenApply(_ -> at.header().stateCommitment())
         : CompletableFuture.failedStage(
             new EngineException(
                 "a snapshot must be empty, but has " + snapshot.length() + " bytes"));

@@ -41,13 +41,13 @@ final class Submissions {
       return CompletableFuture.completedFuture(SubmitResult.TOO_LARGE);
     }
     CompletionStage<SubmitResult> result = node.submit(entry);
-    var unused =
+    var _ =
         result
             .thenCompose(answer ->
                 answer == SubmitResult.ACCEPTED
                     ? node.submitForReceipt(entry)
                     : CompletableFuture.completedFuture(null))
-            .whenComplete((decided, failure) -> largeBytes.release(cost));
+            .whenComplete((_, _) -> largeBytes.release(cost));
     return result;
   }
 }

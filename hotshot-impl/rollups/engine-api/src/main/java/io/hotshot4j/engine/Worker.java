@@ -98,7 +98,7 @@ final class Worker {
   /** Runs a task on the worker thread, whether or not the execution client is usable. */
   <T> CompletableFuture<T> run(Task<T> task) {
     return attached.thenApplyAsync(
-        started -> {
+        _ -> {
           try {
             return task.run();
           } catch (JsonException e) {
@@ -115,7 +115,7 @@ final class Worker {
   /** Returns a future that completes after a delay. */
   CompletableFuture<Void> after(Duration delay) {
     CompletableFuture<Void> done = new CompletableFuture<>();
-    var unused = thread.schedule(() -> done.complete(null), delay.toNanos(), TimeUnit.NANOSECONDS);
+    var _ = thread.schedule(() -> done.complete(null), delay.toNanos(), TimeUnit.NANOSECONDS);
     return done;
   }
 
@@ -200,7 +200,7 @@ final class Worker {
             retryLater(pauses);
           }
         };
-    var unused = thread.schedule(retry, pauses.next(), TimeUnit.MILLISECONDS);
+    var _ = thread.schedule(retry, pauses.next(), TimeUnit.MILLISECONDS);
   }
 
   /**

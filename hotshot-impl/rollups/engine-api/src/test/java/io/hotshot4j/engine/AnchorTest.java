@@ -71,7 +71,7 @@ class AnchorTest {
 
   @Test
   void aClientWithoutTheAnchorIsRefused() {
-    DrivenMember member = withBlocks(2, defaults -> {});
+    DrivenMember member = withBlocks(2, _ -> {});
 
     Expect.assertFails(
         EngineException.class,
@@ -81,7 +81,7 @@ class AnchorTest {
 
   @Test
   void soIsOneThatHasTheAnchorOnlyBesideItsChain() {
-    DrivenMember member = withBlocks(2, defaults -> {});
+    DrivenMember member = withBlocks(2, _ -> {});
     member.assertAccepts(DrivenMembers.foreign(3));
     member.lead(9);
 
@@ -91,11 +91,11 @@ class AnchorTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 2})
   void soIsOneWhoseOldConsensusHasGoneOn(int anchor) {
-    DrivenMember member = withBlocks(3, defaults -> {});
+    DrivenMember member = withBlocks(3, _ -> {});
     member.client.always(
         call ->
             call.is("ByNumber") && call.params().path(0).asString("").equals("0x" + (anchor + 1)),
-        (call, usual) -> {
+        (_, usual) -> {
           Answer answer = usual.get();
           ((ObjectNode) answer.result()).put("difficulty", "0x1");
           return answer;
@@ -112,10 +112,10 @@ class AnchorTest {
   void theEarlierAlgorithmMustHaveEndedAtTheAnchor(
       String terminal, boolean isRefused, @TempDir Path directory)
       throws IOException, JsonException {
-    DrivenMember member = withBlocks(3, defaults -> {});
+    DrivenMember member = withBlocks(3, _ -> {});
     member.client.always(
         call -> call.is("ByHash"),
-        (call, usual) -> {
+        (_, usual) -> {
           Answer answer = usual.get();
           ((ObjectNode) answer.result()).put("totalDifficulty", "0x4");
           return answer;
@@ -138,7 +138,7 @@ class AnchorTest {
 
   @Test
   void theMemberWaitsForCancun(@TempDir Path directory) throws IOException, JsonException {
-    DrivenMember member = withBlocks(3, defaults -> {});
+    DrivenMember member = withBlocks(3, _ -> {});
     ForkSchedule forks =
         ForkSchedule.read(
             Files.writeString(directory.resolve("genesis"), "{\"config\": {\"cancunTime\": 500}}"));

@@ -78,7 +78,7 @@ final class Batches implements L1Source {
   }
 
   Optional<L1Position> last() {
-    return decided.get(decided.size() - 1);
+    return decided.getLast();
   }
 
   @Override

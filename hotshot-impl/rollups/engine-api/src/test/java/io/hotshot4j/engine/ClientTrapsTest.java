@@ -121,7 +121,7 @@ class ClientTrapsTest {
 
     voter.assertAccepts(leader.build(1));
 
-    JsonNode sent = voter.client.log("newPayload").get(0).call().params();
+    JsonNode sent = voter.client.log("newPayload").getFirst().call().params();
     assertEquals("[\"" + blob + "\"]", sent.path(1).toString());
     assertEquals("[\"0x00aa\",\"0x02bbcc\"]", sent.path(3).toString());
   }

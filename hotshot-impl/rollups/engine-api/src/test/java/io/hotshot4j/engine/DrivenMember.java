@@ -109,7 +109,7 @@ final class DrivenMember implements AutoCloseable {
             .snapshots(true)
             .clock(() -> Instant.ofEpochMilli(clockMillis.get()))
             .buildTime(Duration.ZERO)
-            .feeRecipients((epoch, proposer) -> proposer.key().encoded().slice(0, 20));
+            .feeRecipients((_, proposer) -> proposer.key().encoded().slice(0, 20));
     settings.accept(builder);
     EngineApplication started = builder.build();
     started.onStart(new BlockHeight(decided.size()));
@@ -125,7 +125,7 @@ final class DrivenMember implements AutoCloseable {
         Proxy.newProxyInstance(
             getClass().getClassLoader(),
             new Class<?>[] {HotShotNode.class},
-            (proxy, method, arguments) ->
+            (_, method, arguments) ->
                 switch (method.getName()) {
                   case "decided" ->
                       decided.stream()
@@ -138,7 +138,7 @@ final class DrivenMember implements AutoCloseable {
                   }
                   case "submitForReceipt" -> {
                     receipts.add(new CompletableFuture<>());
-                    yield receipts.get(receipts.size() - 1);
+                    yield receipts.getLast();
                   }
                   case "termination" -> new CompletableFuture<>();
                   case "status" -> idleStatus();
@@ -154,7 +154,7 @@ final class DrivenMember implements AutoCloseable {
         Proxy.newProxyInstance(
             getClass().getClassLoader(),
             new Class<?>[] {EpochHistory.class},
-            (proxy, method, arguments) -> {
+            (_, method, _) -> {
               if (!method.getName().equals("membership")) {
                 throw new UnsupportedOperationException(method.getName());
               }
@@ -203,7 +203,7 @@ final class DrivenMember implements AutoCloseable {
   }
 
   void restart(ProposedBlock... blocks) {
-    restart(defaults -> {}, blocks);
+    restart(_ -> {}, blocks);
   }
 
   /** Kills and starts the client, and uses up the connections that this has broken. */
@@ -214,7 +214,7 @@ final class DrivenMember implements AutoCloseable {
         () -> {
           try {
             return connection.genesisHash().equals(genesis.initialState());
-          } catch (EngineException e) {
+          } catch (EngineException _) {
             return false;
           }
         });
@@ -236,7 +236,7 @@ final class DrivenMember implements AutoCloseable {
 
   /** The same with another time in the header, and without setting the clock. */
   ProposedBlock buildAt(long view, long millis, Bytes... pending) {
-    Block parent = decided.isEmpty() ? genesis.block() : decided.get(decided.size() - 1).block();
+    Block parent = decided.isEmpty() ? genesis.block() : decided.getLast().block();
     var context =
         new BuildContext(
             new View(view),
@@ -321,7 +321,7 @@ final class DrivenMember implements AutoCloseable {
 
   /** Restores a snapshot after the last of these blocks, and keeps only that one. */
   void restore(List<ProposedBlock> chain) {
-    Block at = chain.get(chain.size() - 1).block();
+    Block at = chain.getLast().block();
     assertEquals(at.header().stateCommitment(), result(snapshots().restore(at, Bytes.EMPTY)));
     prunedBelow = chain.size();
     chain.stream().skip(decided.size()).map(DrivenMember::withProof).forEach(decided::add);

@@ -18,7 +18,7 @@ final class DrivenMembers implements AfterEachCallback {
   private final List<DrivenMember> started = new ArrayList<>();
 
   private static List<ProposedBlock> buildChain() {
-    try (var leader = new DrivenMember(Setup.prague(), false, defaults -> {})) {
+    try (var leader = new DrivenMember(Setup.prague(), false, _ -> {})) {
       List<ProposedBlock> blocks = new ArrayList<>();
       for (int view = 1; view <= 3; view++) {
         leader.client.send(Transactions.transfer(view));
@@ -39,7 +39,7 @@ final class DrivenMembers implements AfterEachCallback {
   }
 
   DrivenMember start(Setup setup) {
-    return start(setup, defaults -> {});
+    return start(setup, _ -> {});
   }
 
   DrivenMember start(Setup setup, Consumer<EngineApplication.Builder> settings) {
@@ -47,7 +47,7 @@ final class DrivenMembers implements AfterEachCallback {
   }
 
   DrivenMember startRelaying(Quirk... quirks) {
-    return keep(new DrivenMember(Setup.prague().withQuirks(Set.of(quirks)), true, defaults -> {}));
+    return keep(new DrivenMember(Setup.prague().withQuirks(Set.of(quirks)), true, _ -> {}));
   }
 
   private DrivenMember keep(DrivenMember member) {

@@ -46,7 +46,7 @@ class ExecutionBlockProperties {
       try {
         Payload payload = Payload.decode(Bytes.wrap(changed), 100);
         assertEquals(payload, ExecutionBlock.of(payload).orElseThrow().toPayload());
-      } catch (DecodeException e) {
+      } catch (DecodeException _) {
         refused++;
       }
     }
@@ -78,7 +78,7 @@ class ExecutionBlockProperties {
                     : Transactions.call(nonce, random.nextInt(100)))
             .toList(),
         Stream.of("00", "01", "7f", "80", "ff")
-            .filter(type -> random.nextBoolean())
+            .filter(_ -> random.nextBoolean())
             .map(type -> Bytes.ofHex(type + bytes(random, random.nextInt(1, 9)).toHex()))
             .toList());
   }

@@ -35,7 +35,7 @@ class FeesTest {
   private final Fees fees =
       new Fees(
           DrivenMember.NETWORK,
-          (epoch, proposer) -> OF_KEY,
+          (_, _) -> OF_KEY,
           Optional.of(Bytes.ofHex(COLD)),
           () -> Instant.ofEpochSecond(second));
 
@@ -116,8 +116,7 @@ class FeesTest {
         missing.isEmpty() ? Bytes.ofHex(COLD) : OF_KEY,
         fees.own(FIRST, place(2), 5).feeRecipient());
     assertEquals(
-        Optional.of("the switch lacks the approval of " + missing)
-            .filter(any -> !missing.isEmpty()),
+        Optional.of("the switch lacks the approval of " + missing).filter(_ -> !missing.isEmpty()),
         fees.onProposed(FIRST, tip(true)));
     assertEquals(Optional.empty(), fees.onProposed(FIRST, tip(false)));
   }
@@ -161,7 +160,7 @@ class FeesTest {
     List<Optional<Notice>> notices =
         approvals
             .chars()
-            .mapToObj(c -> Optional.of(new Notice(c == 'y', List.of())).filter(any -> c != '-'))
+            .mapToObj(c -> Optional.of(new Notice(c == 'y', List.of())).filter(_ -> c != '-'))
             .toList();
     for (int i = 0; i < times; i++) {
       fees.onSurvey(new Survey(DrivenMember.NETWORK.committee(), notices), Optional.of(FIRST));

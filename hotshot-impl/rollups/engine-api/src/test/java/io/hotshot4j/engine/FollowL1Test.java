@@ -404,7 +404,7 @@ class FollowL1Test {
   @Test
   void anExitAddressMustBeKnownToHaveNoCode() {
     assertEquals(Optional.empty(), leader.connection.objectionToExit(ALICE));
-    leader.client.once("getCode", (call, usual) -> Answer.result(call, Json.parse("\"0x00\"")));
+    leader.client.once("getCode", (call, _) -> Answer.result(call, Json.parse("\"0x00\"")));
     Expect.assertContains("has code", leader.connection.objectionToExit(ALICE).orElseThrow());
     leader.client.stop();
     Expect.assertContains("cannot check", leader.connection.objectionToExit(ALICE).orElseThrow());
@@ -422,8 +422,8 @@ class FollowL1Test {
     Positions positions =
         new Positions(
             Optional.of(Positions.Following.of(leader.genesis, l1, Batches.VERIFIER)),
-            new DecidedChain(height -> Optional.empty()),
-            epoch -> grown);
+            new DecidedChain(_ -> Optional.empty()),
+            _ -> grown);
     positions.onDecided(block);
 
     assertEquals(L1Entry.maxBytes(50), positions.reservedBytes(block));

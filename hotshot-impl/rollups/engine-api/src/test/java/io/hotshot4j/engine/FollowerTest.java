@@ -94,7 +94,7 @@ class FollowerTest {
   void theReportedSafeBlockStaysDuringSynchronization() throws JsonException {
     decideChain(2);
     AtomicLong reported = new AtomicLong();
-    var unused =
+    var _ =
         client.once(
             Call::setsHead, Hook.before(() -> reported.set(state.confirmed().safe().number())));
 
@@ -107,9 +107,9 @@ class FollowerTest {
   void errorsForBothLabelsMoveNeitherBack() throws JsonException {
     decideChain(2);
     restartAt(1, false);
-    Hook error = (call, usual) -> Answer.error(call, -32603, "Internal error");
+    Hook error = (call, _) -> Answer.error(call, -32603, "Internal error");
     for (String label : List.of("safe", "finalized")) {
-      var unused = client.once(call -> call.params().path(0).asString("").equals(label), error);
+      var _ = client.once(call -> call.params().path(0).asString("").equals(label), error);
     }
     follower.synchronize();
     assertLabels(2, 2);
@@ -138,7 +138,7 @@ class FollowerTest {
     decideChain(1);
     for (int lapses = 0; lapses < 2; lapses++) {
       client.wipe();
-      var unused = client.once("newPayload", Hook.status("INVALID"));
+      var _ = client.once("newPayload", Hook.status("INVALID"));
       assertThrows(RpcException.class, follower::synchronize);
       follower.synchronize();
       assertLabels(1, 1);
@@ -205,8 +205,7 @@ class FollowerTest {
     DecidedChain chain = new DecidedChain(at -> Optional.ofNullable(decided.get(at)));
     PeerSync peers = new PeerSync(toClient.api(), Optional.empty(), FORKS, settles, true);
     follower =
-        new Follower(
-            state, chain, peers, settles, InstantSource.fixed(Instant.EPOCH), progress -> {});
+        new Follower(state, chain, peers, settles, InstantSource.fixed(Instant.EPOCH), _ -> {});
     follower.record(new BlockHeight(height), Optional.empty());
   }
 

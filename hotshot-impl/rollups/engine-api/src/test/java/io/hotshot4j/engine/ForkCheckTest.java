@@ -28,11 +28,10 @@ class ForkCheckTest {
     describe(config.putObject("current"), all.get(0));
     if (all.size() > 1) {
       describe(config.putObject("next"), all.get(1));
-      describe(config.putObject("last"), all.get(all.size() - 1));
+      describe(config.putObject("last"), all.getLast());
     }
     member.client.clearHooks();
-    member.client.always(
-        call -> call.is("eth_config"), (call, usual) -> Answer.result(call, config));
+    member.client.always(call -> call.is("eth_config"), (call, _) -> Answer.result(call, config));
   }
 
   private static void describe(ObjectNode json, String fork) {

@@ -86,8 +86,8 @@ class GasLimitWarningTest {
     List<String> warnings = warningsOfTwoBlocks(Setup.cancun());
 
     assertEquals(1, warnings.size());
-    assertContains("it is 30000000", warnings.get(0));
-    assertContains("at most 16293888", warnings.get(0));
+    assertContains("it is 30000000", warnings.getFirst());
+    assertContains("at most 16293888", warnings.getFirst());
   }
 
   private List<String> warningsOfTwoBlocks(Setup setup) {

@@ -64,7 +64,7 @@ class HeadStartTest {
   private void holdBackBlocks(long millis) {
     member.client.always(
         call -> call.is("getPayload"),
-        (call, usual) -> {
+        (_, usual) -> {
           member.clockMillis.addAndGet(millis);
           return usual.get();
         });

@@ -34,7 +34,7 @@ class NoticesTest {
         Proxy.newProxyInstance(
             getClass().getClassLoader(),
             new Class<?>[] {Transport.class},
-            (proxy, method, arguments) -> {
+            (_, method, _) -> {
               calls.add(method.getName());
               return SendResult.UNREACHABLE;
             });
@@ -50,7 +50,7 @@ class NoticesTest {
   }
 
   private List<Integer> heardAfter(int ticks) {
-    IntStream.range(1, ticks).forEach(each -> notices.tick(MEMBERS));
+    IntStream.range(1, ticks).forEach(_ -> notices.tick(MEMBERS));
     return notices.tick(MEMBERS).members(Optional::isPresent);
   }
 

@@ -66,7 +66,7 @@ class PeerSyncTest {
   }
 
   private ProposedBlock last() {
-    return chain.get(chain.size() - 1);
+    return chain.getLast();
   }
 
   private ProposedBlock[] all() {
@@ -102,7 +102,7 @@ class PeerSyncTest {
     member.awaitTrouble("to execution block 7");
 
     assertSyncs();
-    assertTrue(sentNumbers().get(0) >= 5, "" + sentNumbers());
+    assertTrue(sentNumbers().getFirst() >= 5, "" + sentNumbers());
   }
 
   @Test
@@ -140,7 +140,7 @@ class PeerSyncTest {
     member.awaitTrouble("to block " + hashOf(last()));
 
     assertSyncs();
-    assertEquals(6, sentNumbers().get(0));
+    assertEquals(6, sentNumbers().getFirst());
   }
 
   @Test
@@ -240,7 +240,7 @@ class PeerSyncTest {
     member.prunedBelow = 3;
     member.client.always(call -> call.is("forkchoice") || call.is("newPayload"), SYNCING);
     member.client.always(
-        call -> call.is("eth_syncing"), (call, usual) -> Answer.result(call, Json.object()));
+        call -> call.is("eth_syncing"), (call, _) -> Answer.result(call, Json.object()));
     member.decide(grow());
     member.awaitTrouble("must sync from its peers");
 

@@ -145,7 +145,7 @@ class SettingsAndLifecycleTest {
     CountDownLatch arrived = new CountDownLatch(2);
     member.client.always(
         call -> call.is("newPayload") || call.is("getFilterChanges"),
-        (call, usual) -> {
+        (_, _) -> {
           arrived.countDown();
           new CountDownLatch(1).await();
           return Answer.none();

@@ -22,7 +22,7 @@ class SlowClockTest {
   private final DrivenMember member = members.start();
 
   private static Hook invalid(String reason) {
-    return (call, usual) -> {
+    return (call, _) -> {
       Answer answer = Answer.status(call, "INVALID");
       ((ObjectNode) answer.result()).put("validationError", reason);
       return answer;

@@ -176,7 +176,7 @@ class SurprisingAnswersTest {
     DrivenMember leader = members.startRelaying(Quirk.NO_FILTERS);
     receiver.client.send(TRANSFER);
     await("the relay", () -> !receiver.submitted.isEmpty());
-    assertEquals(Optional.empty(), leader.application.objectionTo(receiver.submitted.get(0)));
+    assertEquals(Optional.empty(), leader.application.objectionTo(receiver.submitted.getFirst()));
     await("the leader's pool", () -> leader.client.pool().contains(TRANSFER));
 
     ProposedBlock block = leader.lead(1);
@@ -241,7 +241,7 @@ class SurprisingAnswersTest {
   @Test
   void anIdleConnectionThatClosesUnderACallCostsNoBlock() {
     DrivenMember member = members.start(ETHEREUMJS);
-    Hook closes = (call, usual) -> Answer.none();
+    Hook closes = (_, _) -> Answer.none();
 
     member.client.once(Call::startsBuild, closes);
     ProposedBlock block = member.build(1);

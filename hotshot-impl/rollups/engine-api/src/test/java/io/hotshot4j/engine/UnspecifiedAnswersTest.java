@@ -181,7 +181,7 @@ class UnspecifiedAnswersTest {
     for (int code : List.of(own, specified)) {
       member.client.always(
           call -> step.equals("attributes") ? call.startsBuild() : call.is(step),
-          (call, usual) -> Answer.error(call, code, "refused"));
+          (call, _) -> Answer.error(call, code, "refused"));
       assertFails(EngineException.class, "error " + code + ": refused", () -> member.lead(1));
       member.client.clearHooks();
     }
@@ -195,7 +195,8 @@ class UnspecifiedAnswersTest {
     DrivenMember member = members.start(ETHEREUMJS);
     member.build(1);
     Bytes id =
-        Bytes.ofHex(member.client.log("getPayloadV4").get(0).call().params().path(0).asString(""));
+        Bytes.ofHex(
+            member.client.log("getPayloadV4").getFirst().call().params().path(0).asString(""));
     EngineApi api = member.connection.api();
 
     ExecutionBlock block =
@@ -212,8 +213,7 @@ class UnspecifiedAnswersTest {
 
     member.client.once(
         "Capabilities",
-        (call, usual) ->
-            Answer.http(200, usual.get().body().replace("\"engine_getPayloadV5\",", "")));
+        (_, usual) -> Answer.http(200, usual.get().body().replace("\"engine_getPayloadV5\",", "")));
 
     assertEquals(
         List.of("engine_getPayloadV5"), member.connection.api().missingMethods(Fork.OSAKA));

@@ -123,7 +123,7 @@ class ValidityRulesTest {
             "VALID for block " + Hash.ZERO,
             edited("", json -> json.put("latestValidHash", Hash.ZERO.toString())),
             "HTTP status 502",
-            (call, usual) -> Answer.http(502, usual.get().body()));
+            (_, usual) -> Answer.http(502, usual.get().body()));
 
     answers.forEach((message, hook) -> {
       member.client.always(call -> call.is("newPayload"), hook);
@@ -172,7 +172,7 @@ class ValidityRulesTest {
     member.decide(foreign(1), foreign(2));
     member.client.once(
         call -> call.params().path(0).asString("").equals("latest"),
-        (call, usual) ->
+        (call, _) ->
             Answer.http(200, "{\"id\":" + call.id() + (hasNull ? ",\"result\":null}" : "}")));
 
     assertEquals(
@@ -181,7 +181,7 @@ class ValidityRulesTest {
   }
 
   private static Hook edited(String pointer, Consumer<ObjectNode> edit) {
-    return (call, usual) -> {
+    return (_, usual) -> {
       Answer answer = usual.get();
       edit.accept((ObjectNode) answer.result().at(pointer));
       return answer;

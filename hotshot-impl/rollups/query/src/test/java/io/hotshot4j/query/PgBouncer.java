@@ -73,7 +73,7 @@ public final class PgBouncer implements AutoCloseable {
   private static boolean listens(int port) {
     try (Socket socket = new Socket("127.0.0.1", port)) {
       return socket.isConnected();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

@@ -230,7 +230,7 @@ public final class PostgresServer implements AutoCloseable {
   private boolean answers() {
     try (Connection connection = DriverManager.getConnection(url)) {
       return connection.isValid(1);
-    } catch (SQLException e) {
+    } catch (SQLException _) {
       return false;
     }
   }
@@ -247,7 +247,7 @@ public final class PostgresServer implements AutoCloseable {
       ProcessHandle backend = ProcessHandle.of(rows.getLong(1)).orElseThrow();
       backend.destroyForcibly();
       backend.onExit().join();
-    } catch (SQLException e) {
+    } catch (SQLException _) {
       // The connection ends with its process.
     }
   }
@@ -279,7 +279,7 @@ public final class PostgresServer implements AutoCloseable {
     kill();
     try (Stream<Path> files = Files.walk(directory)) {
       files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
-    } catch (IOException | UncheckedIOException e) {
+    } catch (IOException | UncheckedIOException _) {
       // A process of the server may still be ending; the directory is temporary.
     }
   }
@@ -299,7 +299,7 @@ public final class PostgresServer implements AutoCloseable {
       Process config = new ProcessBuilder("pg_config", "--bindir").start();
       String said = new String(config.getInputStream().readAllBytes());
       return said.isBlank() ? Optional.empty() : Optional.of(Path.of(said.strip()));
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Optional.empty();
     }
   }
@@ -312,7 +312,7 @@ public final class PostgresServer implements AutoCloseable {
     }
     try (Stream<Path> versions = Files.list(root)) {
       return versions.sorted(Comparator.reverseOrder()).map(each -> each.resolve("bin")).toList();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return List.of();
     }
   }
@@ -339,7 +339,7 @@ public final class PostgresServer implements AutoCloseable {
     command.add("true");
     try {
       return run(command, directory.resolve("user.log")) == 0;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

@@ -105,7 +105,7 @@ public final class Relay implements AutoCloseable {
           daemon(() -> pass(client, onward, false));
           daemon(() -> pass(onward, client, true));
         }
-      } catch (IOException e) {
+      } catch (IOException _) {
         // The server is away, or this has been closed.
       }
     }
@@ -129,7 +129,7 @@ public final class Relay implements AutoCloseable {
           to.getOutputStream().write(buffer, 0, count);
         }
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // Either side has ended.
     }
     end(from);
@@ -147,7 +147,7 @@ public final class Relay implements AutoCloseable {
   private static void end(Socket socket) {
     try {
       socket.close();
-    } catch (IOException e) {
+    } catch (IOException _) {
       // It is of no use in any case.
     }
   }

@@ -123,7 +123,7 @@ public final class SampleChain {
 
   /** The same for any version. */
   public DecidedBlock upgrading(int version) {
-    return end(version, committees.get(committees.size() - 1), Bytes.EMPTY);
+    return end(version, committees.getLast(), Bytes.EMPTY);
   }
 
   /** The next block, which ends the epoch. */
@@ -181,7 +181,7 @@ public final class SampleChain {
 
   /** A proof with the commit votes of a quorum for the last leaf of a path. */
   public CommitProof committed(List<Leaf> path) {
-    Leaf leaf = path.get(path.size() - 1);
+    Leaf leaf = path.getLast();
     return new CommitProof(path, leaf, certify(StatementType.COMMIT, leaf));
   }
 

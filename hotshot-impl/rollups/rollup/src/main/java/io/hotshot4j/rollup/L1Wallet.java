@@ -304,7 +304,7 @@ public final class L1Wallet implements AutoCloseable {
           .read("lightClient()", 1)
           .slice(12, EthereumAddress.LENGTH)
           .equals(lightClient);
-    } catch (Contract.Refused e) {
+    } catch (Contract.Refused _) {
       return false;
     }
   }

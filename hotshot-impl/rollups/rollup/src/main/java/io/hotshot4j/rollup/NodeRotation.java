@@ -163,7 +163,7 @@ final class NodeRotation implements AutoCloseable {
       boolean isRefused = faults.size() == urls.size() && 2 * lasting.size() >= urls.size();
       if (isRefused || Duration.ofNanos(time.nanoTime() - began).compareTo(total) >= 0) {
         throw new RequestException(
-            isRefused ? lasting.get(0) : Reason.UNAVAILABLE,
+            isRefused ? lasting.getFirst() : Reason.UNAVAILABLE,
             isRequest,
             String.join("; ", problems));
       }
@@ -217,7 +217,7 @@ final class NodeRotation implements AutoCloseable {
     int distance = 1 + Math.floorMod(compared.getAndIncrement(), urls.size() - 1);
     try {
       return Optional.of(attempt.at(urls.get((preferred + distance) % urls.size())));
-    } catch (IOException | DecodeException e) {
+    } catch (IOException | DecodeException _) {
       requireActive();
       return Optional.empty();
     }

@@ -305,10 +305,10 @@ public final class Rollup<R> implements AutoCloseable {
    */
   private void demandStateAbove(long settled) {
     if (unprovable.getAndSet(settled) != settled) {
-      var unused =
+      var _ =
           state
-              .read(Consistency.LINEARIZABLE, any -> true)
-              .exceptionally(failure -> unprovable.compareAndSet(settled, 0));
+              .read(Consistency.LINEARIZABLE, _ -> true)
+              .exceptionally(_ -> unprovable.compareAndSet(settled, 0));
     }
   }
 

@@ -91,7 +91,7 @@ final class Submission {
     List<Report> same =
         agreeing.stream().filter(it -> it.output().equals(report.output())).toList();
     if (same.size() >= needed) {
-      return same.get(0);
+      return same.getFirst();
     }
     if (asked.size() < nodes.urls.size()) {
       throw new NodeRotation.Unconfirmed("the nodes report different results");

@@ -222,7 +222,7 @@ class ActivationTest {
     assertFails(
         IllegalArgumentException.class,
         "Seat.of(KeyPair)",
-        () -> Rollup.genesis(List.of(without), (state, call, block) -> Outcome.done(0)));
+        () -> Rollup.genesis(List.of(without), (_, _, _) -> Outcome.done(0)));
     try (FakeBridge bridge = new FakeBridge(FakeBridge.genuine(genesis));
         Rollup<Long> rollup = OneMember.rollup(home, genesis, bridge).start()) {
       assertFails(

@@ -214,7 +214,7 @@ class BridgeWriterTest {
         Proxy.newProxyInstance(
             getClass().getClassLoader(),
             new Class<?>[] {BridgeAccess.class},
-            (self, method, arguments) ->
+            (_, method, arguments) ->
                 isMigrating.get() && method.getName().startsWith("prove")
                     ? CompletableFuture.failedFuture(refusal)
                     : method.invoke(node, arguments));
@@ -262,7 +262,7 @@ class BridgeWriterTest {
     for (long confirmed : List.of(3, 1)) {
       bridge.withdrawals = confirmed;
       Eventually.until("the poll", () -> rollup.claims(OneMember.BOB, 0).size() == confirmed);
-      assertEquals(confirmed, rollup.claims(OneMember.BOB, 0).get(0).count());
+      assertEquals(confirmed, rollup.claims(OneMember.BOB, 0).getFirst().count());
     }
     bridge.behave(FakeL1Provider.Behavior.DEAD);
     Eventually.until("the outage", () -> rollup.problem().isPresent());

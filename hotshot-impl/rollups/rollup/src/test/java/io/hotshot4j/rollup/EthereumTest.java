@@ -99,7 +99,7 @@ class EthereumTest {
         OneMember.node(home, genesis).with(ethereum.build()).with(Settlement.builder().build())
             ::start);
     Members members = Members.create();
-    Settlement rooted = Settlement.builder().members(members).root(any -> Optional.empty()).build();
+    Settlement rooted = Settlement.builder().members(members).root(_ -> Optional.empty()).build();
     assertFails(
         bad,
         "the default root",
@@ -108,7 +108,7 @@ class EthereumTest {
         Node.builder(NodeHome.of(home))
             .genesis(genesis)
             .transport(run -> MemoryNetwork.create().endpoint(run.id()))
-            .application(run -> fail("the node must not start"));
+            .application(_ -> fail("the node must not start"));
     assertFails(bad, "could not pay out", plain.with(ethereum.build())::start);
   }
 
@@ -131,12 +131,13 @@ class EthereumTest {
   void anotherSignatureSchemeIsRefusedByName(@TempDir Path home) {
     Secp256k1Key key = Secp256k1Key.generate();
     Genesis genesis = Genesis.of(Committee.ofEqualStake(List.of(key.publicKey())));
-    L1Follower follower = L1Follower.builder(OneMember.BOB, UNUSED.get(0)).build();
+    L1Follower follower = L1Follower.builder(OneMember.BOB, UNUSED.getFirst()).build();
     Map.of(
             "settlement",
             Settlement.builder().build(),
             "a stake table",
-            StakedMembers.builder(OneMember.BOB, UNUSED.get(0), Members.create(), follower).build())
+            StakedMembers.builder(OneMember.BOB, UNUSED.getFirst(), Members.create(), follower)
+                .build())
         .forEach((name, extension) ->
             assertFails(
                 RuntimeException.class,

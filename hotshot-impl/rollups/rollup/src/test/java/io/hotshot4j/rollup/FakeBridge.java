@@ -117,16 +117,17 @@ final class FakeBridge implements AutoCloseable {
       case "eth_getBalance" -> Optional.of(Json.quantity(Long.MAX_VALUE));
       case "eth_getTransactionCount" -> Optional.of(Json.quantity(sent.size()));
       case "eth_getBlockByNumber" ->
-          Optional.of(Map.of("baseFeePerGas", "0x1")).filter(any -> takesTransactions);
+          Optional.of(Map.of("baseFeePerGas", "0x1")).filter(_ -> takesTransactions);
       case "eth_sendRawTransaction" -> {
-        sent.add(parameters.items().get(0).bytes());
+        sent.add(parameters.items().getFirst().bytes());
         throw new IOException("the response is lost");
       }
       case "eth_getCode" ->
-          Optional.of(parameters.items().get(0).bytes().equals(address.bytes()) ? "0x60" : "0x");
+          Optional.of(
+              parameters.items().getFirst().bytes().equals(address.bytes()) ? "0x60" : "0x");
       case "eth_getStorageAt" -> Optional.of("0x%x%s".formatted(states.size(), "0".repeat(48)));
       case "eth_call" ->
-          call(parameters.items().get(0).field("data").bytes())
+          call(parameters.items().getFirst().field("data").bytes())
               .map(words -> "0x" + words.toBytes().toHex());
       default -> Optional.empty();
     };
@@ -162,7 +163,7 @@ final class FakeBridge implements AutoCloseable {
 
   private AbiWriter newest() throws IOException {
     List<Bytes> now = List.copyOf(states);
-    Bytes state = now.isEmpty() ? Bytes.wrap(new byte[STATE_BYTES]) : now.get(now.size() - 1);
+    Bytes state = now.isEmpty() ? Bytes.wrap(new byte[STATE_BYTES]) : now.getLast();
     AbiWriter words = new AbiWriter().number(1).number(Contract.number(state, 1));
     return words.number(Contract.number(state, 4)).word(Hash.of(state.slice(96, 32).toByteArray()));
   }

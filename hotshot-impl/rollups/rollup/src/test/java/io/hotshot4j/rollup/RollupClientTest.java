@@ -343,7 +343,7 @@ class RollupClientTest {
         "200" + message(2) + message(5) + message(6) + message(7));
     List<Long> heights = new ArrayList<>();
     client.follow(
-        new BlockHeight(1), (height, events) -> heights.add(height.value()) && height.value() < 6);
+        new BlockHeight(1), (height, _) -> heights.add(height.value()) && height.value() < 6);
     assertEquals(List.of(2L, 5L, 6L), heights);
     assertEquals("/c/v0/events?from=5", paths.get(3));
     answer(error("pruned", false));
@@ -351,14 +351,13 @@ class RollupClientTest {
         Reason.NOT_RETAINED,
         false,
         "says pruned",
-        () -> client.follow(new BlockHeight(1), (height, events) -> true));
+        () -> client.follow(new BlockHeight(1), (_, _) -> true));
   }
 
   @Test
   void nothingIsDepositedUnlessTheBridgeIsTheNetworksOwn() throws Exception {
     Genesis other =
-        Rollup.genesis(
-            List.of(Seat.of(Ed25519.insecureKeyPair(1))), (state, call, block) -> Outcome.done(0));
+        Rollup.genesis(List.of(Seat.of(Ed25519.insecureKeyPair(1))), (_, _, _) -> Outcome.done(0));
     try (var l1 = new FakeBridge(FakeBridge.genuine(other))) {
       RollupClient client = client(it -> it.bridge(l1.address.toString(), List.of(l1.url())));
       answer(info(l1.address, 3), served(proof(FIRST, STATE, "\0")));

@@ -78,7 +78,7 @@ final class SampleChain {
     entries.put(
         Bytes.ofHex("04"),
         Optional.of(new CanonicalWriter(10).u8(3).u8(isMigrating ? 1 : 0).i64(1).toBytes()));
-    return new Trie(ref -> Objects.requireNonNull(ref.unsaved()), null).with(entries, none -> {});
+    return new Trie(ref -> Objects.requireNonNull(ref.unsaved()), null).with(entries, _ -> {});
   }
 
   static BlockHeader header(Trie state) {

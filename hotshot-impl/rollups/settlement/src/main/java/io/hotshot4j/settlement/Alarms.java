@@ -29,8 +29,7 @@ final class Alarms {
     if (problem.isEmpty()) {
       since.remove(cause);
       raised.remove(cause);
-    } else if (Duration.ofNanos(now - since.computeIfAbsent(cause, any -> now)).compareTo(delay)
-            >= 0
+    } else if (Duration.ofNanos(now - since.computeIfAbsent(cause, _ -> now)).compareTo(delay) >= 0
         || raised.containsKey(cause)) {
       raised.put(cause, problem.get());
     }

@@ -92,7 +92,7 @@ final class ContractCheck {
     // Apply the heartbeat's limit only if the chain has grown: with a short window, the heartbeat
     // may be faster than an idle chain's blocks.
     boolean hasGrown = decided > newest.height();
-    Optional<Duration> heartbeat = window.filter(any -> hasGrown).map(StateDemand::heartbeat);
+    Optional<Duration> heartbeat = window.filter(_ -> hasGrown).map(StateDemand::heartbeat);
     Duration limit =
         longer(gracePeriod, heartbeat.map(it -> it.multipliedBy(2)).orElse(Duration.ofHours(1)));
     boolean isOld = stateAge().map(age -> age.compareTo(limit) > 0).orElse(true);
@@ -127,7 +127,7 @@ final class ContractCheck {
 
   private void observe(Cause cause, boolean isPresent, Duration delay, String message) {
     hasFinding |= isPresent;
-    alarms.observe(cause, Optional.of(message).filter(any -> isPresent), delay);
+    alarms.observe(cause, Optional.of(message).filter(_ -> isPresent), delay);
   }
 
   static Duration longer(Duration one, Duration other) {

@@ -133,7 +133,7 @@ public final class Ethereum implements NodeExtension {
     }
     Optional<Members> members = find(Members.class);
     members
-        .filter(any -> mayHaveBridge && follower.isPresent())
+        .filter(_ -> mayHaveBridge && follower.isPresent())
         .ifPresent(it -> it.keepAddresses(() -> true));
     Settlement.Builder signing = Settlement.builder();
     members.ifPresent(signing::members);
@@ -147,7 +147,7 @@ public final class Ethereum implements NodeExtension {
     if (table.isPresent()) {
       var stakes =
           new StakedMembers.Builder(
-              table.get(), run -> l1, members.orElseThrow(), follower.orElseThrow());
+              table.get(), _ -> l1, members.orElseThrow(), follower.orElseThrow());
       pollInterval.ifPresent(stakes::pollInterval);
       node.with(stakes.build());
     }
@@ -160,7 +160,7 @@ public final class Ethereum implements NodeExtension {
     if (node.findAll(type).isEmpty()) {
       node.with(create.get());
     }
-    T found = node.findAll(type).get(0);
+    T found = node.findAll(type).getFirst();
     parts.add(found);
     return found;
   }
@@ -172,7 +172,7 @@ public final class Ethereum implements NodeExtension {
           !settlement.hasRoot(),
           "a state machine's bridge needs the default root; remove Settlement.Builder.root");
       parts.addAll(machines);
-      return new StateKind(l1, address, machines.get(0), settlement.members().orElseThrow());
+      return new StateKind(l1, address, machines.getFirst(), settlement.members().orElseThrow());
     }
     check(
         !isBridge || bridgeCheck.isPresent(),

@@ -258,7 +258,7 @@ public final class L1Contracts implements AutoCloseable {
   public List<String> memberUrls(String table, Hash genesis) throws IOException {
     return tables
         .computeIfAbsent(
-            table + genesis, any -> new SealedUrls(l1, EthereumAddress.parse(table), genesis))
+            table + genesis, _ -> new SealedUrls(l1, EthereumAddress.parse(table), genesis))
         .read();
   }
 

@@ -97,7 +97,7 @@ public final class LightClient implements AutoCloseable {
     follower = new FinalityPoller(l1, settings.interval(), heights);
     sequencers = settings.sequencers().map(urls -> new HttpCertificates(genesis, urls));
     Optional<EthereumAddress> onDemand =
-        settings.inbox().filter(any -> settings.interval().isEmpty());
+        settings.inbox().filter(_ -> settings.interval().isEmpty());
     Supplier<Certificates> certificates =
         () -> {
           Certificates peers = node.exchange().certificates();
@@ -113,7 +113,7 @@ public final class LightClient implements AutoCloseable {
     writer =
         settings
             .payer()
-            .map(any ->
+            .map(_ ->
                 kind.isEmpty()
                     ? create.apply(updates)
                     : kind.get().writer(genesis.hash(), updates, create));
@@ -207,7 +207,7 @@ public final class LightClient implements AutoCloseable {
     private Optional<Duration> interval = Optional.empty();
     private long gasPerDay = WriterSettings.GAS_PER_DAY;
     private long maxGasPrice = WriterSettings.MAX_GAS_PRICE;
-    private Consumer<BlockHeight> onSettled = height -> {};
+    private Consumer<BlockHeight> onSettled = _ -> {};
 
     Builder(List<URI> providers) {
       this(L1Client.opener(providers == null ? List.of() : providers));

@@ -122,7 +122,7 @@ final class Monitor {
     alarms.observe(
         Cause.PAYER_LOW,
         balance
-            .filter(any -> client.flatMap(it -> it.writer).filter(BatchWriter::isLow).isPresent())
+            .filter(_ -> client.flatMap(it -> it.writer).filter(BatchWriter::isLow).isPresent())
             .map(wei ->
                 "the payer has "
                     + wei
@@ -143,7 +143,7 @@ final class Monitor {
         contracts.stateAge(),
         settings
             .payer()
-            .map(any ->
+            .map(_ ->
                 client
                     .flatMap(LightClient::writer)
                     .orElse(new LightClient.WriterStatus(0, 0, 0, Optional.empty()))),
@@ -159,11 +159,11 @@ final class Monitor {
     boolean isOther = fault.filter(it -> it.kind() == L1Fault.Kind.OTHER_HISTORY).isPresent();
     Optional<String> message = fault.map(L1Fault::getMessage);
     Duration nextPoll = retry.plus(settings.interval().orElseGet(settings.l1()::pace));
-    alarms.observe(Cause.OTHER_CHAIN, message.filter(any -> isOther), nextPoll);
+    alarms.observe(Cause.OTHER_CHAIN, message.filter(_ -> isOther), nextPoll);
     Optional<String> own = unreadable;
     alarms.observe(
         Cause.CONTRACTS_UNREADABLE,
-        own.or(() -> message.filter(any -> !isOther)),
+        own.or(() -> message.filter(_ -> !isOther)),
         own.isPresent() ? retry : nextPoll);
   }
 

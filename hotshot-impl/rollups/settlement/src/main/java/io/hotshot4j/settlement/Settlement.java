@@ -380,7 +380,7 @@ public final class Settlement implements NodeExtension {
     boolean isPossible =
         keyProblem().isPresent() || members.filter(it -> it.currentAndDue().size() > 1).isPresent();
     return latestEngine
-        .filter(any -> isPossible)
+        .filter(_ -> isPossible)
         .flatMap(it -> it.epochStatus().change())
         .flatMap(EpochStatus.Change::heldBack)
         .map(why -> "the change is held back: " + why);
@@ -488,7 +488,7 @@ public final class Settlement implements NodeExtension {
         block -> Optional.of(block.header().stateCommitment());
 
     private BiFunction<BlockHeight, BlockHeight, Optional<List<Hash>>> paths =
-        (height, until) -> Optional.empty();
+        (_, _) -> Optional.empty();
 
     private boolean hasRoot;
     private boolean hasPaths;

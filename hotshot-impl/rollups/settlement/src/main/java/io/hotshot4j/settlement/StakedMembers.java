@@ -159,7 +159,7 @@ public final class StakedMembers implements NodeExtension {
       Optional<String> objection =
           l1.within(
               limit,
-              one -> {
+              _ -> {
                 reader.terms(source, genesis);
                 return follower.readBridge().flatMap(reader::objectionTo);
               });
@@ -172,7 +172,7 @@ public final class StakedMembers implements NodeExtension {
       if (follower.status().position().isEmpty()) {
         throw new NodeException(String.valueOf(e.getMessage()), e);
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       LOG.debug("the stake table will be checked when the provider answers");
     }
   }

@@ -90,7 +90,7 @@ class TreeApplication extends ForwardingApplication implements DispersedApplicat
                 CertifiedSettlementTree.split(snapshot.block(), snapshot.state(), tree().epochs())
                     .tree());
       }
-    } catch (IOException | DecodeException e) {
+    } catch (IOException | DecodeException _) {
       // The engine reports an unreadable snapshot, and takes another.
     }
     tree().grow();

@@ -15,7 +15,7 @@ class AlarmsTest {
   private boolean isRaised(long at, boolean isPresent) {
     seconds = at;
     alarms.observe(
-        Cause.PAYER_LOW, Optional.of("low").filter(any -> isPresent), Duration.ofSeconds(10));
+        Cause.PAYER_LOW, Optional.of("low").filter(_ -> isPresent), Duration.ofSeconds(10));
     return alarms.raised().containsKey(Cause.PAYER_LOW);
   }
 

@@ -110,7 +110,7 @@ class BridgeActivationTest {
   void anActiveBridgeNeedsOnlyItsCodeWhateverTheEpoch() throws IOException {
     BridgeCheck check =
         new BridgeCheck(
-            BridgeKind.EVM, Hash.ZERO, new Epoch(99), Optional.empty(), any -> Optional.empty());
+            BridgeKind.EVM, Hash.ZERO, new Epoch(99), Optional.empty(), _ -> Optional.empty());
     L1Bridge old = bridge(Epoch.FIRST, FORMER);
     Function<Bytes, Optional<String>> at =
         address ->
@@ -157,10 +157,10 @@ class BridgeActivationTest {
         builder.members(Members.create());
       }
       if (lacking != 1) {
-        builder.root(block -> Optional.empty());
+        builder.root(_ -> Optional.empty());
       }
       if (lacking != 2) {
-        builder.paths((height, until) -> Optional.empty());
+        builder.paths((_, _) -> Optional.empty());
       }
       assertRefused(
           lacking < 3 ? "a bridge needs" : "before the node has started",

@@ -162,14 +162,14 @@ class StakedMembersTest {
     L1Follower follower =
         L1Follower.builder(FakeL1.INBOX, provider.url())
             .pollInterval(POLL)
-            .allowBridge(any -> Optional.empty())
+            .allowBridge(_ -> Optional.empty())
             .build();
     StakedMembers staked =
-        new StakedMembers(builders.apply(members, follower).pollInterval(POLL), rpc -> table);
+        new StakedMembers(builders.apply(members, follower).pollInterval(POLL), _ -> table);
     Node.Builder builder =
         Node.builder(homes.get(index))
             .genesis(genesis)
-            .application(run -> new Accepting())
+            .application(_ -> new Accepting())
             .transport(this::mesh)
             .engine(it -> it.protocolVersion(allowedVersion))
             .with(members);
@@ -365,7 +365,7 @@ class StakedMembersTest {
     table.isDown = true;
     List<Object> limits = new CopyOnWriteArrayList<>();
     InvocationHandler recording =
-        (self, method, arguments) -> {
+        (_, method, arguments) -> {
           if (method.getName().equals("await")) {
             limits.add(arguments[1]);
           }

@@ -30,7 +30,7 @@ final class BarChart {
 
   /** Adds a bar to a group, which is made if it is new; what is not a number is left out. */
   void add(String group, String label, Spread value) {
-    List<Bar> bars = groups.computeIfAbsent(group, name -> new ArrayList<>());
+    List<Bar> bars = groups.computeIfAbsent(group, _ -> new ArrayList<>());
     if (!Double.isNaN(value.median())) {
       bars.add(new Bar(label, value));
     }

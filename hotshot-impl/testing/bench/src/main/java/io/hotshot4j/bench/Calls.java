@@ -55,7 +55,7 @@ final class Calls extends Series {
     try (Workspace workspace = new Workspace()) {
       Path homes = kept == null ? workspace.directory(0) : kept;
       // The base comes first, and the newer version can open what it has written.
-      CallRun.prepare(homes, settings, comparison.sides(1).get(0).jars());
+      CallRun.prepare(homes, settings, comparison.sides(1).getFirst().jars());
       for (int round = 1; round <= repeat; round++) {
         for (Comparison.Side side : comparison.sides(round)) {
           attempt(side.name(), round, () -> measure(homes, side))

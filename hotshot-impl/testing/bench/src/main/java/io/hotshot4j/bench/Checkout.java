@@ -68,7 +68,7 @@ record Checkout(Path root) {
     Path target = root.resolve(source.substring(0, source.indexOf("/src/main/")) + "/target");
     Path used = target.startsWith(bench()) ? target : jars();
     long changed = root.resolve(source).toFile().lastModified();
-    String[] jars = target.toFile().list((directory, name) -> name.endsWith(".jar"));
+    String[] jars = target.toFile().list((_, name) -> name.endsWith(".jar"));
     return jars != null
         && Stream.of(jars)
             .map(jar -> used.resolve(jar).toFile())
@@ -83,7 +83,7 @@ record Checkout(Path root) {
       boolean isClean =
           git("status", "--porcelain", "--untracked-files=no", "--", ":!*.md").isEmpty();
       return git("rev-parse", "--short=8", "HEAD") + (isClean ? "" : " with uncommitted changes");
-    } catch (IOException e) {
+    } catch (IOException _) {
       return "unknown";
     }
   }

@@ -18,7 +18,7 @@ import java.io.IOException;
 final class CounterReplica implements LocalCluster.Replica {
   private static final String KEY = "count";
   private static final StateMachine<Long> COUNTER =
-      (state, transaction, block) -> Outcome.done(state.add(KEY, 1));
+      (state, _, _) -> Outcome.done(state.add(KEY, 1));
 
   private final ReplicatedState<Long> node;
   private final CountingTransport transport;
@@ -32,7 +32,7 @@ final class CounterReplica implements LocalCluster.Replica {
             .genesis(StateRules.newest(parts.genesis(), COUNTER))
             .crypto(parts.crypto())
             .storage(ReplicaUnderTest.storage(parts))
-            .transport(local -> transport)
+            .transport(_ -> transport)
             .engine(engine -> engine.commitVotes(parts.settings().commitVotes()))
             // The blocks that are retained by default would not fit in the heap.
             .options(
@@ -46,7 +46,7 @@ final class CounterReplica implements LocalCluster.Replica {
       Bytes bytes = Bytes.wrap(packed, at, length);
       long id = LoadTransaction.idOf(bytes::get);
       node.execute(Transaction.of(bytes))
-          .whenComplete((applied, failure) -> {
+          .whenComplete((_, failure) -> {
             if (failure == null) {
               outcomes.decided(new long[] {id});
             } else {

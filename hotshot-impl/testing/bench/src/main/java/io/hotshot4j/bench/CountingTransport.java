@@ -20,7 +20,7 @@ final class CountingTransport extends ForwardingTransport {
   private final Consumer<ByteBuffer> onReceived;
 
   CountingTransport(Transport transport) {
-    this(transport, frame -> {});
+    this(transport, _ -> {});
   }
 
   CountingTransport(Transport transport, Consumer<ByteBuffer> onReceived) {

@@ -29,7 +29,7 @@ record EmbeddedMember(Node node) implements Loaded {
             .genesis(Genesis.decode(Bytes.ofHex(arguments[2])))
             .key(Ed25519.insecureKeyPair(index))
             .transport(run -> CdnClient.connect(run, "tcp://127.0.0.1:" + arguments[1]))
-            .application(run -> new LoadApplication(index, PAYLOAD, outbox::decided));
+            .application(_ -> new LoadApplication(index, PAYLOAD, outbox::decided));
     try (LoadServer server = new LoadServer();
         Node node = builder.warmUp().start()) {
       while (!node.readiness().isReady()) {

@@ -128,7 +128,7 @@ final class Figures {
 
   /** The median of each figure; least and most of each as objects of their own. */
   static Figures medians(List<Figures> windows) {
-    Map<String, @Nullable Object> medians = new LinkedHashMap<>(windows.get(0).values);
+    Map<String, @Nullable Object> medians = new LinkedHashMap<>(windows.getFirst().values);
     Map<String, @Nullable Object> min = new LinkedHashMap<>();
     Map<String, @Nullable Object> max = new LinkedHashMap<>();
     for (Map.Entry<String, @Nullable Object> figure : medians.entrySet()) {

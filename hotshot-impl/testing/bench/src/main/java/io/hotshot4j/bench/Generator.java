@@ -200,7 +200,7 @@ final class Generator implements AutoCloseable {
     closedLoop = false;
     try {
       pacer.join();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

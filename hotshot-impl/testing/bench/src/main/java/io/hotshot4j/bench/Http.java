@@ -92,7 +92,7 @@ final class Http extends Series {
 
   @Mixin private final Comparison comparison = new Comparison();
 
-  private Comparison.Side side = comparison.sides(1).get(0);
+  private Comparison.Side side = comparison.sides(1).getFirst();
   private @Nullable Sequencers running;
 
   Http() {

@@ -88,7 +88,7 @@ final class HttpRun implements AutoCloseable {
     load.close();
     try {
       awaitServed(network, before + load.accepted());
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -20,7 +20,7 @@ final class MarkdownTable {
 
   /** Appends a cell to the current row. */
   MarkdownTable cell(String heading, Object text) {
-    rows.get(rows.size() - 1).put(heading, text.toString());
+    rows.getLast().put(heading, text.toString());
     return this;
   }
 
@@ -63,7 +63,7 @@ final class MarkdownTable {
 
   @Override
   public String toString() {
-    Set<String> headings = rows.get(0).keySet();
+    Set<String> headings = rows.getFirst().keySet();
     StringBuilder text = new StringBuilder(line(headings));
     text.append("|---".repeat(headings.size())).append("|\n");
     rows.forEach(row -> text.append(line(row.values())));

@@ -73,9 +73,9 @@ final class ProcessCluster extends ChildCluster {
   /** Ends the replicas that take no load, without a word of warning. */
   void killTheIdle() throws InterruptedException {
     while (replicas.size() > loaded) {
-      Child last = replicas.remove(replicas.size() - 1);
+      Child last = replicas.removeLast();
       cpuOfTheDead += last.cpuSeconds();
-      connections.remove(connections.size() - 1).close();
+      connections.removeLast().close();
       last.kill();
     }
   }

@@ -35,7 +35,7 @@ final class Samples {
   /** Adds a value, and returns its line. */
   String add(int round, String name, Object value) {
     String text = textOf(value);
-    values.computeIfAbsent(name, any -> new TreeMap<>()).put(round, text);
+    values.computeIfAbsent(name, _ -> new TreeMap<>()).put(round, text);
     return round + "\t" + name + "\t" + text + "\n";
   }
 

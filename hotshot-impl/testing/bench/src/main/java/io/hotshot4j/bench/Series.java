@@ -63,7 +63,7 @@ abstract class Series extends Program {
     for (int round = 1; round <= repeat; round++) {
       for (Map.Entry<String, String> configuration : configurations.entrySet()) {
         List<Figures> figures =
-            measured.computeIfAbsent(configuration.getKey(), name -> new ArrayList<>());
+            measured.computeIfAbsent(configuration.getKey(), _ -> new ArrayList<>());
         attempt(
             configuration.getKey(), round, () -> figures.addAll(measure(configuration.getValue())));
       }

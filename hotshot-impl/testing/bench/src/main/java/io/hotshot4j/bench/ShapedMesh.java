@@ -66,7 +66,7 @@ final class ShapedMesh implements AutoCloseable {
           .flatMap(NetworkInterface::inetAddresses)
           .findAny()
           .isEmpty();
-    } catch (SocketException e) {
+    } catch (SocketException _) {
       return true; // The JDK's way of saying that there is none.
     }
   }
@@ -129,7 +129,7 @@ final class ShapedMesh implements AutoCloseable {
     members.forEach(MeshTransport::close);
     try {
       run("tc", "qdisc replace dev lo root handle 2: pfifo\n");
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -90,7 +90,7 @@ record SoakReport(
   /** It may wait in a full pool, but not longer and longer. */
   private Verdict boundedLatency() {
     double early = overload.get(Math.min(1, overload.size() - 1)).number(P99);
-    double late = overload.get(overload.size() - 1).number(P99);
+    double late = overload.getLast().number(P99);
     return new Verdict(
         "overload: latency of accepted transactions is bounded (p99)",
         number(early) + " then " + number(late) + " ms",
@@ -101,7 +101,7 @@ record SoakReport(
   private Verdict recovered() {
     List<Figures> later = recovery.subList(Math.min(1, recovery.size() - 1), recovery.size());
     double before = MarkdownTable.of(steady, P99).median();
-    double after = Math.max(later.get(0).number(P99), MarkdownTable.of(later, P99).median());
+    double after = Math.max(later.getFirst().number(P99), MarkdownTable.of(later, P99).median());
     return new Verdict(
         "recovery: latency is back to normal from the second sample (p99)",
         number(after) + " ms, steady phase " + number(before) + " ms",

@@ -114,7 +114,7 @@ final class TransferRun implements AutoCloseable {
       for (Route route : order) {
         double rate = turn(route, seconds);
         if (round > 0) {
-          rates.computeIfAbsent(route, any -> new ArrayList<>()).add(rate);
+          rates.computeIfAbsent(route, _ -> new ArrayList<>()).add(rate);
         }
       }
       Collections.rotate(order, 1);

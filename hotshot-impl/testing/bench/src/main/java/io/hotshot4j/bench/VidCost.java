@@ -89,7 +89,7 @@ final class VidCost extends Program {
     for (int i = n - scheme.shape().dataShares(); i < n; i++) {
       parity.add(dispersal.share(i));
     }
-    VidShare last = parity.get(parity.size() - 1);
+    VidShare last = parity.getLast();
     double disperse = rate(length, () -> scheme.disperse(payload, NamespaceRanges.NONE));
     double verify =
         rate(

@@ -212,7 +212,7 @@ class BenchTest {
     String one = outcome.lines().get(2);
     assertTrue(one.matches(".* memory \\| 8 \\| [0-9,.]+ \\([0-9,.]+–[0-9,.]+\\) .*"), one);
     assertTrue(outcome.lines().get(3).contains("| -1 | memory | 8 | – "), outcome.lines().get(3));
-    String missing = outcome.lines().get(outcome.lines().size() - 1);
+    String missing = outcome.lines().getLast();
     assertTrue(missing.matches("No result: .*payload=-1.* in round 1: .*"), missing);
   }
 

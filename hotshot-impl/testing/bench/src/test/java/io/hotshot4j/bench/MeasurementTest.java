@@ -39,7 +39,7 @@ class MeasurementTest {
     @Override
     public void submit(long[] ids) {
       Executor later = CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS);
-      var unused = sampled.thenRunAsync(() -> listener.join().decided(ids), later);
+      var _ = sampled.thenRunAsync(() -> listener.join().decided(ids), later);
     }
 
     @Override

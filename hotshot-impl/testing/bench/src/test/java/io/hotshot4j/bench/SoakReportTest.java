@@ -51,7 +51,7 @@ class SoakReportTest {
 
   private static void assertBroken(String asked, List<String> broken) {
     assertEquals(1, broken.size(), broken::toString);
-    assertTrue(broken.get(0).startsWith(asked), broken::toString);
+    assertTrue(broken.getFirst().startsWith(asked), broken::toString);
   }
 
   @Test
@@ -89,7 +89,7 @@ class SoakReportTest {
     assertBroken("overload: latency", broken(steady(1, 1), slower, RECOVERY));
     assertBroken(
         "recovery: latency",
-        broken(steady(1, 1), OVERLOAD, List.of(RECOVERY.get(0), sample(800, 50, 330, 0, 0))));
+        broken(steady(1, 1), OVERLOAD, List.of(RECOVERY.getFirst(), sample(800, 50, 330, 0, 0))));
   }
 
   @Test
@@ -120,6 +120,6 @@ class SoakReportTest {
         broken(steady(1, 1), OVERLOAD, List.of(sample(0, 0, 330, 0, 0), sample(0, 0, 330, 0, 0))));
     assertBroken(
         "recovery: no errors",
-        broken(steady(1, 1), OVERLOAD, List.of(RECOVERY.get(0), sample(800, 11, 330, 0, 3))));
+        broken(steady(1, 1), OVERLOAD, List.of(RECOVERY.getFirst(), sample(800, 11, 330, 0, 3))));
   }
 }

@@ -16,7 +16,7 @@ class TripsTest {
   void aSteadyLoadDoesNotWaitForAnswers() throws Exception {
     CountDownLatch submitted = new CountDownLatch(3);
     Trips.Trip slow =
-        number -> {
+        _ -> {
           submitted.countDown();
           assertTrue(submitted.await(1, TimeUnit.MINUTES));
         };
@@ -40,7 +40,7 @@ class TripsTest {
   @Test
   void aLostTransactionFailsTheLoad() {
     Trips.Trip lost =
-        number -> {
+        _ -> {
           throw new IOException("lost");
         };
     assertThrows(IOException.class, () -> Trips.steady(lost, 1, 1));

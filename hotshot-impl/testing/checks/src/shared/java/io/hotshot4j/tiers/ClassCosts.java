@@ -71,7 +71,7 @@ public final class ClassCosts implements TestExecutionListener {
       String stat = Files.readString(STAT);
       String[] fromThird = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
       return Arrays.stream(fromThird, 11, 15).mapToLong(Long::parseLong).sum();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return 0;
     }
   }

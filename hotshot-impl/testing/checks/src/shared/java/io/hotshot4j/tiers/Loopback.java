@@ -14,7 +14,7 @@ public final class Loopback {
   public static void assumeSecondAddress() throws IOException {
     try (Socket socket = new Socket()) {
       socket.bind(new InetSocketAddress("127.0.0.2", 0));
-    } catch (BindException e) {
+    } catch (BindException _) {
       Assumptions.abort("the host does not support a second loopback address");
     }
   }

@@ -107,9 +107,7 @@ class ArchitectureTest {
       JavaClasses classes, Function<JavaClass, String> placeOf) {
     Map<String, TreeSet<String>> places = new TreeMap<>();
     for (JavaClass type : classes) {
-      places
-          .computeIfAbsent(type.getPackageName(), name -> new TreeSet<>())
-          .add(placeOf.apply(type));
+      places.computeIfAbsent(type.getPackageName(), _ -> new TreeSet<>()).add(placeOf.apply(type));
     }
     places.values().removeIf(jars -> jars.size() == 1);
     return places;

@@ -40,7 +40,8 @@ class CiScriptsTest {
     }
 
     String name() {
-      return module().replaceFirst(".*/", "") + (classes().isEmpty() ? "" : "-" + classes().get(0));
+      return module().replaceFirst(".*/", "")
+          + (classes().isEmpty() ? "" : "-" + classes().getFirst());
     }
 
     boolean isOptional() {

@@ -152,7 +152,7 @@ final class Conformance {
     Map<String, List<String>> rows = new TreeMap<>();
     Matcher matcher = ROW.matcher(page);
     while (matcher.find()) {
-      rows.computeIfAbsent(matcher.group(1), id -> new ArrayList<>()).add(matcher.group(3));
+      rows.computeIfAbsent(matcher.group(1), _ -> new ArrayList<>()).add(matcher.group(3));
     }
     return rows;
   }
@@ -166,7 +166,7 @@ final class Conformance {
     Set<String> ids = new TreeSet<>();
     rows(page)
         .forEach((id, columns) ->
-            columns.stream().filter(Conformance::isCovered).forEach(c -> ids.add(id)));
+            columns.stream().filter(Conformance::isCovered).forEach(_ -> ids.add(id)));
     return ids;
   }
 

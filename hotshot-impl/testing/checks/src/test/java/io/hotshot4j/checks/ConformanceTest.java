@@ -59,9 +59,10 @@ class ConformanceTest {
   @Test
   void rowsThatAreMissingTwiceThereOrNotKnownAreFound() {
     assertEquals(
-        CASE + " has 0 rows, not one", complaintsAfter("\\| " + CASE + " .*\n", "").get(0));
+        CASE + " has 0 rows, not one", complaintsAfter("\\| " + CASE + " .*\n", "").getFirst());
     assertEquals(
-        CASE + " has 2 rows, not one", complaintsAfter("(\\| " + CASE + " .*\n)", "$1$1").get(0));
+        CASE + " has 2 rows, not one",
+        complaintsAfter("(\\| " + CASE + " .*\n)", "$1$1").getFirst());
     assertTrue(
         complaintsAfter("(\\| )" + CASE + "( .*\n)", "$1B-99$2").contains("B-99 is no case"));
   }
@@ -70,25 +71,28 @@ class ConformanceTest {
   void filesThatAreNotThereOrDoNotNameTheCaseAreFound() {
     String row = "(\\| " + CASE + " \\| .* \\| )\\[[^\n]*";
     assertTrue(
-        complaintsAfter(row, "$1[A](../../nowhere/A.java) |").get(0).endsWith("is not there"));
+        complaintsAfter(row, "$1[A](../../nowhere/A.java) |").getFirst().endsWith("is not there"));
     assertTrue(
         complaintsAfter(row, "$1[A](../../LICENSE) |")
-            .get(0)
+            .getFirst()
             .startsWith(CASE + " does not stand in"));
-    assertTrue(complaintsAfter(row, "$1soon |").get(0).startsWith(CASE + " names neither"));
+    assertTrue(complaintsAfter(row, "$1soon |").getFirst().startsWith(CASE + " names neither"));
   }
 
   @Test
   void aWrongTierIsFound() {
-    assertTrue(complaintsAfter(" \\(slow tier\\) \\|", " |").get(0).contains(" must end with"));
+    assertTrue(complaintsAfter(" \\(slow tier\\) \\|", " |").getFirst().contains(" must end with"));
     String row = "(\\| " + CASE + " .*) \\|\n";
-    assertTrue(complaintsAfter(row, "$1 (slow tier) |\n").get(0).contains(" must not end with"));
+    assertTrue(
+        complaintsAfter(row, "$1 (slow tier) |\n").getFirst().contains(" must not end with"));
   }
 
   @Test
   void wrongFiguresAreFound() {
-    assertTrue(complaintsAfter("Of \\d+ cases", "Of 1 cases").get(0).startsWith("the page counts"));
-    assertTrue(complaintsAfter("Of \\d+ cases", "Of many").get(0).startsWith("the page does not"));
+    assertTrue(
+        complaintsAfter("Of \\d+ cases", "Of 1 cases").getFirst().startsWith("the page counts"));
+    assertTrue(
+        complaintsAfter("Of \\d+ cases", "Of many").getFirst().startsWith("the page does not"));
   }
 
   @Test

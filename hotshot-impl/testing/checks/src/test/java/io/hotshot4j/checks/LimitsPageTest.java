@@ -40,7 +40,7 @@ class LimitsPageTest {
 
   @Test
   void connectionsAreTheSumOfTheQuotas() {
-    long waiters = values("Waiters", "MAX_WAITERS").get(0);
+    long waiters = values("Waiters", "MAX_WAITERS").getFirst();
     List<Long> sums = List.of(otherConnections(0) + waiters, otherConnections(1) + waiters / 2);
     Matcher stated = Pattern.compile("adds up to [^.]*").matcher(page);
     assertTrue(stated.find());
@@ -52,7 +52,7 @@ class LimitsPageTest {
             .mapToLong(quota -> values("HttpBounds", quota).get(index))
             .sum()
         + 3 * values("RequestBounds", "OF_PROBE").get(index)
-        + values("LivePage", "MAX_WATCHERS").get(0);
+        + values("LivePage", "MAX_WATCHERS").getFirst();
   }
 
   private static List<String> wrongRows(String text) {
@@ -87,8 +87,8 @@ class LimitsPageTest {
     }
     Matcher operation = OPERATION.matcher(expression);
     if (operation.matches()) {
-      long left = values(type, operation.group(1)).get(0);
-      long right = values(type, operation.group(3)).get(0);
+      long left = values(type, operation.group(1)).getFirst();
+      long right = values(type, operation.group(3)).getFirst();
       return switch (operation.group(2)) {
         case "<<" -> List.of(left << right);
         case "*" -> List.of(left * right);
@@ -112,6 +112,6 @@ class LimitsPageTest {
             .map(match -> match.group(1))
             .toList();
     assertEquals(1, found.size(), "declarations of " + type + "." + name);
-    return found.get(0);
+    return found.getFirst();
   }
 }

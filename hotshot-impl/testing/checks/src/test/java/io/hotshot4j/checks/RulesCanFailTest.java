@@ -143,7 +143,7 @@ class RulesCanFailTest {
     boolean failed = false;
     try {
       rule.check(FIXTURES);
-    } catch (AssertionError e) {
+    } catch (AssertionError _) {
       failed = true;
     }
     assertTrue(failed, "no class matched and nobody noticed");

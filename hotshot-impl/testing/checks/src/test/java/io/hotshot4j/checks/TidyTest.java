@@ -70,7 +70,7 @@ class TidyTest {
             + "c/missing.md)");
     List<String> complaints = Tidy.brokenLinks(untidy);
     assertEquals(1, complaints.size(), complaints::toString);
-    assertTrue(complaints.get(0).endsWith("missing.md"));
+    assertTrue(complaints.getFirst().endsWith("missing.md"));
     write("README.md", "# Here\n[a](#there) [b](do" + "c/there.md#here)");
     assertEquals(2, Tidy.brokenLinks(untidy).size());
   }

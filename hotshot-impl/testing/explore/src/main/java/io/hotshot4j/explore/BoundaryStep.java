@@ -152,7 +152,7 @@ final class BoundaryStep {
   }
 
   private long rejoin(List<Question> questions) {
-    Question own = questions.get(0);
+    Question own = questions.getFirst();
     Conversation conversation = start(own);
     for (Question question : questions.subList(1, questions.size())) {
       reports
@@ -199,7 +199,7 @@ final class BoundaryStep {
   /** Returns what a node that has a leaf and its ancestors concludes from its certificate. */
   Outcome outcome(int leaf, int root) {
     return outcomes.computeIfAbsent(
-        leaf, key -> observe(leaves.epoch(leaf) == 1 ? first : epoch(root), leaf));
+        leaf, _ -> observe(leaves.epoch(leaf) == 1 ? first : epoch(root), leaf));
   }
 
   private Outcome observe(Evidence epoch, int leaf) {

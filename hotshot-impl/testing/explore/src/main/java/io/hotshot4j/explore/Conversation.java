@@ -93,7 +93,7 @@ final class Conversation {
                     Timing.defaults(),
                     evidence.crypto.quorums)
                 .withRules(rules)
-                .withLeaders(any -> Evidence.BYZANTINE),
+                .withLeaders(_ -> Evidence.BYZANTINE),
             recovered);
   }
 

@@ -85,8 +85,7 @@ final class Evidence {
     CertificateCheck real = new CertificateVerifier(membership, rules.thresholds(), crypto.quorums);
     certificates = previous.map(old -> mutant.certificates(real, old.certificates)).orElse(real);
     verifier =
-        new MessageVerifier(
-            membership, view -> BYZANTINE, crypto, certificates, (header, payload) -> true);
+        new MessageVerifier(membership, _ -> BYZANTINE, crypto, certificates, (_, _) -> true);
     proofs = new CommitProofVerifier(certificates);
   }
 
@@ -213,7 +212,7 @@ final class Evidence {
 
   /** Of a view, by two honest members that sign the view of this leaf and the Byzantine one. */
   TimeoutCertificate tc(int view, int leaf) {
-    return tcs.computeIfAbsent(List.of(view, leaf), name -> assembledTc(view, leaf));
+    return tcs.computeIfAbsent(List.of(view, leaf), _ -> assembledTc(view, leaf));
   }
 
   private TimeoutCertificate assembledTc(int view, int leaf) {

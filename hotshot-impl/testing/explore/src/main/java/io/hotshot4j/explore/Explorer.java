@@ -46,7 +46,7 @@ public final class Explorer {
 
   /** Explores, and asks about every distinct state whether anything is wrong with it. */
   Report run(StateCheck check) {
-    return run(check, (depth, act) -> true);
+    return run(check, (_, _) -> true);
   }
 
   /** Takes only the steps that a counterexample names, whichever member takes them. */
@@ -80,7 +80,7 @@ public final class Explorer {
       }
       model.successors(
           current,
-          (next, member, act, sent) -> {
+          (next, member, act, _) -> {
             if (!allowed.test(taken, act)) {
               return;
             }
@@ -97,7 +97,7 @@ public final class Explorer {
             }
           });
       if (violation.isEmpty() && !model.complaints().isEmpty()) {
-        violated(model.complaints().get(0), index);
+        violated(model.complaints().getFirst(), index);
       }
       if (at == lastOfDepth && violation.isEmpty() && frontier.size() > 0) {
         depth++;
@@ -137,7 +137,7 @@ public final class Explorer {
   /** A property of states that is looked at for each distinct one. */
   interface StateCheck {
     /** Accepts every state. */
-    StateCheck NONE = state -> Optional.empty();
+    StateCheck NONE = _ -> Optional.empty();
 
     /** What is wrong, if anything; the state is valid during the call only. */
     Optional<String> violation(State state);

@@ -77,7 +77,7 @@ final class LocalStep {
         rules.voting(),
         rules.commit(),
         AvailabilityRule.V6,
-        any -> new View(view),
+        _ -> new View(view),
         rules.thresholds(),
         FreshnessRule.CURRENT_OR_LAST_VIEW,
         Ruleset.VIEW_WINDOW);

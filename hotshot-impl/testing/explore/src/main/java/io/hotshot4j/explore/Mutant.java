@@ -154,7 +154,7 @@ public enum Mutant {
           case FLOOR_ONE_TOO_HIGH -> membership.root().view().next();
           default -> membership.root().view();
         };
-    guard.enter(membership, epoch -> ended);
+    guard.enter(membership, _ -> ended);
     return guard;
   }
 

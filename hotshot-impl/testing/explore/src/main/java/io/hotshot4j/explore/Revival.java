@@ -130,7 +130,7 @@ final class Revival {
         LeaderSchedule.of(membership),
         crypto,
         new CertificateVerifier(membership, Thresholds.of(membership.committee()), crypto.quorums),
-        (header, payload) -> true);
+        (_, _) -> true);
   }
 
   /** V7: the honest members of the next committee, a quorum, can all sign in the next epoch. */
@@ -203,7 +203,7 @@ final class Revival {
       end = previous.end();
       Block root = end.orElseThrow().block();
       membership = membership.next(root);
-      guard.enter(membership, epoch -> root.view());
+      guard.enter(membership, _ -> root.view());
       timers.clear();
       replica = newReplica(mutant.rules(membership.committee()), List.of());
       execute(replica.step(time.nowNanos(), new Input.EpochBegun(previous)));
@@ -358,7 +358,7 @@ final class Revival {
     private void onBuild(Effect.Build effect) {
       BlockHeader ordinary = membership.genesis().header();
       BlockHeader header =
-          due.filter(next -> end.isEmpty() && mayEnd()).map(ordinary::ending).orElse(ordinary);
+          due.filter(_ -> end.isEmpty() && mayEnd()).map(ordinary::ending).orElse(ordinary);
       later(0, () -> input(new Input.Built(effect.view(), effect.parent().commitment(), header)));
     }
 

@@ -19,8 +19,7 @@ class BoundaryMutantTest {
   private static void violates(Mutant mutant, Bounds real, Bounds.Aim aim, String what) {
     Exploration.violated(real.withMutant(mutant).withAim(aim), what);
     assertEquals(
-        Optional.empty(),
-        Exploration.replay(real, mutant, explorer -> StateCheck.NONE).violation());
+        Optional.empty(), Exploration.replay(real, mutant, _ -> StateCheck.NONE).violation());
   }
 
   private static void halts(Mutant mutant, int views, Change change) {

@@ -20,8 +20,7 @@ class CommitVoteTest {
   private static void violates(Mutant mutant, Bounds real, String what) {
     Exploration.violated(real.withMutant(mutant), what);
     assertEquals(
-        Optional.empty(),
-        Exploration.replay(real, mutant, explorer -> StateCheck.NONE).violation());
+        Optional.empty(), Exploration.replay(real, mutant, _ -> StateCheck.NONE).violation());
   }
 
   @Test

@@ -20,7 +20,7 @@ final class Exploration {
 
   /** Nothing is wrong, and every state within the bounds was seen. */
   static Report completeAndSound(Bounds bounds) {
-    return assertCompleteAndSound(run(bounds, explorer -> StateCheck.NONE));
+    return assertCompleteAndSound(run(bounds, _ -> StateCheck.NONE));
   }
 
   /** The same, and the network decides again from one in so many combinations of members. */
@@ -44,7 +44,7 @@ final class Exploration {
    * if that no longer shows the violation.
    */
   static Report violated(Bounds bounds, String what) {
-    return violated(bounds, what, explorer -> StateCheck.NONE);
+    return violated(bounds, what, _ -> StateCheck.NONE);
   }
 
   /** The same for a mutant that halts the network. */
@@ -71,7 +71,7 @@ final class Exploration {
 
   /** Asserts that a full search finds a violation; its counterexample is a shortest one. */
   static Report search(Bounds bounds, String what) {
-    return search(bounds, what, explorer -> StateCheck.NONE);
+    return search(bounds, what, _ -> StateCheck.NONE);
   }
 
   private static Report search(Bounds bounds, String what, Function<Explorer, StateCheck> check) {

@@ -94,7 +94,7 @@ public final class KeyFilesFuzz {
       return PBKDF2Params.getInstance(parameters.getKeyDerivationFunc().getParameters())
           .getIterationCount()
           .longValueExact();
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException _) {
       // Whatever is wrong with it, the decoder under test has to find out for itself.
       return 0;
     }

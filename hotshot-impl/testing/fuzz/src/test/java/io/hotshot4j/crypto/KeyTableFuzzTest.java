@@ -24,7 +24,7 @@ class KeyTableFuzzTest {
           try {
             KeyTableFuzz.judge(seed, verifier);
             return true;
-          } catch (AssertionError e) {
+          } catch (AssertionError _) {
             return false;
           }
         });

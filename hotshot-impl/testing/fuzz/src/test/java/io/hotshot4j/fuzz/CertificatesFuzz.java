@@ -169,7 +169,7 @@ public final class CertificatesFuzz {
       return false;
     }
     List<Leaf> chain = new ArrayList<>(proof.path());
-    Leaf decided = chain.get(chain.size() - 1);
+    Leaf decided = chain.getLast();
     boolean secondForm = decided.equals(proof.child());
     if (!secondForm) {
       chain.add(proof.child());

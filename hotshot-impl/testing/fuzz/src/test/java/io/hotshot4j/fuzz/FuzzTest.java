@@ -40,8 +40,8 @@ class FuzzTest {
     List<String> counts =
         run.log().lines().filter(line -> line.startsWith(AllFuzz.COUNTS)).toList();
     assertEquals(1, counts.size());
-    System.out.println(counts.get(0));
-    assertFalse((counts.get(0) + ",").contains(" 0,"), "a target was never run");
+    System.out.println(counts.getFirst());
+    assertFalse((counts.getFirst() + ",").contains(" 0,"), "a target was never run");
   }
 
   @ParameterizedTest

@@ -78,7 +78,7 @@ public final class ProofsFuzz {
 
   /** Nothing of it is signed, so something is wrong with it, and is said. */
   private static void range(RangeProof range) {
-    long from = range.blocks().get(0).block().height().value();
+    long from = range.blocks().getFirst().block().height().value();
     Optional<String> objection = range.objection(7, from, FINALITY);
     require(objection.filter(text -> text.length() > 5).isPresent(), "a range that nobody signed");
   }

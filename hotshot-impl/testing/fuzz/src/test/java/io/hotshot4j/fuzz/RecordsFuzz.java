@@ -66,7 +66,7 @@ public final class RecordsFuzz {
 
   /** Inputs to begin with. */
   public static Map<String, byte[]> seeds() {
-    PublicKey key = Samples.KEYS.get(0).publicKey();
+    PublicKey key = Samples.KEYS.getFirst().publicKey();
     Map<String, byte[]> seeds = new LinkedHashMap<>();
     seeds.put(
         "safety-member",

@@ -38,7 +38,7 @@ public final class SettlementFuzz {
   private static final EpochHistory EPOCHS = new Epochs(GENESIS, Ed25519.quorumScheme());
   private static final Block BLOCK = Samples.block(2, Samples.hash(1), Payload.EMPTY);
   private static final BlockTree BELOW =
-      BlockTree.of(BLOCK.height().value(), (level, index) -> Samples.hash(level));
+      BlockTree.of(BLOCK.height().value(), (level, _) -> Samples.hash(level));
   private static final CertifiedSettlementTree SIGNED =
       new CertifiedSettlementTree(BELOW, certificate());
   private static final SettlementProof.Tree ABOVE =

@@ -36,7 +36,7 @@ public final class SignaturesFuzz {
   private static final Bytes X509_PREFIX = Bytes.ofHex("302a300506032b6570032100");
   private static final Statement STATEMENT =
       Statement.vote(Samples.GENESIS.domain(), Epoch.FIRST, new View(5), Samples.hash(1));
-  private static final CryptoSuite SUITE = Ed25519.suite(Samples.KEYS.get(0));
+  private static final CryptoSuite SUITE = Ed25519.suite(Samples.KEYS.getFirst());
   private static final Committee COMMITTEE = Samples.GENESIS.committee();
 
   private SignaturesFuzz() {}
@@ -103,7 +103,7 @@ public final class SignaturesFuzz {
               .generatePublic(new X509EncodedKeySpec(encoded.toByteArray())));
       check.update(STATEMENT.encoded().toByteArray());
       return check.verify(signature.encoded().toByteArray());
-    } catch (GeneralSecurityException e) {
+    } catch (GeneralSecurityException _) {
       return false;
     }
   }
@@ -111,7 +111,7 @@ public final class SignaturesFuzz {
   /** Inputs to begin with. */
   public static Map<String, byte[]> seeds() {
     Map<String, byte[]> seeds = new LinkedHashMap<>();
-    seeds.put("signature", seed(Samples.KEYS.get(0).publicKey().encoded(), genuine(0)));
+    seeds.put("signature", seed(Samples.KEYS.getFirst().publicKey().encoded(), genuine(0)));
     // The point at infinity, of order one, and a signature that any statement would have.
     Bytes infinity = Bytes.ofHex("01" + "00".repeat(31));
     seeds.put(

@@ -34,7 +34,7 @@ public final class StateFuzz {
   private static final Bytes REQUEST =
       SignedRequest.sign(
               DOMAIN,
-              Ed25519.signer(Samples.KEYS.get(0)),
+              Ed25519.signer(Samples.KEYS.getFirst()),
               3,
               60_000,
               Samples.PAYLOAD.transactions())
@@ -70,7 +70,7 @@ public final class StateFuzz {
           isSigned == List.of(REQUEST, ETHEREUM).contains(Bytes.wrap(body)),
           "only the genuine requests are signed");
     } else {
-      Laws.canonical(body, 64, StateFuzz::secondChunk, accepted -> CHUNKS.get(1));
+      Laws.canonical(body, 64, StateFuzz::secondChunk, _ -> CHUNKS.get(1));
     }
   }
 
@@ -95,7 +95,7 @@ public final class StateFuzz {
         .map(Bytes::ofUtf8)
         .forEach(key -> content.put(key, Optional.of(key)));
     Trie empty = new Trie(ref -> Objects.requireNonNull(ref.unsaved()), null);
-    SnapshotChunkWriter writer = new SnapshotChunkWriter(empty.with(content, none -> {}));
+    SnapshotChunkWriter writer = new SnapshotChunkWriter(empty.with(content, _ -> {}));
     return List.of(writer.next().orElseThrow(), writer.next().orElseThrow());
   }
 

@@ -69,7 +69,7 @@ public final class StateProofsFuzz {
       Optional<Bytes> value = proof.verify(HEADER, key);
       require(proof.equals(prove(key)), "an altered proof verifies");
       require(value.equals(TRIE.get(stored(key))), "the value is wrong");
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       require(!proof.equals(prove(key)), "the genuine proof is refused");
     }
     // With a header that commits to the input, malformed nodes reach the parser.
@@ -84,7 +84,7 @@ public final class StateProofsFuzz {
 
   private static void verify(CertifiedStateProof proof) {
     try {
-      proof.verify(new FinalityVerifier(GENESIS, Ed25519.quorumScheme()), KEYS.get(0));
+      proof.verify(new FinalityVerifier(GENESIS, Ed25519.quorumScheme()), KEYS.getFirst());
       require(CERTIFIED.contains(proof), "an altered proof verifies");
     } catch (DecodeException e) {
       Laws.requireReason(e);
@@ -99,7 +99,7 @@ public final class StateProofsFuzz {
   private static Trie trie() {
     SortedMap<Bytes, Optional<Bytes>> content = new TreeMap<>();
     KEYS.subList(0, 4).forEach(key -> content.put(stored(key), Optional.of(key)));
-    return new Trie(ref -> Objects.requireNonNull(ref.unsaved()), null).with(content, none -> {});
+    return new Trie(ref -> Objects.requireNonNull(ref.unsaved()), null).with(content, _ -> {});
   }
 
   private static StateProof prove(Bytes key) {
@@ -129,7 +129,7 @@ public final class StateProofsFuzz {
     Block last = child(link, Epoch.FIRST, header(Hash.ZERO).ending(NextEpoch.of(1, committee(1))));
     Block recent = child(last, Epoch.FIRST.next(), HEADER);
     List<EpochEnd> ends = List.of(EpochEnd.of(last, finality(last, 0)).orElseThrow());
-    StateProof state = prove(KEYS.get(0));
+    StateProof state = prove(KEYS.getFirst());
     return List.of(
         new CertifiedStateProof(ends, old, Optional.empty(), List.of(link.leaf()), state),
         new CertifiedStateProof(ends, recent, Optional.of(finality(recent, 1)), List.of(), state));

@@ -25,7 +25,7 @@ public final class EventStreamFuzz {
         new EventStream(
             NODES,
             new BlockHeight(2),
-            (height, events) -> {
+            (height, _) -> {
               Laws.require(last.getAndSet(height.value()) < height.value(), "heights must rise");
               return true;
             });

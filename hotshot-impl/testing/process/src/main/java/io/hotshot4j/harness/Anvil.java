@@ -60,7 +60,7 @@ public final class Anvil implements AutoCloseable, ProxyProvider.Backend {
   private boolean answers() {
     try {
       return rpc.call("eth_chainId").isText();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

@@ -50,7 +50,7 @@ public final class Eventually {
           () -> {
             try {
               return source.call();
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
               Thread.currentThread().interrupt();
             } catch (Exception e) {
               last.set(e);

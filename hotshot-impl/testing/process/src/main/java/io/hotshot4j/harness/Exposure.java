@@ -67,11 +67,11 @@ public final class Exposure {
       for (Path link : links.toList()) {
         try {
           targets.add(Files.readSymbolicLink(link).toString());
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
           // The descriptor has been closed meanwhile.
         }
       }
-    } catch (IOException | UncheckedIOException e) {
+    } catch (IOException | UncheckedIOException _) {
       // The process has ended meanwhile.
     }
     return targets;

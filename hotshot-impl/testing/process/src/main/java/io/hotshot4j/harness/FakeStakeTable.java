@@ -34,10 +34,7 @@ record FakeStakeTable(String address, String terms, List<Seal> seals) {
   }
 
   private String latest() {
-    Seal seal =
-        seals.isEmpty()
-            ? new Seal(new FakeL1.Block(0, "", 0), List.of())
-            : seals.get(seals.size() - 1);
+    Seal seal = seals.isEmpty() ? new Seal(new FakeL1.Block(0, "", 0), List.of()) : seals.getLast();
     StringBuilder heads = new StringBuilder();
     StringBuilder tails = new StringBuilder();
     for (String seat : seal.seats()) {

@@ -197,7 +197,7 @@ final class GethNode {
   }
 
   private GethPool pool(String account) {
-    return pools.computeIfAbsent(account.toLowerCase(Locale.ROOT), any -> new GethPool());
+    return pools.computeIfAbsent(account.toLowerCase(Locale.ROOT), _ -> new GethPool());
   }
 
   private long nonce(String account, long block) throws IOException {

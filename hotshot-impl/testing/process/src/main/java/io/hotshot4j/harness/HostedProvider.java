@@ -120,7 +120,7 @@ public final class HostedProvider implements AutoCloseable {
           node.mine();
         }
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (IOException e) {
       if (!Thread.currentThread().isInterrupted()) {

@@ -106,7 +106,7 @@ public final class Machine {
 
   /** Returns the port that stands for one in the guides. */
   public int port(int written) {
-    return ports.computeIfAbsent(written, any -> ProcessNetwork.freePort());
+    return ports.computeIfAbsent(written, _ -> ProcessNetwork.freePort());
   }
 
   /** Lets a server that the test has started stand for a port in the guides. */
@@ -208,8 +208,8 @@ public final class Machine {
     if (running.size() != 1) {
       throw new ScenarioException(name + " runs " + running.size() + " recipes; must be one");
     }
-    children(running.get(0)).forEach(ProcessHandle::destroy);
-    return running.get(0).awaitEnd();
+    children(running.getFirst()).forEach(ProcessHandle::destroy);
+    return running.getFirst().awaitEnd();
   }
 
   /** Kills all that the recipes have started, and waits until it has ended. */

@@ -143,7 +143,7 @@ public final class NodeApi {
   private static Optional<Answer> parse(HttpResponse<String> response) {
     try {
       return Optional.of(new Answer(response.statusCode(), JSON.readTree(response.body())));
-    } catch (JacksonException e) {
+    } catch (JacksonException _) {
       return Optional.empty();
     }
   }
@@ -153,9 +153,9 @@ public final class NodeApi {
       HttpResponse<String> response = HTTP.send(request.build(), BodyHandlers.ofString());
       answeredNanos = System.nanoTime();
       return Optional.of(response);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Optional.empty();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return Optional.empty();
     }

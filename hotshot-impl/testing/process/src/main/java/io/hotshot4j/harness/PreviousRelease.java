@@ -50,7 +50,7 @@ public final class PreviousRelease {
       extract(repository, commit, tree);
       run(tree, build);
       Files.createSymbolicLink(link, tree.getFileName());
-    } catch (FileAlreadyExistsException e) {
+    } catch (FileAlreadyExistsException _) {
       ProcessNetwork.wipe(tree); // A concurrent build has finished first.
     } catch (IOException | InterruptedException | ScenarioException e) {
       ProcessNetwork.wipe(tree);
@@ -62,7 +62,7 @@ public final class PreviousRelease {
   private static String commit(Path repository) throws IOException {
     return ROW.matcher(Files.readString(repository.resolve(PAGE)))
         .results()
-        .reduce((earlier, later) -> later)
+        .reduce((_, later) -> later)
         .orElseThrow(() -> new ScenarioException(PAGE + " has no row '| Release N | `COMMIT` |'"))
         .group(1);
   }

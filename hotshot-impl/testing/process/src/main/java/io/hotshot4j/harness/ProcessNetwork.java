@@ -43,7 +43,7 @@ public final class ProcessNetwork implements AutoCloseable {
   private final Map<Integer, List<String>> options = new ConcurrentHashMap<>();
   private volatile Path bin = Program.launchers();
   private volatile int announcedSize;
-  private volatile IntUnaryOperator route = node -> cdnPort;
+  private volatile IntUnaryOperator route = _ -> cdnPort;
   private volatile boolean isCdnOnly;
   private volatile Optional<ServerKey> cdnKey = Optional.empty();
   private volatile List<String> cdnAccess = List.of();
@@ -71,7 +71,7 @@ public final class ProcessNetwork implements AutoCloseable {
     this.timeout = timeout;
     this.cdnOptions = new CopyOnWriteArrayList<>(cdnOptions);
     this.cdn = program("cdn-server", this::cdnCommand);
-    members().forEach(member -> add());
+    members().forEach(_ -> add());
     if (!hosts.cdn().equals(Hosts.LOOPBACK.cdn()) && hosts.cdn().isPresent()) {
       useTls("--observers=any");
     }

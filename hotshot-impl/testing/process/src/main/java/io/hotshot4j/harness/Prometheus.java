@@ -70,8 +70,7 @@ public final class Prometheus implements AutoCloseable {
             .results()
             .forEach(found ->
                 groups
-                    .computeIfAbsent(
-                        group.lines().findFirst().orElseThrow(), any -> new TreeSet<>())
+                    .computeIfAbsent(group.lines().findFirst().orElseThrow(), _ -> new TreeSet<>())
                     .add(found.group(1)));
       }
       Path config = directory.resolve("prometheus.yml");

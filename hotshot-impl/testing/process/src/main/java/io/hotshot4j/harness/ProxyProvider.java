@@ -39,15 +39,15 @@ public final class ProxyProvider implements AutoCloseable {
   public interface Fault {
     Fault NONE = (request, next) -> next.answer(request);
     Fault LIMITED =
-        (request, next) -> {
+        (_, _) -> {
           throw new Refusal(429, 0);
         };
     Fault UNAVAILABLE =
-        (request, next) -> {
+        (_, _) -> {
           throw new Refusal(503, 0);
         };
     Fault DISCONNECTS =
-        (request, next) -> {
+        (_, _) -> {
           throw new IOException("offline");
         };
 

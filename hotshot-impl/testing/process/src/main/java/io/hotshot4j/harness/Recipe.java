@@ -17,7 +17,7 @@ public record Recipe(String page, String text) {
       throw new ScenarioException(
           "%s shell blocks of %s contain '%s'; must be one".formatted(found.size(), page, words));
     }
-    return found.get(0);
+    return found.getFirst();
   }
 
   /** Returns a page's first block in a language. */

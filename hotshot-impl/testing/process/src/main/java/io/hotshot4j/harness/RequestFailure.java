@@ -101,7 +101,7 @@ public final class RequestFailure implements ProxyProvider.Fault {
         }
         try {
           server.call(name, parameters);
-        } catch (RpcException e) {
+        } catch (RpcException _) {
           // An error is lost like any other answer.
         }
         throw new RpcException(at + ": the connection was closed", RpcException.Kind.LOST);

@@ -26,7 +26,7 @@ class RequestFailureTest {
       for (String method : List.of("a", "b")) {
         try {
           client.call(failure, method);
-        } catch (IOException e) {
+        } catch (IOException _) {
           seen.append('!');
         }
       }
@@ -69,6 +69,6 @@ class RequestFailureTest {
 
   @Test
   void aScenarioWithoutRequestsIsAMistake() {
-    assertThrows(AssertionError.class, () -> RequestFailure.eachInTurn(failure -> {}));
+    assertThrows(AssertionError.class, () -> RequestFailure.eachInTurn(_ -> {}));
   }
 }

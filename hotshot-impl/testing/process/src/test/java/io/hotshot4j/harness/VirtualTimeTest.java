@@ -26,7 +26,7 @@ class VirtualTimeTest {
           try {
             time.sleep(delay);
             action.run();
-          } catch (InterruptedException e) {
+          } catch (InterruptedException _) {
             events.add("interrupted");
           }
         });

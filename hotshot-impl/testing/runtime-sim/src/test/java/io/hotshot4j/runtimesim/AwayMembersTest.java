@@ -83,7 +83,7 @@ class AwayMembersTest {
               turnOff(simulation, 14 * SECOND);
               RunReport report = simulation.run();
               restored.addAndGet(simulation.restored());
-              return report.violation().map(violation -> report.summary());
+              return report.violation().map(_ -> report.summary());
             });
     assertEquals(List.of(), violations.stream().flatMap(Optional::stream).toList());
     return restored.get();

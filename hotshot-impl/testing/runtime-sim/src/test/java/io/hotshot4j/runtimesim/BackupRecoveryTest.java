@@ -161,13 +161,13 @@ class BackupRecoveryTest {
     return new SigningHold() {
       @Override
       public Optional<String> atStart(boolean isForced, BlockHeight decided) {
-        return Optional.of("held").filter(any -> isForced);
+        return Optional.of("held").filter(_ -> isForced);
       }
 
       @Override
       public Optional<String> reason(List<Block> locked) {
         return Optional.of("held with " + locked.size() + " undecided blocks")
-            .filter(any -> isHeld.get());
+            .filter(_ -> isHeld.get());
       }
     };
   }
@@ -177,7 +177,7 @@ class BackupRecoveryTest {
   void anObserverWithLaterBlocksCannotStopIt() {
     try (LostDisks run = new LostDisks(1, 5, 4, Availability.ALL, 1).begin()) {
       var backups = backUp(run, 0, 1, 2, 3);
-      IntStream.range(0, 5).forEach(block -> run.network.decide(4));
+      IntStream.range(0, 5).forEach(_ -> run.network.decide(4));
       run.network.kill(0, 1, 2, 3);
       run.restore(backups);
       run.network.run(Duration.ofSeconds(20));
@@ -240,7 +240,7 @@ class BackupRecoveryTest {
   void anAbsentMemberWithLostBlocksStopsNobodyLater() {
     try (LostDisks run = four()) {
       var backups = backUp(run, 0, 1, 2);
-      IntStream.range(0, 30).forEach(block -> run.network.decide(3));
+      IntStream.range(0, 30).forEach(_ -> run.network.decide(3));
       run.network.kill(run.all);
       run.restore(backups);
       run.network.run(Duration.ofSeconds(20));

@@ -112,7 +112,7 @@ class BlockPeriodTest {
     try (QuietNetwork network = start(version, 60_000)) {
       Ledger ledger = network.machine(0).ledger;
       if (staysConnected) {
-        network.net.tap = (from, to, frame) -> from == 3 ? Optional.empty() : Optional.of(frame);
+        network.net.tap = (from, _, frame) -> from == 3 ? Optional.empty() : Optional.of(frame);
       } else {
         network.kill(3);
       }

@@ -100,9 +100,9 @@ class BurstTest {
       network.run(Duration.ofSeconds(1));
       long timeouts = network.node(0).status().viewsTimedOut();
       network.net.tap =
-          (from, to, frame) ->
+          (_, _, frame) ->
               Optional.of(frame)
-                  .filter(any ->
+                  .filter(_ ->
                       !(assertDoesNotThrow(() -> codec.decode(Bytes.wrap(frame)))
                           instanceof TransactionForward));
       for (int i = 0; i < 12; i++) {

@@ -145,7 +145,7 @@ class DatabaseAheadTest {
   }
 
   private void decide(int transactions) {
-    IntStream.range(0, transactions).forEach(any -> network.decide(0));
+    IntStream.range(0, transactions).forEach(_ -> network.decide(0));
     network.run(Duration.ofMillis(500));
   }
 
@@ -197,7 +197,7 @@ class DatabaseAheadTest {
     network.submit(0);
     network.run(Duration.ofSeconds(20));
     assertTrue(network.node(SELF).status().rejoining().isPresent());
-    network.machine(SELF).onSigned = statement -> {};
+    network.machine(SELF).onSigned = _ -> {};
     network.preparation = Preparation.NONE;
     network.start(2);
     assertContinuesFrom(state, SELF);
@@ -334,7 +334,7 @@ class DatabaseAheadTest {
     DurableState state = stateOf(0);
     alterRanges(
         SELF,
-        (from, range) ->
+        (_, range) ->
             Optional.of(
                 first(range) > last + 20
                     ? range
@@ -362,7 +362,7 @@ class DatabaseAheadTest {
     decide(1);
     for (int i = 0; network.node(0).decided(next).isPresent(); i++) {
       assertTrue(i < 100, "nothing is pruned");
-      var unused = network.node(0).submit(Transaction.ofUtf8(i + "x".repeat(1_000_000)));
+      var _ = network.node(0).submit(Transaction.ofUtf8(i + "x".repeat(1_000_000)));
       network.decide(0);
     }
     decide(3);
@@ -387,7 +387,7 @@ class DatabaseAheadTest {
   }
 
   private static long first(RangeResponse range) {
-    return range.blocks().get(0).block().height().value();
+    return range.blocks().getFirst().block().height().value();
   }
 
   @ParameterizedTest(name = "node {0} retains {1}")
@@ -562,7 +562,7 @@ class DatabaseAheadTest {
     var received = new AtomicInteger();
     alterRanges(
         SELF,
-        (from, range) -> {
+        (_, range) -> {
           received.addAndGet(range.blocks().size());
           return Optional.of(range);
         });

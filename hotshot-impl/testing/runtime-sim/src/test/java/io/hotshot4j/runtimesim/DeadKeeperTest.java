@@ -54,7 +54,7 @@ class DeadKeeperTest {
     try (var network = new QuietNetwork(seed, 4, 4, new Availability(keepers), 1)) {
       loseQuorum(network, 4, 1);
       String large = "large".repeat(100_000);
-      var unused = network.node(3).submit(Transaction.ofUtf8(large));
+      var _ = network.node(3).submit(Transaction.ofUtf8(large));
       network.run(Duration.ofSeconds(30));
       network.name(network.committee(1, 2, 3));
 

@@ -98,7 +98,7 @@ class EmbedderServicesTest {
   private final List<HotShotNode> nodes = new ArrayList<>();
   private final List<Recorder> applications = Stream.generate(Recorder::new).limit(4).toList();
   private final List<String> received = new ArrayList<>();
-  private ToLongFunction<Statement> signingMillis = any -> 0;
+  private ToLongFunction<Statement> signingMillis = _ -> 0;
   private long applyingMillis;
 
   private final class Recorder implements Application {
@@ -237,11 +237,11 @@ class EmbedderServicesTest {
     open(0, 0, 1_024);
     MessageChannel flooding = open(1, 0, 1 << 30);
     MessageChannel honest = open(2, 0, 1_024);
-    IntStream.range(0, 1_000).forEach(any -> flooding.send(keys.get(0), HELLO));
+    IntStream.range(0, 1_000).forEach(_ -> flooding.send(keys.get(0), HELLO));
     run(20);
     long sent =
         IntStream.range(0, 1_000)
-            .filter(any -> honest.send(keys.get(0), HELLO) == SendResult.SENT)
+            .filter(_ -> honest.send(keys.get(0), HELLO) == SendResult.SENT)
             .count();
     run(100);
 
@@ -289,7 +289,7 @@ class EmbedderServicesTest {
 
   @Test
   void aReceiverThatThrowsGetsTheNextMessage() {
-    nodes.get(0).openChannel(0, 1_024, (from, message) -> received.add("" + message.get(0)));
+    nodes.get(0).openChannel(0, 1_024, (_, message) -> received.add("" + message.get(0)));
     MessageChannel channel = open(1, 0, 1_024);
     channel.broadcast(Bytes.EMPTY);
     run(100);
@@ -335,12 +335,12 @@ class EmbedderServicesTest {
 
   @Test
   void theStepsShowASlowSigner() {
-    signingMillis = any -> 50;
+    signingMillis = _ -> 50;
     Map<Step, Long> longest = new EnumMap<>(Step.class);
     Set<PublicKey> voters = new HashSet<>();
     nodes
         .get(0)
-        .addStepListener((step, nanos) -> {
+        .addStepListener((_, _) -> {
           throw new IllegalStateException("a broken listener");
         });
     nodes

@@ -98,11 +98,11 @@ class FailedDraftsTest {
                 .get(i)
                 .markNewKey()
                 .start(boot ->
-                    boot.node().key(key).genesis(GENESIS).application(run -> application).start())
+                    boot.node().key(key).genesis(GENESIS).application(_ -> application).start())
                 .ifPresent(node -> nodes.add(node.engine()));
           }
           time.sleep(ofSeconds(3));
-          scene.play(time, nodes.get(0));
+          scene.play(time, nodes.getFirst());
         });
   }
 
@@ -120,14 +120,14 @@ class FailedDraftsTest {
 
   private void decide(SimScheduler time, HotShotNode node, List<Transaction> transactions)
       throws Exception {
-    var unused = node.submitAll(transactions);
+    var _ = node.submitAll(transactions);
     assertTrue(time.until(() -> decided.containsAll(transactions), ofMillis(50), ofSeconds(3)));
   }
 
   @Test
   void aBurstIsDecidedAlthoughEachDraftAddsATransaction() {
     run(
-        any -> context -> adding(context.pending().isEmpty() ? 0 : 1, context),
+        _ -> context -> adding(context.pending().isEmpty() ? 0 : 1, context),
         (time, node) -> decide(time, node, numbered("burst ", 10 * LIMIT)));
   }
 
@@ -135,11 +135,11 @@ class FailedDraftsTest {
   void transactionsThatNeverFitHoldUpNoOthersAndCauseFewBlocks() {
     List<Transaction> large = numbered("large ", 3);
     run(
-        any ->
+        _ ->
             context ->
                 adding(context.pending().stream().anyMatch(large::contains) ? LIMIT : 0, context),
         (time, node) -> {
-          var unused = node.submitAll(large);
+          var _ = node.submitAll(large);
           decide(time, node, numbered("burst ", 3 * LIMIT));
           time.sleep(ofSeconds(2));
           long height = node.status().decidedHeight().value();
@@ -162,11 +162,11 @@ class FailedDraftsTest {
   @ValueSource(strings = {"payload", "header", "exception"})
   void emptyBlocksInPlaceOfFailedDraftsArePaced(String how) {
     run(
-        any -> context -> failing(how, context),
+        _ -> context -> failing(how, context),
         (time, node) -> {
           long before = node.status().decidedHeight().value();
           for (Transaction each : numbered("load ", 200)) {
-            var unused = node.submit(each);
+            var _ = node.submit(each);
             time.sleep(ofMillis(10));
           }
           long blocks = node.status().decidedHeight().value() - before;

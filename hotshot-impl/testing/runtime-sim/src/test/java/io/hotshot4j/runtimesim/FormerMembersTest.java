@@ -381,9 +381,9 @@ class FormerMembersTest {
     var codec = new WireCodec(WireLimits.of(network.genesis, network.crypto));
     long snapshot = network.machine(4).ledger.blocks.firstKey();
     network.net.tap =
-        (from, to, frame) ->
+        (from, _, frame) ->
             Optional.of(frame)
-                .filter(any ->
+                .filter(_ ->
                     !List.of(nodes).contains(from)
                         || EpochChangeMessageCodec.holdsOne(Bytes.wrap(frame))
                         || !(assertDoesNotThrow(() -> codec.decode(Bytes.wrap(frame)))
@@ -392,7 +392,7 @@ class FormerMembersTest {
   }
 
   private void stopWithholding() {
-    network.net.tap = (from, to, frame) -> Optional.of(frame);
+    network.net.tap = (_, _, frame) -> Optional.of(frame);
   }
 
   @ParameterizedTest
@@ -491,9 +491,9 @@ class FormerMembersTest {
   void successorsThatDoNotAnswerAreNamed() {
     withSnapshots(Availability.ALL, 1_000, 1_000, 1_000, 1_000);
     network.net.tap =
-        (from, to, frame) ->
+        (_, to, frame) ->
             Optional.of(frame)
-                .filter(any ->
+                .filter(_ ->
                     to < 5
                         || !EpochChangeMessageCodec.holdsOne(Bytes.wrap(frame))
                         || !(assertDoesNotThrow(
@@ -515,7 +515,7 @@ class FormerMembersTest {
     Liar(int node, int signingKey) {
       signer = new FakeSigner(network.crypto, network.key(signingKey));
       transport = new SimTransport(network.universe, network.dice.split(), network.net, node, this);
-      var unused = transport.start(Set.of(), this);
+      var _ = transport.start(Set.of(), this);
     }
 
     void ask(int member, long from) {

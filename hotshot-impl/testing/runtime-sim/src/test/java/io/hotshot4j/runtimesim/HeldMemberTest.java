@@ -29,7 +29,7 @@ class HeldMemberTest implements SigningHold {
 
   @Override
   public Optional<String> atStart(boolean isForced, BlockHeight decided) {
-    return reason.filter(any -> isForced);
+    return reason.filter(_ -> isForced);
   }
 
   @Override
@@ -74,7 +74,7 @@ class HeldMemberTest implements SigningHold {
               .isCompletedExceptionally());
       assertEquals(List.of(), signed);
 
-      Block lock = locked.get(0);
+      Block lock = locked.getFirst();
       reason = Optional.empty();
       assertTrue(network.runUntil(() -> network.node(0).readiness().isReady(), WHILE));
       network.decide(0);

@@ -72,7 +72,7 @@ abstract class HistoryFixture {
     // A snapshot that a member has offered at the start is served for a minute.
     network.run(Duration.ofMinutes(2));
     height = network.node(0).status().decidedHeight().value();
-    alter((from, range) -> Optional.of(range));
+    alter((_, range) -> Optional.of(range));
   }
 
   void startEmpty(int node, long retention) {
@@ -105,7 +105,7 @@ abstract class HistoryFixture {
   /** Holds back all ranges below the log once the member has written one. */
   void stallFill() {
     AtomicBoolean isDue = new AtomicBoolean();
-    alter((from, range) -> {
+    alter((_, range) -> {
       if (range.blocks().isEmpty()
           || !isStarted(NEW)
           || !network.node(NEW).isFetchingHistory()
@@ -175,7 +175,7 @@ abstract class HistoryFixture {
   }
 
   static long first(RangeResponse range) {
-    return range.blocks().get(0).block().height().value();
+    return range.blocks().getFirst().block().height().value();
   }
 
   void assertHoldsFrom(long first) {

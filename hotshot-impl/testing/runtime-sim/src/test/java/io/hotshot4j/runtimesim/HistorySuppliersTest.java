@@ -68,10 +68,10 @@ class HistorySuppliersTest extends HistoryFixture {
   @Test
   void aLongOutageOfTheOwnLinkEndsNoFill() {
     begin(LONG, LONG, LONG);
-    alter((from, range) -> ranges < 3 ? Optional.of(range) : Optional.empty());
+    alter((_, range) -> ranges < 3 ? Optional.of(range) : Optional.empty());
     startEmpty(NEW, LONG);
     assertFalse(network.runUntil(() -> isFilled(NEW), Duration.ofMinutes(5)));
-    alter((from, range) -> Optional.of(range));
+    alter((_, range) -> Optional.of(range));
     assertHoldsFrom(1);
   }
 
@@ -95,7 +95,7 @@ class HistorySuppliersTest extends HistoryFixture {
     return switch (fault) {
       case "silent" -> Optional.empty();
       case "denies" -> Optional.of(new RangeResponse(range.decided(), List.of(), Optional.empty()));
-      case "withholds" -> Optional.of(range).filter(any -> isEmpty);
+      case "withholds" -> Optional.of(range).filter(_ -> isEmpty);
       default -> Optional.of(new RangeResponse(range.decided(), forged, range.proof()));
     };
   }
@@ -103,7 +103,7 @@ class HistorySuppliersTest extends HistoryFixture {
   @Test
   void theFillEndsIfItsOnlySupplierStops() {
     begin(LONG, 100, 100);
-    alter((from, range) -> Optional.of(range).filter(any -> from != 0 || ranges < 3));
+    alter((from, range) -> Optional.of(range).filter(_ -> from != 0 || ranges < 3));
     startEmpty(NEW, LONG);
     awaitFill(NEW);
     assertHoldsFrom(Math.min(lowest(1), lowest(2)));
@@ -115,7 +115,7 @@ class HistorySuppliersTest extends HistoryFixture {
     network.genesis = network.genesis.withAvailability(new Availability(4));
     begin(LONG, 100, 100);
     var floor = new AtomicLong(100);
-    alter((from, range) ->
+    alter((_, range) ->
         Optional.of(
             range.blocks().isEmpty() || first(range) >= floor.get()
                 ? range
@@ -151,7 +151,7 @@ class HistorySuppliersTest extends HistoryFixture {
   @Test
   void aReturningHolderIsAwaitedEvenIfEachRetryOutlastsAMinute() {
     begin(LONG, 100, 100);
-    alter((from, range) -> Optional.of(range).filter(any -> from != 0));
+    alter((from, range) -> Optional.of(range).filter(_ -> from != 0));
     startEmpty(NEW, LONG);
     awaitFill(NEW);
     var next = new AtomicLong();
@@ -167,7 +167,7 @@ class HistorySuppliersTest extends HistoryFixture {
     network.run(Duration.ofMinutes(5));
     network.start(0);
     assertTrue(network.runUntil(() -> !isFilled(NEW), Duration.ofSeconds(10)));
-    alter((from, range) -> Optional.of(range));
+    alter((_, range) -> Optional.of(range));
     assertHoldsFrom(1);
   }
 
@@ -175,7 +175,7 @@ class HistorySuppliersTest extends HistoryFixture {
   void aFillEndsAboveTheBlocksThatTheMembersPruneMeanwhile() {
     begin(240, 240, 240);
     long first = height - 240;
-    alter((from, range) -> Optional.of(range).filter(it -> !isEarly(it, first + 100)));
+    alter((_, range) -> Optional.of(range).filter(it -> !isEarly(it, first + 100)));
     startEmpty(NEW, 240);
     for (int i = 0; !network.runUntil(() -> isFilled(NEW), Duration.ofMillis(100)); i++) {
       assertTrue(i < 2_000, "the fill has not ended");
@@ -208,7 +208,7 @@ class HistorySuppliersTest extends HistoryFixture {
       }
       boolean isRepeated = !asked.add(first(range));
       slow.addAndGet(isRepeated && first(range) > 600 && first(range) < 900 ? 1 : 0);
-      return Optional.of(range).filter(any -> isRepeated);
+      return Optional.of(range).filter(_ -> isRepeated);
     });
     startEmpty(NEW, LONG);
     assertHoldsFrom(1);
@@ -254,7 +254,7 @@ class HistorySuppliersTest extends HistoryFixture {
   @Test
   void shortRangesOfVaryingLengthAreFetchedAboutOnce() {
     begin(LONG, LONG, LONG);
-    alter((from, range) ->
+    alter((_, range) ->
         Optional.of(
             range.blocks().isEmpty() ? range : cut(range, 1, first(range) + 4 + first(range) % 3)));
     startEmpty(NEW, LONG);
@@ -283,7 +283,7 @@ class HistorySuppliersTest extends HistoryFixture {
       assertEquals(Optional.empty(), epochs.objectionTo(stored.proof()));
     }
     // Only the requests that were in flight before its first such answer have reached it.
-    assertTrue(padded.get(padded.size() - 1) - padded.get(0) < 20, padded::toString);
+    assertTrue(padded.getLast() - padded.getFirst() < 20, padded::toString);
   }
 
   /** Proves a range with the certificate of a much later block, which needs no keys. */
@@ -323,7 +323,7 @@ class HistorySuppliersTest extends HistoryFixture {
     network.name(
         Committee.of(IntStream.range(0, 4).mapToObj(i -> new Member(network.key(i), 2)).toList()));
     underLoad(() -> network.epoch(0) > 1);
-    IntStream.range(0, 10).forEach(any -> network.decide(0));
+    IntStream.range(0, 10).forEach(_ -> network.decide(0));
     network.kill(NEW);
     network.run(Duration.ofMinutes(2));
     height = network.node(0).status().decidedHeight().value();
@@ -348,7 +348,7 @@ class HistorySuppliersTest extends HistoryFixture {
     if (forged.isEmpty()) {
       return range;
     }
-    Block last = forged.get(forged.size() - 1).block();
+    Block last = forged.getLast().block();
     Leaf child =
         Block.extending(last.leaf(), last.view().next(), Epoch.FIRST, last.header()).leaf();
     var proof = new CommitProof(List.of(last.leaf()), child, certify(child));

@@ -267,7 +267,7 @@ class JointRecoveryTest {
 
       @Override
       public Optional<String> reason(List<Block> locked) {
-        return Optional.of("held").filter(any -> isHeld.get());
+        return Optional.of("held").filter(_ -> isHeld.get());
       }
     };
   }

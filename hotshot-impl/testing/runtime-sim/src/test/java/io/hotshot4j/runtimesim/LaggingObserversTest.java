@@ -50,7 +50,7 @@ class LaggingObserversTest {
   private void load(Duration time) {
     for (long left = time.dividedBy(GAP); left > 0; left--) {
       byte[] bytes = ByteBuffer.allocate(TRANSACTION_BYTES).putLong(submitted++).array();
-      var unused = network.node(0).submit(Transaction.of(Bytes.wrap(bytes)));
+      var _ = network.node(0).submit(Transaction.of(Bytes.wrap(bytes)));
       network.run(GAP);
     }
   }
@@ -77,7 +77,7 @@ class LaggingObserversTest {
 
   private void assertReadyWithin(int observers, int limit) {
     network.net.tap =
-        (from, to, frame) -> {
+        (from, _, frame) -> {
           if (from < MEMBERS && WireCodec.isRangeResponse(Bytes.wrap(frame))) {
             rangeBytes[from] += frame.remaining();
           }
@@ -99,7 +99,7 @@ class LaggingObserversTest {
   void theyDelayNoVoteOnAnUplinkOfTenMegabits() {
     IntStream.range(0, MEMBERS).forEach(i -> network.net.setBandwidth(i, 10 * Links.MEGABIT));
     network.net.tap =
-        (from, to, frame) ->
+        (_, to, frame) ->
             Optional.of(frame)
                 .filter(it -> to < MEMBERS || WireCodec.isRangeResponse(Bytes.wrap(it)));
     begin(30);

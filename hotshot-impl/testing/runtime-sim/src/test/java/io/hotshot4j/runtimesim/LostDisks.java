@@ -197,7 +197,7 @@ final class LostDisks implements AutoCloseable {
       ledgers.forEach(ledger ->
           ledger.blocks.forEach((height, block) ->
               assertEquals(
-                  chain.computeIfAbsent(height, any -> block.commitment()),
+                  chain.computeIfAbsent(height, _ -> block.commitment()),
                   block.commitment(),
                   seed + "a fork")));
       signed.stream().map(each -> each.statement.epoch()).distinct().forEach(this::check);
@@ -212,9 +212,7 @@ final class LostDisks implements AutoCloseable {
     for (Signed each : ofEpoch) {
       List<?> view = List.of(each.node, each.statement.view());
       assertEquals(
-          each.disk,
-          diskOfView.computeIfAbsent(view, any -> each.disk),
-          () -> seed + "J2: " + each);
+          each.disk, diskOfView.computeIfAbsent(view, _ -> each.disk), () -> seed + "J2: " + each);
       assertEquals(null, statements.put(List.of(view, each.statement.type()), each), seed + "L1");
     }
     running()

@@ -27,7 +27,7 @@ enum LyingSupplier {
   Optional<RangeResponse> spoil(RangeResponse range, HotShotNode member) {
     List<RangeResponse.Entry> blocks = range.blocks();
     if (this == SILENT || blocks.isEmpty()) {
-      return Optional.of(range).filter(any -> this != SILENT);
+      return Optional.of(range).filter(_ -> this != SILENT);
     }
     Optional<CommitProof> proof = range.proof();
     switch (this) {
@@ -40,7 +40,7 @@ enum LyingSupplier {
               blocks.stream().map(it -> new RangeResponse.Entry(it.block(), Bytes.EMPTY)).toList();
       case SENDS_ONE_BLOCK -> {
         blocks = blocks.subList(0, 1);
-        proof = member.decided(blocks.get(0).block().height()).map(DecidedBlock::proof);
+        proof = member.decided(blocks.getFirst().block().height()).map(DecidedBlock::proof);
       }
       case DROPS_PROOF -> proof = Optional.empty();
       case PADS_PROOF -> proof = proof.map(it -> pad(it, member));

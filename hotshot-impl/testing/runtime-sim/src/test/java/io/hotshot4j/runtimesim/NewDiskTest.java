@@ -65,7 +65,7 @@ class NewDiskTest {
     try (var network = new QuietNetwork(4, 4, 4, new Availability(2), 3)) {
       network.options = network.options.withRetrieval(false);
       List<Long> history = begin(network, 4, 6, 60_000);
-      withhold(network, 3, from -> true);
+      withhold(network, 3, _ -> true);
       replaceDisk(network, 3);
       underLoad(network, "the retrieval", () -> isRetrieving(network, 3));
       String detail = readiness(network, 3).detail();
@@ -78,7 +78,7 @@ class NewDiskTest {
       network.require("the retrieval", () -> isRetrieving(network, 3) || isReady(network, 3));
       assertFalse(isReady(network, 3));
 
-      withhold(network, 3, from -> false);
+      withhold(network, 3, _ -> false);
       network.require("readiness", () -> isReady(network, 3));
       assertEquals(List.of(), withoutShare(network, 3, history));
 
@@ -128,7 +128,7 @@ class NewDiskTest {
       assertTrue(detail.contains("heights " + history.get(0) + " to " + history.get(2)), detail);
       assertFalse(network.runUntil(() -> !isReady(network, 3), Duration.ofSeconds(30)));
 
-      withhold(network, 3, from -> false);
+      withhold(network, 3, _ -> false);
       network.require("the payloads", () -> withoutShare(network, 3, history).isEmpty());
     }
   }
@@ -155,7 +155,7 @@ class NewDiskTest {
   void aMemberThatRetrievesReportsAStall() {
     try (var network = new QuietNetwork(11, 4, 4, new Availability(2), 3)) {
       begin(network, 4, 8, 900_000);
-      withhold(network, 3, from -> true);
+      withhold(network, 3, _ -> true);
       replaceDisk(network, 3);
       underLoad(network, "the retrieval", () -> isRetrieving(network, 3));
       network.machine(0).freeze();
@@ -170,7 +170,7 @@ class NewDiskTest {
   private static List<Long> giveUp(QuietNetwork network) {
     List<Long> history = begin(network, 4, 3, 100);
     network.run(Duration.ofSeconds(1));
-    withhold(network, 3, from -> true);
+    withhold(network, 3, _ -> true);
     replaceDisk(network, 3);
     underLoad(network, "readiness", () -> isReady(network, 3));
     return history;
@@ -272,7 +272,7 @@ class NewDiskTest {
     QuietNetwork.Ledger ledger = network.machine(0).ledger;
     for (int i = 0; i < payloads; i++) {
       String text = i + "x".repeat(bytes);
-      var unused = network.node(0).submit(Transaction.ofUtf8(text));
+      var _ = network.node(0).submit(Transaction.ofUtf8(text));
       network.require("a payload", () -> ledger.transactions.contains(text));
     }
     return ledger.blocks.values().stream()

@@ -60,7 +60,7 @@ class PayloadVotesTest {
   private Set<Integer> faulty = Set.of();
   private int rejections;
   private Predicate<BlockHeader> needs = header -> header.payloadLength() > 0;
-  private BiPredicate<Integer, Message> isLost = (to, message) -> false;
+  private BiPredicate<Integer, Message> isLost = (_, _) -> false;
   private UnaryOperator<Message> altered = UnaryOperator.identity();
 
   private record Choice(int member, Hash leaf) {}
@@ -147,7 +147,7 @@ class PayloadVotesTest {
   private long decideRound() {
     network.decide(0);
     long before = failedViews();
-    IntStream.of(ALL).forEach(any -> network.decide(0));
+    IntStream.of(ALL).forEach(_ -> network.decide(0));
     return failedViews() - before;
   }
 
@@ -170,7 +170,7 @@ class PayloadVotesTest {
     network.kill(0, 1);
     network.decide(2);
 
-    needs = header -> false;
+    needs = _ -> false;
     String ordinary = network.submit(2);
     network.run(Duration.ofSeconds(60));
     assertFalse(network.machine(2).ledger.transactions.contains(ordinary));
@@ -187,7 +187,7 @@ class PayloadVotesTest {
   @Test
   void aFailureToTellCountsAsANeed() {
     needs =
-        header -> {
+        _ -> {
           throw new IllegalArgumentException("a malformed header");
         };
     network.start(ALL);

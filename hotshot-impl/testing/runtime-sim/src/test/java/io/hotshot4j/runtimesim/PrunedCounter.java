@@ -34,13 +34,13 @@ import java.util.function.Function;
 class PrunedCounter implements Application {
   /** A way to keep the state, and whether it lets a node restart without its first blocks. */
   enum Kind {
-    MEMORY(false, any -> new PrunedCounter()),
-    NEEDS_RECENT_BLOCKS(false, any -> new NeedsRecentBlocks()),
-    SNAPSHOTS(true, any -> new Whole()),
-    INCOMPLETE_SNAPSHOTS(false, any -> new Incomplete()),
-    UNCHECKED_SNAPSHOTS(false, any -> new Unchecked()),
-    STREAMED_SNAPSHOTS(true, any -> new Streamed(0)),
-    INCOMPLETE_STREAMED_SNAPSHOTS(false, any -> new Streamed(1)),
+    MEMORY(false, _ -> new PrunedCounter()),
+    NEEDS_RECENT_BLOCKS(false, _ -> new NeedsRecentBlocks()),
+    SNAPSHOTS(true, _ -> new Whole()),
+    INCOMPLETE_SNAPSHOTS(false, _ -> new Incomplete()),
+    UNCHECKED_SNAPSHOTS(false, _ -> new Unchecked()),
+    STREAMED_SNAPSHOTS(true, _ -> new Streamed(0)),
+    INCOMPLETE_STREAMED_SNAPSHOTS(false, _ -> new Streamed(1)),
     DURABLE(true, database -> new Durable(database, 1)),
     DURABLE_BUT_LAGGING(true, database -> new Durable(database, 70)),
     DURABLE_BUT_EMPTY(false, database -> new Durable(database, Long.MAX_VALUE)),

@@ -53,7 +53,7 @@ final class PruningRun implements AutoCloseable {
     network.segmentBytes = 1 << 20;
     dice = network.dice.split();
     nodes = IntStream.range(0, members).boxed().toList();
-    databases = nodes.stream().map(any -> new PrunedCounter.Database()).toList();
+    databases = nodes.stream().map(_ -> new PrunedCounter.Database()).toList();
     if (kind.hasSnapshots() && dice.chance(0.5)) {
       network.options = network.options.withSnapshotEvery(20); // The program's own choice.
     }
@@ -83,7 +83,7 @@ final class PruningRun implements AutoCloseable {
   /** Returns why a seed fails, if it does. */
   static Optional<String> violation(long seed) {
     try {
-      play(seed, line -> {});
+      play(seed, _ -> {});
       return Optional.empty();
     } catch (AssertionError e) {
       return Optional.of(String.valueOf(e.getMessage()));
@@ -160,7 +160,7 @@ final class PruningRun implements AutoCloseable {
   private void decide(int bytes, int transactions) {
     for (int i = 0; i < transactions; i++) {
       byte[] text = ByteBuffer.allocate(bytes).putLong(decided++).array();
-      var unused = network.node(dice.pick(nodes)).submit(Transaction.of(Bytes.wrap(text)));
+      var _ = network.node(dice.pick(nodes)).submit(Transaction.of(Bytes.wrap(text)));
       assertTrue(
           network.runUntil(
               () -> applications.values().stream().allMatch(it -> it.count == decided),

@@ -18,7 +18,7 @@ class PruningRunTest {
   @ParameterizedTest
   @EnumSource
   void everyNodeRestartsWithItsState(Kind kind) {
-    Map<String, Long> events = PruningRun.play(kind.ordinal(), line -> {});
+    Map<String, Long> events = PruningRun.play(kind.ordinal(), _ -> {});
     assertTrue(events.containsKey(kind.name()), events::toString);
     assertEquals(REFUSED.contains(kind), events.containsKey("REFUSED"), events::toString);
   }

@@ -137,7 +137,7 @@ class RecordInDoubtTest {
   }
 
   private void decide() {
-    IntStream.range(0, 4).forEach(any -> network.decide(0));
+    IntStream.range(0, 4).forEach(_ -> network.decide(0));
     network.run(Duration.ofMillis(500));
   }
 
@@ -316,7 +316,7 @@ class RecordInDoubtTest {
     for (Platter disk : List.copyOf(disks)) {
       self().replaceDisk(disk);
       // An empty database needs the whole log, which only the first write is sure to leave.
-      assertSignsNothingOn(disk.equals(disks.get(0)) ? 0 : newer);
+      assertSignsNothingOn(disk.equals(disks.getFirst()) ? 0 : newer);
     }
   }
 

@@ -58,7 +58,7 @@ class RecoveryMessagesTest implements InboundHandler, SimTransport.Outgoing {
     run.lose(2, 3);
     network.run(Duration.ofSeconds(5));
     network.kill(1);
-    var unused = transport.start(Set.of(), this);
+    var _ = transport.start(Set.of(), this);
     run.recover(run.plan(), 0, 2, 3);
   }
 

@@ -92,7 +92,7 @@ class RemovedMembersTest {
           while (!isOver && leaver.status().waitingTransactions() < 12) {
             // Only one of this length is forwarded in each view.
             backlog.add(backlog.size() + "x".repeat(WireLimits.FORWARD_BYTES));
-            var unused = leaver.submit(Transaction.ofUtf8(backlog.get(backlog.size() - 1)));
+            var _ = leaver.submit(Transaction.ofUtf8(backlog.getLast()));
           }
           return isOver;
         });
@@ -196,7 +196,7 @@ class RemovedMembersTest {
     removeWhileOffline();
     network.start(LEAVER);
     network.require("the removal", () -> network.epoch(LEAVER) == 2);
-    var unused = network.node(LEAVER).resubmit(Transaction.ofUtf8("stored"));
+    var _ = network.node(LEAVER).resubmit(Transaction.ofUtf8("stored"));
     assertTrue(network.runUntil(() -> isDecided("stored"), SOON));
     assertRefuses();
     network.run(SubmitterPolicy.HANDOVER);
@@ -260,7 +260,7 @@ class RemovedMembersTest {
     int left = network.node(LEAVER).status().poolTransactions();
     assertTrue(left > 0);
     assertEquals(1, troubles.size(), troubles::toString);
-    assertTrue(troubles.get(0).startsWith("cannot hand over " + left), troubles::toString);
+    assertTrue(troubles.getFirst().startsWith("cannot hand over " + left), troubles::toString);
   }
 
   private void forward(SimTransport from, String... texts) {

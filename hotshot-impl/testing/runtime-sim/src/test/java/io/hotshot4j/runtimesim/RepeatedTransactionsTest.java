@@ -65,7 +65,7 @@ class RepeatedTransactionsTest {
     try {
       return new WireCodec(WireLimits.of(network.genesis, network.crypto))
           .decode(Bytes.wrap(frame.duplicate()));
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       return null; // The messages about epochs have another codec.
     }
   }
@@ -80,12 +80,12 @@ class RepeatedTransactionsTest {
    * Has the payment decided without its node's knowledge, and then this many other transactions.
    */
   private static CompletableFuture<Receipt> payAndLeave(QuietNetwork network, int node, int more) {
-    lose(network, (from, to, message) -> to == node);
+    lose(network, (_, to, _) -> to == node);
     var receipt = network.node(node).submitForReceipt(PAYMENT).toCompletableFuture();
     network.require(
         "the payment", () -> network.machine(0).ledger.transactions.contains("payment"));
-    lose(network, (from, to, message) -> from == node || to == node);
-    IntStream.range(0, more).forEach(i -> network.decide(0));
+    lose(network, (from, to, _) -> from == node || to == node);
+    IntStream.range(0, more).forEach(_ -> network.decide(0));
     return receipt;
   }
 
@@ -100,7 +100,7 @@ class RepeatedTransactionsTest {
         .forEach((height, payload) ->
             payload.transactions().stream()
                 .filter(PAYMENT::equals)
-                .forEach(any -> heights.add(height)));
+                .forEach(_ -> heights.add(height)));
     assertEquals(1, heights.size(), "decided at " + heights);
   }
 
@@ -112,11 +112,11 @@ class RepeatedTransactionsTest {
       var receipt = payAndLeave(network, node, 8);
       lose(
           network,
-          (from, to, message) ->
+          (_, to, message) ->
               to == node && (message instanceof BlockResponse || message instanceof RangeResponse));
-      IntStream.range(0, 20).forEach(i -> network.decide(0));
+      IntStream.range(0, 20).forEach(_ -> network.decide(0));
       network.run(Duration.ofSeconds(5));
-      lose(network, (from, to, message) -> false);
+      lose(network, (_, _, _) -> false);
 
       network.require("the receipt", receipt::isDone);
       assertTrue(receipt.join().height().isPresent());
@@ -131,7 +131,7 @@ class RepeatedTransactionsTest {
       startPruning(network);
       List<String> troubles = network.troublesOf(AWAY);
       var receipt = payAndLeave(network, AWAY, 60);
-      lose(network, (from, to, message) -> false);
+      lose(network, (_, _, _) -> false);
 
       assertDecidedOnce(network);
       network.require("the receipt", receipt::isDone);
@@ -150,15 +150,15 @@ class RepeatedTransactionsTest {
       List<ByteBuffer> delayed = new ArrayList<>();
       lose(
           network,
-          (from, to, message) -> {
+          (from, _, message) -> {
             if (message instanceof TransactionForward && from == AWAY) {
               delayed.add(
                   new WireCodec(WireLimits.of(network.genesis, network.crypto)).frame(message));
             }
             return false;
           });
-      var unused = network.node(AWAY).submit(PAYMENT);
-      IntStream.range(0, 60).forEach(i -> network.decide(0));
+      var _ = network.node(AWAY).submit(PAYMENT);
+      IntStream.range(0, 60).forEach(_ -> network.decide(0));
       network.kill(0, 2);
       network.start(0, 2);
       network.decide(0);
@@ -192,15 +192,15 @@ class RepeatedTransactionsTest {
             IntStream.of(1, 2, 3).forEach(network::submit);
             network.run(Duration.ofMillis(10));
           };
-      IntStream.range(0, 200).forEach(i -> load.run());
+      IntStream.range(0, 200).forEach(_ -> load.run());
 
-      var unused = network.node(4).submit(PAYMENT);
+      var _ = network.node(4).submit(PAYMENT);
       var decided = network.machine(1).ledger.transactions;
       for (int i = 0; i < 1_000 && !decided.contains("payment"); i++) {
         load.run();
       }
       assertTrue(decided.contains("payment"), network::toString);
-      lose(network, (from, to, message) -> false);
+      lose(network, (_, _, _) -> false);
       assertDecidedOnce(network);
     }
   }

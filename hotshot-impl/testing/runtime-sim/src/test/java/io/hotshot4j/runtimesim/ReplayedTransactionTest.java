@@ -30,7 +30,7 @@ class ReplayedTransactionTest {
       network.kill(OBSERVER);
       network.start(OBSERVER);
 
-      var unused = network.node(OBSERVER).submit(old);
+      var _ = network.node(OBSERVER).submit(old);
       String fresh = network.submit(OBSERVER);
       assertEquals(2, network.node(OBSERVER).status().poolTransactions());
       assertTrue(

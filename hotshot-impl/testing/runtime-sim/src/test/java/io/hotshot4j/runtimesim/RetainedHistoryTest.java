@@ -46,7 +46,7 @@ class RetainedHistoryTest extends HistoryFixture {
     network.kill(2);
     network.decide(0);
     assertFalse(readiness().isReady());
-    alter((from, range) -> Optional.of(range));
+    alter((_, range) -> Optional.of(range));
     underLoad(() -> readiness().isReady());
     assertEquals(1, lowest(NEW));
   }
@@ -86,7 +86,7 @@ class RetainedHistoryTest extends HistoryFixture {
     network.machine(NEW).replaceDisk(Platter.of(files));
     network.machine(NEW).ledger = network.new SnapshotLedger();
     network.preparation = Preparation.REJOIN;
-    alter((from, range) -> Optional.of(range));
+    alter((_, range) -> Optional.of(range));
     network.start(NEW);
     underLoad(() -> readiness().isReady());
     assertEquals(1, lowest(NEW));
@@ -94,7 +94,7 @@ class RetainedHistoryTest extends HistoryFixture {
 
   @Test
   void anOrdinaryRestartFetchesNothing() {
-    network.machine(NEW).history = Optional.of((block, latest) -> true);
+    network.machine(NEW).history = Optional.of((_, _) -> true);
     fallBehind(150, 0);
     awaitChain();
     assertRestartsWithoutFetching();
@@ -113,7 +113,7 @@ class RetainedHistoryTest extends HistoryFixture {
     fallBehind(150);
     awaitChain();
     assertEquals(1, losses().size());
-    assertTrue(losses().get(0).contains("canPrepend"), troubles::toString);
+    assertTrue(losses().getFirst().contains("canPrepend"), troubles::toString);
     assertRestartsWithoutFetching();
     assertTrue(readiness().detail().contains("lacks the retained blocks"), readiness()::toString);
   }
@@ -160,10 +160,10 @@ class RetainedHistoryTest extends HistoryFixture {
   @Test
   void aMemberThatMissesTheSnapshotsAtItsStartFetchesTheBlocksLater() {
     begin(150, 150, 150);
-    network.net.tap = (from, to, frame) -> Optional.of(frame).filter(any -> to != NEW);
+    network.net.tap = (_, to, frame) -> Optional.of(frame).filter(_ -> to != NEW);
     startEmpty(NEW, 150);
     awaitStart(NEW);
-    alter((from, range) -> Optional.of(range));
+    alter((_, range) -> Optional.of(range));
     network.decide(0);
     network.require("the chain", () -> network.node(NEW).status().appliedHeight().value() > height);
     awaitFill(NEW); // The retention moves on with the blocks that are decided meanwhile.
@@ -181,7 +181,7 @@ class RetainedHistoryTest extends HistoryFixture {
   @ParameterizedTest(name = "the application retains them: {0}")
   @ValueSource(booleans = {true, false})
   void aSnapshotReplacesNoRetainedBlocksUntilTheRetentionIsShortened(boolean byApplication) {
-    network.machine(NEW).history = Optional.of((block, latest) -> byApplication);
+    network.machine(NEW).history = Optional.of((_, _) -> byApplication);
     fallBehind(byApplication ? 150 : LONG);
     network.submit(0);
     network.run(Duration.ofMinutes(2));
@@ -237,7 +237,7 @@ class RetainedHistoryTest extends HistoryFixture {
   void aMemberWithASafetyRecordContinuesItsFillAfterACrash() {
     fallBehind(150);
     interruptFill();
-    alter((from, range) -> Optional.of(range));
+    alter((_, range) -> Optional.of(range));
     network.start(NEW);
     awaitChain();
     assertHoldsUpToTheTip();
@@ -251,7 +251,7 @@ class RetainedHistoryTest extends HistoryFixture {
     network.machine(NEW).start();
     assertTrue(network.runUntil(() -> isStarted(NEW), Duration.ofSeconds(1)));
     assertTrue(lowest(NEW) < height - 32);
-    alter((from, range) -> Optional.of(range));
+    alter((_, range) -> Optional.of(range));
     network.run(Duration.ofMinutes(1));
     network.start(0, 1, 2);
     network.require("the reconnection", () -> network.node(NEW).status().connected());
@@ -277,15 +277,16 @@ class RetainedHistoryTest extends HistoryFixture {
     fallBehind(retention, 0);
     awaitChain();
     assertEquals(1, losses().size());
-    assertTrue(losses().get(0).contains("below height " + lowest(NEW) + ":"), troubles::toString);
+    assertTrue(
+        losses().getFirst().contains("below height " + lowest(NEW) + ":"), troubles::toString);
   }
 
   @ParameterizedTest(name = "a member is silent: {0}")
   @ValueSource(booleans = {true, false})
   void blocksThatTheApplicationRetainsAreReported(boolean isSilent) {
-    network.machine(NEW).history = Optional.of((block, latest) -> true);
+    network.machine(NEW).history = Optional.of((_, _) -> true);
     fallBehind(150, 0);
-    alter((from, range) -> Optional.of(range).filter(any -> !isSilent || from != 2));
+    alter((from, range) -> Optional.of(range).filter(_ -> !isSilent || from != 2));
     awaitChain();
     assertEquals(1, losses().size());
   }
@@ -358,7 +359,7 @@ class RetainedHistoryTest extends HistoryFixture {
     startEmpty(OBSERVER, LONG);
     network.require("the restore", () -> !network.machine(OBSERVER).ledger.blocks.isEmpty());
     network.run(Duration.ofMillis(200));
-    alter((from, range) -> Optional.of(range));
+    alter((_, range) -> Optional.of(range));
     held.forEach(Runnable::run);
     awaitStart(OBSERVER);
     underLoad(() -> network.node(OBSERVER).readiness().isReady());
@@ -385,13 +386,13 @@ class RetainedHistoryTest extends HistoryFixture {
   @Test
   void aFillThatFailsIsReportedAndTheMemberContinues() {
     network.machine(NEW).history =
-        Optional.of((block, latest) -> {
+        Optional.of((_, _) -> {
           throw new IllegalStateException("no database");
         });
     fallBehind(150, 0);
     awaitChain();
     assertEquals(1, losses().size());
-    assertTrue(losses().get(0).contains("no database"), troubles::toString);
+    assertTrue(losses().getFirst().contains("no database"), troubles::toString);
   }
 
   @Test
@@ -399,7 +400,7 @@ class RetainedHistoryTest extends HistoryFixture {
     begin(LONG, LONG, LONG);
     var isBroken = new AtomicBoolean(true);
     network.machine(NEW).history =
-        Optional.of((block, latest) -> {
+        Optional.of((block, _) -> {
           if (isBroken.get() && block.height().value() == 100) {
             throw new IllegalStateException("no such row");
           }

@@ -28,12 +28,12 @@ class ReturningMemberTest {
               from == RETURNING || to == RETURNING ? Optional.empty() : Optional.of(frame);
       QuietNetwork.Ledger ledger = network.machine(0).ledger;
       for (int i = 0; i < missed; i++) {
-        var unused = network.node(i % 3).submit(Transaction.ofUtf8(i + "x".repeat(50_000)));
+        var _ = network.node(i % 3).submit(Transaction.ofUtf8(i + "x".repeat(50_000)));
         network.run(Duration.ofMillis(200));
       }
       network.require("the missed blocks", () -> ledger.transactions.size() == 1 + missed);
 
-      network.net.tap = (from, to, frame) -> Optional.of(frame);
+      network.net.tap = (_, _, frame) -> Optional.of(frame);
       network.net.setBandwidth(RETURNING, megabits * 125_000L);
       for (int i = 0; i < LATER; i++) {
         network.submit(i % 2 == 0 ? RETURNING : 0);

@@ -38,7 +38,7 @@ public final class SeedRunner {
             threads.execute(() -> {
               try {
                 Map<String, Long> counts =
-                    play.apply(seed, count == 1 ? System.out::println : line -> {});
+                    play.apply(seed, count == 1 ? System.out::println : _ -> {});
                 counts.keySet().forEach(it -> tally.merge(it, 1, Integer::sum));
                 System.out.printf("Seed %d passes%n", seed);
               } catch (RuntimeException | Error e) {

@@ -42,7 +42,7 @@ class SilentMembersTest {
   /** Submits to the first node and says how many milliseconds it takes until it is decided. */
   private long decide(int number) {
     long begun = now();
-    Incarnation node = Objects.requireNonNull(hosts.get(0).node());
+    Incarnation node = Objects.requireNonNull(hosts.getFirst().node());
     node.submit(Transaction.ofUtf8("transaction " + number));
     Runs.until(simulation, () -> node.node().status().poolTransactions() == 1, 10);
     Runs.until(simulation, () -> node.node().status().poolTransactions() == 0, 3_600);

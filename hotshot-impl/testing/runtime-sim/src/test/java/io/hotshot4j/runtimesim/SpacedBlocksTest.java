@@ -92,7 +92,7 @@ class SpacedBlocksTest {
       network.decide(0);
       long begun = network.millis();
       String large = "x".repeat(network.genesis.maxBlockBytes() / 32 + 1);
-      var unused = network.node(1).submit(Transaction.ofUtf8(large));
+      var _ = network.node(1).submit(Transaction.ofUtf8(large));
       network.require("it", () -> network.machine(1).ledger.transactions.contains(large));
       assertTrue(network.millis() - begun < 500, network.millis() - begun + " ms");
       network.decide(0);

@@ -57,7 +57,7 @@ class StalledTest {
   }
 
   private void start(int count) {
-    start(count, index -> network.options.timing());
+    start(count, _ -> network.options.timing());
   }
 
   private void start(int count, IntFunction<Timing> timing) {
@@ -144,7 +144,7 @@ class StalledTest {
     await(0, Reason.STALLED, "build", MINUTE);
 
     app.hanging = "";
-    IntStream.range(0, 8).forEach(any -> decide(1));
+    IntStream.range(0, 8).forEach(_ -> decide(1));
     await(0, Reason.READY, "", MINUTE);
   }
 
@@ -182,7 +182,7 @@ class StalledTest {
   @CsvSource({"1, 45, a block is due", "120, 750, a block is due", "0, 300, an idle block is due"})
   @Tag("slow")
   void aHaltWithEmptyPoolsStallsMembersAndObservers(int period, int seconds, String why) {
-    start(5, index -> period == 0 ? Timing.defaults() : period(period));
+    start(5, _ -> period == 0 ? Timing.defaults() : period(period));
     staysReady(MINUTE, 0, 4);
     apps.get(2).rejects = true;
     apps.get(3).rejects = true;
@@ -210,7 +210,7 @@ class StalledTest {
   @Test
   @Tag("slow")
   void slowBuildsAreNotTakenForAWrongClock() {
-    start(4, index -> period(1));
+    start(4, _ -> period(1));
     var troubles = IntStream.range(0, 4).mapToObj(network::troublesOf).toList();
     apps.forEach(app -> app.buildTime = Duration.ofSeconds(15));
     long before = network.node(0).status().decidedHeight().value();
@@ -237,9 +237,9 @@ class StalledTest {
   @Test
   @Tag("slow")
   void turnsThatAreLostForAnotherReasonAreNotBlamedOnThePeriod() {
-    start(4, index -> period(1));
+    start(4, _ -> period(1));
     List<String> troubles = network.troublesOf(3);
-    network.net.tap = (from, to, frame) -> from == 3 ? Optional.empty() : Optional.of(frame);
+    network.net.tap = (from, _, frame) -> from == 3 ? Optional.empty() : Optional.of(frame);
     network.run(MINUTE);
     assertTrue(network.node(0).status().viewsTimedOut() > 5);
     assertEquals(List.of(), troubles.stream().filter(it -> it.contains("period")).toList());
@@ -299,7 +299,7 @@ class StalledTest {
   void aBacklogThatIsWorkedOffSlowlyIsNoStall() {
     start(4);
     apps.forEach(app -> app.buildTime = Duration.ofSeconds(5));
-    IntStream.range(0, 100).forEach(any -> network.submit(0));
+    IntStream.range(0, 100).forEach(_ -> network.submit(0));
 
     staysReady(Duration.ofMinutes(2), 0, 1);
     assertTrue(network.node(0).status().waitingTransactions() > 0);
@@ -310,7 +310,7 @@ class StalledTest {
     start(4);
     apps.get(0).reason = () -> Optional.of("the index is being rebuilt");
     await(0, Reason.APPLICATION_NOT_READY, "the index is being rebuilt", Duration.ofSeconds(1));
-    apps.get(0).reason = () -> Optional.of(List.<String>of().get(0));
+    apps.get(0).reason = () -> Optional.of(List.<String>of().getFirst());
     network.run(Duration.ofSeconds(1));
     await(0, Reason.APPLICATION_NOT_READY, "unreadyReason failed", Duration.ZERO);
     decide(0);
@@ -336,7 +336,7 @@ class StalledTest {
       }
       CompletableFuture<Void> released = new CompletableFuture<>();
       held.add(() -> released.complete(null));
-      return released.thenCompose(any -> result);
+      return released.thenCompose(_ -> result);
     }
 
     @Override

@@ -171,7 +171,7 @@ class StartingStateTest {
     decide(40);
     assertEquals(isPruned, hasPruned());
     network.options = archiving;
-    network.machine(OBSERVER).history = Optional.of((block, latest) -> true);
+    network.machine(OBSERVER).history = Optional.of((_, _) -> true);
     var archive = new PrunedCounter.Whole();
     assertStarts(OBSERVER, archive);
     network.require("the catch-up", () -> archive.count == 40);

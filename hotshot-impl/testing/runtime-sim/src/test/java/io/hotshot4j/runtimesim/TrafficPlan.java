@@ -39,7 +39,7 @@ record TrafficPlan(
     double off = keepers == 0 ? 0 : dice.pick(List.of(0.0, 0.5, 1.0));
     TreeSet<Integer> withoutRetrieval = new TreeSet<>();
     IntStream.range(0, members + observers)
-        .filter(node -> dice.chance(off))
+        .filter(_ -> dice.chance(off))
         .forEach(withoutRetrieval::add);
     var plan =
         new TrafficPlan(
@@ -78,6 +78,6 @@ record TrafficPlan(
 
   /** Returns a running member that gets every payload. */
   int witness() {
-    return running().get(0);
+    return running().getFirst();
   }
 }

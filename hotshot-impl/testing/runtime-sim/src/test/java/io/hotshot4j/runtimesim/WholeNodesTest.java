@@ -144,7 +144,7 @@ class WholeNodesTest {
   void seedsThatChangeMembersViolateNothingAndGiveTheSameTraceTwice() throws InterruptedException {
     List<ChangingRun> runs = change(CHANGING, ChangingRun::of);
     runs.forEach(run -> assertTrue(run.epochs() > 0, run::summary));
-    assertEquals(runs.get(0), ChangingRun.of(CHANGING.get(0)));
+    assertEquals(runs.getFirst(), ChangingRun.of(CHANGING.getFirst()));
   }
 
   @Test

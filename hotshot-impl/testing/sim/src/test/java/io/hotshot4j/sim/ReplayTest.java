@@ -24,7 +24,7 @@ class ReplayTest {
   @Tag("slow")
   void replaysASeed() throws IOException {
     SimConfig config = config();
-    Consumer<String> log = Boolean.getBoolean("sim.log") ? System.out::println : line -> {};
+    Consumer<String> log = Boolean.getBoolean("sim.log") ? System.out::println : _ -> {};
     SimReport first = Simulation.run(config, log);
     System.out.println(first.summary());
     first.violation().ifPresent(Throwable::printStackTrace);

@@ -81,7 +81,7 @@ class SimulationTest {
   @Test
   @Tag("slow")
   void seedsThatOnceFailedDoNotFailAgain() throws InterruptedException, IOException {
-    failOnViolation(Runs.inParallel(regressions(), THREADS, report -> {}));
+    failOnViolation(Runs.inParallel(regressions(), THREADS, _ -> {}));
   }
 
   /** I-17: otherwise no failure could be looked at twice. */
@@ -90,7 +90,7 @@ class SimulationTest {
   void firstSeedsViolateNothingAndGiveTheSameTraceTwice() throws InterruptedException, IOException {
     List<SimConfig> configs =
         LongStream.rangeClosed(1, FAST_SEEDS).mapToObj(SimConfig::swarm).toList();
-    List<SimReport> first = Runs.inParallel(configs, THREADS, report -> {});
+    List<SimReport> first = Runs.inParallel(configs, THREADS, _ -> {});
     failOnViolation(first);
     assertAllViewsRan(first);
     assertReproducible(first);
@@ -100,7 +100,7 @@ class SimulationTest {
   @Tag("slow")
   void membersChangeUnderFaultsAndGiveTheSameTraceTwice() throws InterruptedException, IOException {
     List<SimConfig> configs = CHANGING_SEEDS.stream().map(SimConfig::swarmWithChanges).toList();
-    List<SimReport> reports = Runs.inParallel(configs, THREADS, report -> {});
+    List<SimReport> reports = Runs.inParallel(configs, THREADS, _ -> {});
     failOnViolation(reports);
     assertAllViewsRan(reports);
     for (SimReport report : reports) {
@@ -109,7 +109,7 @@ class SimulationTest {
           report.faults().get(FaultKind.EPOCH_END),
           report::summary);
     }
-    assertEquals(traces(reports), traces(Runs.inParallel(configs, THREADS, report -> {})));
+    assertEquals(traces(reports), traces(Runs.inParallel(configs, THREADS, _ -> {})));
   }
 
   @Test
@@ -120,7 +120,7 @@ class SimulationTest {
         Stream.of(10, 20, 22)
             .map(seed -> SimConfig.swarmWithChanges(seed).withProtocolVersion(2))
             .toList();
-    List<SimReport> reports = Runs.inParallel(configs, THREADS, report -> {});
+    List<SimReport> reports = Runs.inParallel(configs, THREADS, _ -> {});
     failOnViolation(reports);
     for (SimReport report : reports) {
       assertTrue(
@@ -183,7 +183,7 @@ class SimulationTest {
     List<SimReport> first =
         reports.stream().filter(report -> report.config().seed() <= REPEATED_SEEDS).toList();
     List<SimConfig> configs = first.stream().map(SimReport::config).toList();
-    assertEquals(traces(first), traces(Runs.inParallel(configs, THREADS, report -> {})));
+    assertEquals(traces(first), traces(Runs.inParallel(configs, THREADS, _ -> {})));
     assertEquals(first.size(), traces(first).stream().distinct().count());
   }
 

@@ -252,7 +252,7 @@ final class ApplicationDriver {
         }
       }
       return step.subject();
-    } catch (AssertionError another) {
+    } catch (AssertionError _) {
       // Failure policy: a further defect must not hide the one that is being reported.
       return step.subject();
     }
@@ -264,7 +264,7 @@ final class ApplicationDriver {
     undecided = List.of();
     DecidedBlock decided = decided(step);
     // Every other block comes with its state, as a node gives some with and some without.
-    Optional<StateRef> given = Optional.of(after).filter(any -> decided.height().value() % 2 == 0);
+    Optional<StateRef> given = Optional.of(after).filter(_ -> decided.height().value() % 2 == 0);
     apply(
         application, new DecidedBlock(decided.block(), decided.payload(), decided.proof(), given));
     return decided;

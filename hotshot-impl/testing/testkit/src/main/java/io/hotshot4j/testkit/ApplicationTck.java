@@ -119,7 +119,7 @@ public abstract class ApplicationTck extends ApplicationFixture {
         .inParallel(
             "committing",
             "tck-commit-",
-            thread -> {
+            _ -> {
               for (int i = 0; i < payloads.size(); i++) {
                 Payload payload = payloads.get(i);
                 Rule.Subject subject = Rule.Subject.ofPayload(payload.transactions());

@@ -490,7 +490,7 @@ public abstract class ConsensusStorageTck {
     CompletionStage<Void> stage;
     try {
       stage = storage.append(Records.vote(9), Durability.SYNCED);
-    } catch (IllegalStateException e) {
+    } catch (IllegalStateException _) {
       return;
     }
     waiting().failure(what, stage);

@@ -188,7 +188,7 @@ public abstract class CrashingStorageTck {
     for (int i = 0; i < ends.size(); i++) {
       try {
         storage.keepEnd(ends.get(i));
-      } catch (IOException e) {
+      } catch (IOException _) {
         return i;
       }
     }
@@ -235,7 +235,7 @@ public abstract class CrashingStorageTck {
     try {
       storage.keepSnapshot(Records.snapshot(number));
       return true;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

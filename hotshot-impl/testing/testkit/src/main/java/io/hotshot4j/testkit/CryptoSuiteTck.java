@@ -196,7 +196,7 @@ public abstract class CryptoSuiteTck {
         .inParallel(
             "verifying",
             "tck-verify-",
-            i -> {
+            _ -> {
               for (int n = 0; n < 50; n++) {
                 boolean genuine = shared.verify(key(1), Statements.vote(), signature);
                 boolean forged = shared.verify(key(2), Statements.vote(), signature);

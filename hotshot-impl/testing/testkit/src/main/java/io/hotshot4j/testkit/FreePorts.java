@@ -79,7 +79,7 @@ public final class FreePorts {
         long value = file.read(bytes, 0) == Long.BYTES ? bytes.getLong(0) + 1 : random;
         file.write(bytes.clear().putLong(0, value), 0);
         return value;
-      } catch (IOException e) {
+      } catch (IOException _) {
         return random;
       }
     }

@@ -88,9 +88,9 @@ record JoinedChunks(StreamingSnapshotApplication target) implements InvocationHa
   /** Returns the header's commitment if the verifier accepts the chunks, and otherwise empty. */
   private Optional<Hash> commitment(Block at, Bytes joined) {
     try {
-      var unused = verified(at, split(joined));
+      var _ = verified(at, split(joined));
       return Optional.of(at.header().stateCommitment());
-    } catch (DecodeException refusal) {
+    } catch (DecodeException _) {
       return Optional.empty();
     }
   }
@@ -99,7 +99,7 @@ record JoinedChunks(StreamingSnapshotApplication target) implements InvocationHa
     Queue<Bytes> verified = verified(at, chunks);
     return target
         .restore(at, () -> Optional.ofNullable(verified.poll()))
-        .thenApply(done -> at.header().stateCommitment());
+        .thenApply(_ -> at.header().stateCommitment());
   }
 
   private Queue<Bytes> verified(Block at, List<Bytes> chunks) throws DecodeException {

@@ -78,7 +78,7 @@ final class KitChain {
     members = IntStream.range(0, 4).mapToObj(byMember).toList();
     genesis = Genesis.of(committee(members::get));
     epochs =
-        new Epochs(genesis, members.get(0).quorums())
+        new Epochs(genesis, members.getFirst().quorums())
             .withParents(child -> Optional.ofNullable(leaves.get(child.parent())));
   }
 
@@ -87,7 +87,7 @@ final class KitChain {
     Bytes key = new CanonicalWriter(Hash.LENGTH).hash(Statements.hash(member + 1)).toBytes();
     var it = new Placeholder(new PublicKey(key));
     return new CryptoSuite(
-        it, it, new SignatureList(1, (any, message, signature) -> signature.equals(SIGNATURE)));
+        it, it, new SignatureList(1, (_, _, signature) -> signature.equals(SIGNATURE)));
   }
 
   static Committee committee(IntFunction<CryptoSuite> byMember) {
@@ -130,7 +130,7 @@ final class KitChain {
     for (int i = 0; i < 3; i++) {
       signatures.put(i, waiting.result("sign", members.get(i).signer().sign(vote)));
     }
-    Bytes proof = members.get(0).quorums().assemble(genesis.committee(), vote, signatures);
+    Bytes proof = members.getFirst().quorums().assemble(genesis.committee(), vote, signatures);
     return new QuorumCertificate(
         leaf.commitment(), leaf.view(), Epoch.FIRST, SignerSet.of(0, 1, 2), proof);
   }

@@ -202,7 +202,7 @@ public abstract class QuorumSchemeTck {
     Bytes proof;
     try {
       proof = scheme().assemble(committee(), Statements.vote(), signatures);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return;
     }
     assertFalse(verifies(Statements.vote(), SignerSet.of(0, 1), proof), what);

@@ -23,8 +23,7 @@ final class Receiver implements InboundHandler {
   private final Map<PeerId, List<Boolean>> notices = new HashMap<>();
   private final Map<List<?>, AtomicInteger> inside = new HashMap<>();
   private final List<String> faults = new ArrayList<>();
-  private volatile BiFunction<PeerId, String, Admission> answer =
-      (from, text) -> Admission.ACCEPTED;
+  private volatile BiFunction<PeerId, String, Admission> answer = (_, _) -> Admission.ACCEPTED;
   private volatile @Nullable CountDownLatch gate;
   private volatile int callbacks;
 
@@ -65,7 +64,7 @@ final class Receiver implements InboundHandler {
     AtomicInteger here = enter("onPeer", peer);
     try {
       synchronized (this) {
-        notices.computeIfAbsent(peer, key -> new ArrayList<>()).add(present);
+        notices.computeIfAbsent(peer, _ -> new ArrayList<>()).add(present);
       }
     } finally {
       here.decrementAndGet();
@@ -76,7 +75,7 @@ final class Receiver implements InboundHandler {
     AtomicInteger here;
     synchronized (this) {
       callbacks++;
-      here = inside.computeIfAbsent(List.of(callback, peer), key -> new AtomicInteger());
+      here = inside.computeIfAbsent(List.of(callback, peer), _ -> new AtomicInteger());
     }
     if (here.incrementAndGet() > 1) {
       fault("concurrent callbacks for one peer: " + callback);
@@ -89,7 +88,7 @@ final class Receiver implements InboundHandler {
     if (latch != null) {
       try {
         latch.await();
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       }
     }
@@ -126,7 +125,7 @@ final class Receiver implements InboundHandler {
 
   synchronized boolean isPresent(PeerId peer) {
     List<Boolean> heard = notices.getOrDefault(peer, List.of());
-    return !heard.isEmpty() && heard.get(heard.size() - 1);
+    return !heard.isEmpty() && heard.getLast();
   }
 
   synchronized List<Boolean> notices(PeerId peer) {

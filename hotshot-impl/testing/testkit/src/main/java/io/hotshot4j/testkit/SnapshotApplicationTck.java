@@ -227,7 +227,7 @@ public abstract class SnapshotApplicationTck extends ApplicationFixture {
       return application
           .snapshotCommitment(at.block(), snapshot)
           .equals(Optional.of(at.commitment()));
-    } catch (DecodeException | RuntimeException refusal) {
+    } catch (DecodeException | RuntimeException _) {
       return false;
     }
   }
@@ -237,10 +237,10 @@ public abstract class SnapshotApplicationTck extends ApplicationFixture {
     CompletionStage<Hash> answer;
     try {
       answer = application.restore(at.block(), snapshot);
-    } catch (RuntimeException refusal) {
+    } catch (RuntimeException _) {
       return false;
     }
-    return result("restore", answer.handle((hash, refusal) -> at.commitment().equals(hash)));
+    return result("restore", answer.handle((hash, _) -> at.commitment().equals(hash)));
   }
 
   /** Every index of a short snapshot; evenly spaced ones of a long one, with the first and last. */

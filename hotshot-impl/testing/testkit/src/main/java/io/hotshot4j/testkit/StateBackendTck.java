@@ -107,7 +107,7 @@ public abstract class StateBackendTck {
     for (int from = 0; from < ids.size(); from += IDS_PER_READ) {
       List<Long> some = ids.subList(from, Math.min(ids.size(), from + IDS_PER_READ));
       assertEquals(
-          expected.subMap(some.get(0), true, some.get(some.size() - 1), true),
+          expected.subMap(some.getFirst(), true, some.getLast(), true),
           backend.read(some),
           "the records");
     }
@@ -205,7 +205,7 @@ public abstract class StateBackendTck {
     Optional<StateBackend> second;
     try {
       second = Optional.of(start());
-    } catch (IOException locked) {
+    } catch (IOException _) {
       second = Optional.empty();
     }
     Update late = update(head, records(LongStream.of(2)));

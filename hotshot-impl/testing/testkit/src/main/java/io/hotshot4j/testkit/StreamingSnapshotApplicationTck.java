@@ -126,7 +126,7 @@ public abstract class StreamingSnapshotApplicationTck extends ApplicationFixture
     CompletionStage<Boolean> failed =
         CompletableFuture.completedStage(JoinedChunks.unwrap(behind))
             .thenCompose(application -> application.restore(at.block(), failing))
-            .handle((done, failure) -> failure != null);
+            .handle((_, failure) -> failure != null);
     assertTrue(new Waiting(patience()).result("restore", failed), "restore must fail");
     assertEquals(before, kit.state(behind), "the state after a failed restore");
     kit.follow(behind, chain.subList(SnapshotApplicationTck.BEHIND, chain.size()));

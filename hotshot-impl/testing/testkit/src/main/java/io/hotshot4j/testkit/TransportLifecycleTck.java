@@ -75,7 +75,7 @@ public abstract class TransportLifecycleTck extends TransportFixture {
     AtomicBoolean early = new AtomicBoolean();
     CountDownLatch gate = b.inbox().block();
     b.inbox()
-        .answering((from, text) -> {
+        .answering((_, _) -> {
           inside.set(false);
           return Admission.ACCEPTED;
         });
@@ -106,7 +106,7 @@ public abstract class TransportLifecycleTck extends TransportFixture {
     meet(a, b);
     CountDownLatch closed = new CountDownLatch(1);
     b.inbox()
-        .answering((from, text) -> {
+        .answering((_, _) -> {
           b.transport().close();
           closed.countDown();
           return Admission.ACCEPTED;
@@ -121,7 +121,7 @@ public abstract class TransportLifecycleTck extends TransportFixture {
   void closeIsIdempotent() {
     made(3).close();
     Endpoint a = started(0);
-    waiting().inParallel("close", "tck-close-", i -> a.transport().close());
+    waiting().inParallel("close", "tck-close-", _ -> a.transport().close());
     a.transport().close();
     assertEquals(SendResult.CLOSED, a.transport().send(peer(1), frame("late")));
   }

@@ -167,7 +167,7 @@ public abstract class TransportTck extends TransportFixture {
     meet(a, b, c);
     // Each call takes a moment, in which another one would be seen.
     b.inbox()
-        .answering((from, text) -> {
+        .answering((_, _) -> {
           LockSupport.parkNanos(10_000);
           return Admission.ACCEPTED;
         });
@@ -279,7 +279,7 @@ public abstract class TransportTck extends TransportFixture {
     meet(a, b);
     b.inbox()
         .answering(
-            (from, text) -> text.startsWith("busy") ? Admission.OVERLOADED : Admission.ACCEPTED);
+            (_, text) -> text.startsWith("busy") ? Admission.OVERLOADED : Admission.ACCEPTED);
     for (int i = 0; i < 20; i++) {
       deliver(a, b, ("busy" + i).getBytes(ASCII));
     }
@@ -295,7 +295,7 @@ public abstract class TransportTck extends TransportFixture {
     meet(a, judge, c);
     judge
         .inbox()
-        .answering((from, text) -> from.equals(a.peer()) ? Admission.BANNED : Admission.ACCEPTED);
+        .answering((from, _) -> from.equals(a.peer()) ? Admission.BANNED : Admission.ACCEPTED);
     deliver(a, judge, "evil".getBytes(ASCII));
     for (int i = 0; i < MANY; i++) {
       a.transport().send(judge.peer(), frame("more of it"));

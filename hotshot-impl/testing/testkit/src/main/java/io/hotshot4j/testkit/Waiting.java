@@ -52,9 +52,9 @@ final class Waiting {
       return stage.toCompletableFuture().get(patience.toNanos(), TimeUnit.NANOSECONDS);
     } catch (ExecutionException e) {
       return fail(what + " failed: " + e.getCause(), e.getCause());
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       return fail(what + " did not complete within " + patience);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return fail(what + " was interrupted");
     }
@@ -79,9 +79,9 @@ final class Waiting {
       return fail(what + " should have failed, but completed with " + result);
     } catch (ExecutionException e) {
       return e.getCause() == null ? e : e.getCause();
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       return fail(what + " neither failed nor completed within " + patience);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return fail(what + " was interrupted");
     }
@@ -105,7 +105,7 @@ final class Waiting {
   void ends(String what, Worker worker) {
     try {
       worker.thread().join(patience.toMillis());
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       fail(what + " was interrupted");
     }

@@ -96,7 +96,7 @@ class BrokenApplicationTest {
             .toList();
     assertEquals(
         "A3 (a block that build produces passes validate) was violated at height 8:",
-        report.get(0));
+        report.getFirst());
     assertEquals(
         List.of(
             "  validate then rejected it: another state",

@@ -83,7 +83,7 @@ class BrokenStateBackendTest {
         }
         return ids.stream()
             .filter(id ->
-                records.containsKey(id) && (flaw != Flaw.NEEDS_SORTED_IDS || id >= ids.get(0)))
+                records.containsKey(id) && (flaw != Flaw.NEEDS_SORTED_IDS || id >= ids.getFirst()))
             .collect(Collectors.toMap(id -> id, records::get));
       }
 

@@ -49,8 +49,8 @@ class BrokenSuiteTest {
   @Tag("slow")
   @EnumSource
   void defectIsFoundByTheRightChecks(SuiteDefect defect) {
-    Set<String> failed = new TreeSet<>(Kit.failedChecks(Suite.class, defect, any -> true));
-    failed.addAll(Kit.failedChecks(Quorums.class, defect, any -> true));
+    Set<String> failed = new TreeSet<>(Kit.failedChecks(Suite.class, defect, _ -> true));
+    failed.addAll(Kit.failedChecks(Quorums.class, defect, _ -> true));
     assertEquals(new TreeSet<>(defect.foundBy()), failed);
   }
 

@@ -26,7 +26,7 @@ class FreePortsTest {
   }
 
   private static List<Integer> take() {
-    return IntStream.range(0, COUNT).parallel().mapToObj(i -> FreePorts.next()).toList();
+    return IntStream.range(0, COUNT).parallel().mapToObj(_ -> FreePorts.next()).toList();
   }
 
   @Test

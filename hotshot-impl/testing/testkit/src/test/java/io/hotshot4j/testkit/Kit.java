@@ -48,7 +48,7 @@ final class Kit {
 
   /** Fails unless exactly the expected checks fail, and returns their failures. */
   static List<Throwable> expect(Class<?> kit, Defect defect) {
-    Events tests = run(kit, defect, any -> true);
+    Events tests = run(kit, defect, _ -> true);
     Set<String> failed = failedIn(tests);
     assertEquals(new TreeSet<>(defect.foundBy()), failed, () -> defect + reasons(tests));
     return tests.failed().stream()
@@ -68,7 +68,7 @@ final class Kit {
 
   /** The names of all checks of a kit. */
   static Set<String> checksOf(Class<?> kit, Defect none) {
-    return run(kit, none, any -> true).started().stream()
+    return run(kit, none, _ -> true).started().stream()
         .map(Kit::nameOf)
         .collect(Collectors.toCollection(TreeSet::new));
   }

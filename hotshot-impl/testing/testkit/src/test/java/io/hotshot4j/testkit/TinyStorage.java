@@ -128,7 +128,7 @@ final class TinyStorage implements ConsensusStorage {
 
   @Override
   public synchronized CompletionStage<Void> beginAnew(WriteBatch batch) {
-    long height = batch.decided().get(0).height().value();
+    long height = batch.decided().getFirst().height().value();
     if (!decided.isEmpty() && height <= decided.lastKey()) {
       return refuse(batch, "height " + height + " after " + decided.lastKey());
     }
@@ -216,7 +216,7 @@ final class TinyStorage implements ConsensusStorage {
 
   private void forgetBelow(WriteBatch batch) {
     if (defect != StorageDefect.KEEPS_WHAT_WAS_BEFORE_A_NEW_BEGINNING) {
-      View view = batch.blocks().get(0).view();
+      View view = batch.blocks().getFirst().view();
       blocks.keySet().removeAll(heights.keySet());
       blocks.values().removeIf(held -> view.isAfter(held.view()));
       heights.clear();
@@ -263,7 +263,7 @@ final class TinyStorage implements ConsensusStorage {
     blocks.put(held.leaf(), held);
     if (height != null) {
       decided.computeIfPresent(
-          height, (at, before) -> new StoredBlock(held.bytes(), before.proof()));
+          height, (_, before) -> new StoredBlock(held.bytes(), before.proof()));
     }
   }
 

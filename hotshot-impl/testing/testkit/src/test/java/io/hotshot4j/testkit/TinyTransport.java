@@ -98,7 +98,7 @@ final class TinyTransport implements Transport {
         if (next != null) {
           next.run();
         }
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         // Nobody has a reason to interrupt this thread; close is how it ends.
       }
     }
@@ -258,7 +258,7 @@ final class TinyTransport implements Transport {
   private static void join(Thread thread, long millis) {
     try {
       thread.join(millis);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -237,7 +237,7 @@ public final class BridgeArguments {
               .formatted(new EthereumAddress(tip.position().get().inbox())));
     }
     // A client learns of a decided block just after its node.
-    return new Progress(line -> {}, CLIENT_LAG, time)
+    return new Progress(_ -> {}, CLIENT_LAG, time)
         .await("the client", "Nothing has been sent", () -> Checks.require(client, tip))
         .number();
   }

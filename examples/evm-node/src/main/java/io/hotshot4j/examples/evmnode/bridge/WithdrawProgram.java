@@ -73,7 +73,7 @@ public final class WithdrawProgram extends BridgeCommand {
     HASH.matcher(line)
         .results()
         .findFirst()
-        .filter(hash -> line.startsWith("sending "))
+        .filter(_ -> line.startsWith("sending "))
         .ifPresentOrElse(hash -> sayTransfer(hash.group()), () -> tell(line));
   }
 

@@ -135,7 +135,7 @@ public final class EvmNodeProgram extends NodeProgram {
 
   /** Starts the node of a command line that has been parsed. */
   static Sequencer start(CommandLine program) {
-    return program.<EvmNodeProgram>getCommand().start(settings -> {}, false);
+    return program.<EvmNodeProgram>getCommand().start(_ -> {}, false);
   }
 
   @Override

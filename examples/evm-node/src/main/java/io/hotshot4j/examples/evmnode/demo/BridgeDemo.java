@@ -127,12 +127,12 @@ public final class BridgeDemo {
   /** Deposits, transfers and withdraws. */
   public void show() {
     chain.say("2. Alice deposits 5 ether");
-    run(command("Alice", "deposit", "5"), result -> printBalances());
+    run(command("Alice", "deposit", "5"), _ -> printBalances());
     chain.say("3. Alice pays Bob 2 ether on the EVM chain");
     transfer(Objects.requireNonNull(users.get("Alice")), user("Bob"), Ether.parse("2"));
     printBalances();
     chain.say("4. Bob withdraws 1 ether");
-    run(command("Bob", "withdraw", "1"), result -> {});
+    run(command("Bob", "withdraw", "1"), _ -> {});
     printBalances();
   }
 
@@ -195,13 +195,13 @@ public final class BridgeDemo {
   private void run(List<String> arguments, Consumer<String> onResult) {
     Consumer<String> print = line -> chain.say("  " + line);
     if (commands.run(arguments, print.andThen(onResult), print) != 0) {
-      throw new DemoException("evm-node " + arguments.get(0) + " failed");
+      throw new DemoException("evm-node " + arguments.getFirst() + " failed");
     }
   }
 
   private void transfer(EthereumKey from, EthereumAddress to, BigInteger wei) {
     L1Client client = new L1Client(List.of(chain.member(1).eth()), Scheduler.SYSTEM);
-    Sender wallet = Sender.wallet(client, Payer.of(from), notice -> {});
+    Sender wallet = Sender.wallet(client, Payer.of(from), _ -> {});
     Json receipt = Demo.attempt(() -> wallet.pay(payment -> payment.send(to, Bytes.EMPTY, wei)));
     long block = Demo.attempt(() -> receipt.field("blockNumber").counter());
     String hash = Demo.attempt(() -> receipt.field("transactionHash").text());
@@ -249,7 +249,7 @@ public final class BridgeDemo {
                 Demo.attempt(() -> {
                   try {
                     return step.run();
-                  } catch (IOException e) {
+                  } catch (IOException _) {
                     return Optional.empty();
                   }
                 }));

@@ -57,7 +57,7 @@ public final class Chain {
   /** Starts the founders, and returns once each client has a finalized block. */
   public void start() {
     prepare();
-    startMembers(number -> List.of());
+    startMembers(_ -> List.of());
   }
 
   /** Starts the founders' clients, and writes the genesis. */

@@ -38,7 +38,7 @@ public record Member(
       return eth.call(method, parameters);
     } catch (RpcErrorException e) {
       throw e;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return eth.call(method, parameters);
     }
   }
@@ -47,7 +47,7 @@ public record Member(
   public Optional<ClientBlock> find(String tag) {
     try {
       return Optional.of(ClientBlock.of(eth.call("eth_getBlockByNumber", tag, false)));
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Optional.empty();
     }
   }

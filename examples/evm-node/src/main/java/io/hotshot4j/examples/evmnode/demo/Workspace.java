@@ -93,7 +93,7 @@ public record Workspace(Demo demo, Path bin, Path packages, Path directory, int 
       String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       if (process.waitFor() != 0) {
         throw new DemoException(
-            "evm-node " + arguments.get(0) + " failed: " + Files.readString(errors).strip());
+            "evm-node " + arguments.getFirst() + " failed: " + Files.readString(errors).strip());
       }
       return output;
     });

@@ -63,7 +63,7 @@ final class ExitFetch {
     }
     cursors.keySet().retainAll(members);
     for (PeerId member : members) {
-      Cursor it = cursors.computeIfAbsent(member, any -> Cursor.at(Place.FIRST));
+      Cursor it = cursors.computeIfAbsent(member, _ -> Cursor.at(Place.FIRST));
       if (it.place().height() < below && it.dueTick() <= ticks) {
         sender.accept(member, new Request(exit, it.place(), below, exits.chain().height()));
         cursors.put(

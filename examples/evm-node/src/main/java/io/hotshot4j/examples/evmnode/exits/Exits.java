@@ -270,7 +270,7 @@ public final class Exits implements Pruner.Guard {
         fields.skip("a field");
       }
       return fields.bytes("the recipient");
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       return Bytes.EMPTY; // The bridge could not read it either.
     }
   }
@@ -306,7 +306,7 @@ public final class Exits implements Pruner.Guard {
               .map(it -> Long.valueOf(it.group(1)))
               .sorted()
               .toList();
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return List.of();
     }
     int low = 0;
@@ -372,7 +372,7 @@ public final class Exits implements Pruner.Guard {
   private static Optional<Bytes> read(Path file) throws IOException {
     try {
       return Optional.of(Bytes.wrap(Files.readAllBytes(file)));
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return Optional.empty();
     }
   }

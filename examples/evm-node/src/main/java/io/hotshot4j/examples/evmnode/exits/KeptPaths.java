@@ -85,7 +85,7 @@ record KeptPaths(Path directory) {
           new CanonicalReader(Bytes.wrap(Files.readAllBytes(file(level + 1, index >> 1))));
       Hash left = halves.hash();
       return index % 2 == 0 ? left : halves.hash();
-    } catch (IOException | DecodeException e) {
+    } catch (IOException | DecodeException _) {
       return peak(chain.treeBelow(oldest), level, index); // Its parent is not pruned yet.
     }
   }
@@ -94,7 +94,7 @@ record KeptPaths(Path directory) {
   private static Hash ending(ChainReader chain, long height, int level) {
     Hash leaf = chain.headerAt(height).orElseThrow(() -> lacks(height)).commitment();
     List<Hash> roots = new ArrayList<>(List.of(BlockTree.leafHash(leaf)));
-    chain.treeBelow(height).append(leaf, (above, index, root) -> roots.add(root));
+    chain.treeBelow(height).append(leaf, (_, _, root) -> roots.add(root));
     return roots.get(level);
   }
 

@@ -85,7 +85,7 @@ public final class EngineExecution implements Execution {
     ethereum.allowBridge(
         bridge -> client.objectionToExit(bridge.exit()).or(() -> underfunding(funding, bridge)));
     table = stakeTable.flatMap(settlement::seats);
-    settlement.applyTo(ethereum, table.map(any -> () -> seats.get()));
+    settlement.applyTo(ethereum, table.map(_ -> () -> seats.get()));
     if (settlement.finalizes()) {
       ethereum.onSettled(height -> application.orElseThrow().onSettled(height));
     }
@@ -178,7 +178,7 @@ public final class EngineExecution implements Execution {
   public void log(DecidedBlock decided) {
     try {
       ExecutionBlock.of(decided.payload()).ifPresent(block -> log(decided, block));
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       // The application reports that and stops the node.
     }
   }

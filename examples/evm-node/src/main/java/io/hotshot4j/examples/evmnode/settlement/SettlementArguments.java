@@ -122,7 +122,7 @@ public final class SettlementArguments {
   /** Returns how to find the URLs in a stake table, which only a node that posts states needs. */
   public Optional<TableSettings> seats(EthereumAddress table) {
     Duration poll = Objects.requireNonNullElse(interval, Duration.ofMinutes(1));
-    return l1.mnemonic().map(any -> new TableSettings(table, reach.get(), poll));
+    return l1.mnemonic().map(_ -> new TableSettings(table, reach.get(), poll));
   }
 
   /**

@@ -66,7 +66,8 @@ class BridgeCommandsTest extends WithWorld {
     world.client.put("eth_getTransactionReceipt 0x", new World.Failure("indexing is in progress"));
     Command result = run("withdraw", "1");
     assertTrue(result.err().contains("may be mined nevertheless"), result.err());
-    assertEquals("transfer " + Keccak.hash(Bytes.ofHex(world.sent.get(0))), result.out().strip());
+    assertEquals(
+        "transfer " + Keccak.hash(Bytes.ofHex(world.sent.getFirst())), result.out().strip());
   }
 
   @Test
@@ -105,7 +106,7 @@ class BridgeCommandsTest extends WithWorld {
   @Test
   void aWithdrawalPrintsItsHashAndHowToClaimIt() throws DecodeException {
     Command result = run("withdraw", "1.5");
-    SignedTransaction sent = SignedTransaction.decode(Bytes.ofHex(world.sent.get(0)));
+    SignedTransaction sent = SignedTransaction.decode(Bytes.ofHex(world.sent.getFirst()));
     assertEquals(Optional.of(EthereumAddress.parse(World.EXIT)), sent.transaction().to());
     assertEquals(new BigInteger("1500000000000000000"), sent.transaction().value());
     assertEquals("transfer " + sent.hash(), result.out().strip());
@@ -253,7 +254,7 @@ class BridgeCommandsTest extends WithWorld {
     for (List<String> call : calls) {
       assertEquals(
           0,
-          EvmNodeProgram.run(call, Map.of(), program -> program.setExecutionStrategy(parsed -> 0)),
+          EvmNodeProgram.run(call, Map.of(), program -> program.setExecutionStrategy(_ -> 0)),
           call::toString);
     }
   }

@@ -150,7 +150,7 @@ class BridgeFundingTest extends WithWorld {
     Rpc provider = new JsonRpc(world.l1Server.url(), L1Arguments.TIMEOUT);
     L1Client client = new L1Client(List.of(provider), new VirtualTime(0));
     Membership first = Membership.of(genesis);
-    try (L1Contracts l1 = L1Contracts.connect(client, "11".repeat(32), line -> {})) {
+    try (L1Contracts l1 = L1Contracts.connect(client, "11".repeat(32), _ -> {})) {
       L1Bridge plan =
           l1.planBridge(
               List.of(first), () -> 0, List.of(), Optional.empty(), 1, MessageQueue.WINDOW);

@@ -71,7 +71,7 @@ class UnderfundedBridgeTest {
     member.client.clearHooks();
     member.client.always(
         call -> call.is("eth_getBlockByNumber") && call.params().path(0).asString("").equals("0x0"),
-        (call, client) -> {
+        (_, client) -> {
           Answer answer = client.get();
           ((ObjectNode) answer.result()).put("stateRoot", root);
           return answer;

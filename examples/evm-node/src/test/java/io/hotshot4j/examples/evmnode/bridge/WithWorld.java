@@ -78,7 +78,7 @@ abstract class WithWorld {
     Scheduler time = new VirtualTime(0);
     return Command.run(
         time,
-        urls -> new L1Client(List.of(new JsonRpc(urls.get(0), L1Arguments.TIMEOUT)), time),
+        urls -> new L1Client(List.of(new JsonRpc(urls.getFirst(), L1Arguments.TIMEOUT)), time),
         variables,
         arguments);
   }

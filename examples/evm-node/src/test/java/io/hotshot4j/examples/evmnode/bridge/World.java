@@ -202,7 +202,7 @@ final class World implements AutoCloseable {
     boolean ends = endsEpoch && path.endsWith("/7");
     Bytes part =
         followed
-            .filter(inbox -> !ends)
+            .filter(_ -> !ends)
             .map(inbox -> new L1Position(inbox.bytes(), new L1Block(8, L1_HASH, 9), 3))
             .map(L1Position::headerPrefix)
             .orElse(Bytes.EMPTY);

@@ -23,7 +23,7 @@ public record Command(int exitCode, String out, String err) {
   }
 
   public static Command run(Map<String, String> environment, List<String> arguments) {
-    return run(environment, arguments, program -> {});
+    return run(environment, arguments, _ -> {});
   }
 
   /** Runs a command that works with L1 in virtual time. */

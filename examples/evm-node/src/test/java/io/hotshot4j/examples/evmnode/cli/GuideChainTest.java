@@ -28,7 +28,7 @@ class GuideChainTest {
         GuideCommands.of("evm-node", "rollups/evm.md", "rollups/evm-operations.md")) {
       UnaryOperator<CommandLine> onlyParse =
           program ->
-              program.setExecutionStrategy(parsed -> {
+              program.setExecutionStrategy(_ -> {
                 if (program.getCommand() instanceof EvmNodeProgram) {
                   NodeOptions.PROGRAM.requireNoRefusedOption(program);
                 }

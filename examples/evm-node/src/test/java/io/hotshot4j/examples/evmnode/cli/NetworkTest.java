@@ -45,7 +45,7 @@ class NetworkTest {
           "commit votes decide",
           () ->
               started
-                  .get(0)
+                  .getFirst()
                   .gateway()
                   .meters()
                   .lines()
@@ -60,7 +60,8 @@ class NetworkTest {
       chain.admit(fifth);
       chain.await("the fifth member has fees", () -> !paidTo(fifth, chain.node(0)).isEmpty());
       transfer(chain, fifth, chain.nodes());
-      JsonNode paid = fifth.get("/v0/evm/block/" + paidTo(fifth, chain.node(0)).get(0).number());
+      JsonNode paid =
+          fifth.get("/v0/evm/block/" + paidTo(fifth, chain.node(0)).getFirst().number());
       assertEquals(2, paid.path("epoch").asInt());
       for (ToyBlock block : fifth.client.chain().subList(1, paid.path("number").asInt() + 1)) {
         JsonNode said = fifth.get("/v0/evm/block/" + block.number());
@@ -119,9 +120,9 @@ class NetworkTest {
         faulty.client.diverge();
         Command ended = exit.get(60, TimeUnit.SECONDS);
         assertEquals(1, ended.exitCode());
-        ToyBlock last = transfer(chain, others.get(0), others);
+        ToyBlock last = transfer(chain, others.getFirst(), others);
         assertTrue(
-            others.get(0).client.chain().stream()
+            others.getFirst().client.chain().stream()
                 .anyMatch(block -> ended.err().contains(block.hash().toString())),
             ended.err());
         assertFalse(faulty.client.hasExecuted(last.hash()));

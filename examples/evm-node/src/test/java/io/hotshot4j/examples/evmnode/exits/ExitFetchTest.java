@@ -179,7 +179,7 @@ class ExitFetchTest {
           damaged[at] ^= (byte) mask;
           try {
             assertEquals(Bytes.wrap(damaged), ExitFrame.decode(Bytes.wrap(damaged)).encoded());
-          } catch (DecodeException e) {
+          } catch (DecodeException _) {
             // Any other exception fails the test.
           }
         }
@@ -196,7 +196,7 @@ class ExitFetchTest {
           Proxy.newProxyInstance(
               getClass().getClassLoader(),
               new Class<?>[] {ChainReader.class},
-              (self, method, given) ->
+              (_, method, given) ->
                   switch (method.getName()) {
                     case "oldest", "provableFrom" -> oldest;
                     case "height" -> 30L;

@@ -41,7 +41,7 @@ class ExitsTest {
           Proxy.newProxyInstance(
               getClass().getClassLoader(),
               new Class<?>[] {ChainReader.class},
-              (proxy, method, arguments) ->
+              (_, method, arguments) ->
                   switch (method.getName()) {
                     case "oldest", "provableFrom" -> oldest;
                     case "blockAt" ->

@@ -45,7 +45,7 @@ class KeptPathsTest {
           Proxy.newProxyInstance(
               getClass().getClassLoader(),
               new Class<?>[] {ChainReader.class},
-              (proxy, method, arguments) -> {
+              (_, method, arguments) -> {
                 if (method.getName().equals("oldest")) {
                   return 1L; // As after a restore.
                 }

@@ -49,7 +49,7 @@ class EntryMutantTest {
       try {
         check.run();
         return false;
-      } catch (AssertionError e) {
+      } catch (AssertionError _) {
         return true;
       } catch (RuntimeException e) {
         if (mutant != EntryMutant.ANY_SIGNER) {

@@ -199,7 +199,7 @@ final class Replica implements AutoCloseable {
   private static BlockArchive archive() {
     return stub(
         BlockArchive.class,
-        (name, arguments) ->
+        (name, _) ->
             switch (name) {
               case "resumeFrom" -> 0L;
               case "treeBelow" -> BlockTree.EMPTY;
@@ -212,7 +212,7 @@ final class Replica implements AutoCloseable {
         Proxy.newProxyInstance(
             type.getClassLoader(),
             new Class<?>[] {type},
-            (proxy, method, arguments) -> answer.apply(method.getName(), arguments)));
+            (_, method, arguments) -> answer.apply(method.getName(), arguments)));
   }
 
   private <T extends AutoCloseable> T own(T resource) {

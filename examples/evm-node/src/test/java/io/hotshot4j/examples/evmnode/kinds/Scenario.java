@@ -85,7 +85,7 @@ final class Scenario implements AutoCloseable {
   private Scenario(Kind kind, Observer observer) throws Exception {
     this.kind = kind;
     this.observer = observer;
-    Optional<Setup> setup = Optional.of(Setup.cancun()).filter(any -> kind == Kind.EVM);
+    Optional<Setup> setup = Optional.of(Setup.cancun()).filter(_ -> kind == Kind.EVM);
     leadersClient = setup.map(ScriptedClient::start);
     votersClient = setup.map(ScriptedClient::start);
     // The recorded chains have these versions, on which all their hashes depend.
@@ -105,7 +105,7 @@ final class Scenario implements AutoCloseable {
             new Epochs(genesis, Ed25519.quorumScheme()),
             () -> Instant.ofEpochSecond(Setup.GENESIS_TIME + view.get()));
     tip = genesis.block();
-    leader = new Replica(chain, (parent, committee) -> offered, leadersClient);
+    leader = new Replica(chain, (_, _) -> offered, leadersClient);
     voter = new Replica(chain, L1Source.NONE, votersClient);
   }
 

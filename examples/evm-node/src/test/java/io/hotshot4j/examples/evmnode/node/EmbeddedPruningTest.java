@@ -78,7 +78,7 @@ class EmbeddedPruningTest {
           Node.builder(home)
               .genesis(genesis)
               .transport(run -> network.endpoint(run.id()))
-              .application(run ->
+              .application(_ ->
                   EngineApplication.builder(client, genesis, ForkSchedule.cancun().withPrague(0))
                       .followL1(L1Source.NONE, Ed25519.verifier())
                       .build())
@@ -116,7 +116,7 @@ class EmbeddedPruningTest {
         .genesis(genesis)
         .transport(run -> network.endpoint(run.id()))
         .options(it -> it.withSnapshotEvery(10).withRetainedBlocks(0))
-        .application(run ->
+        .application(_ ->
             EngineApplication.builder(client, genesis, ForkSchedule.cancun().withPrague(0))
                 .snapshots(true)
                 .blockPeriod(Duration.ofMillis(20))

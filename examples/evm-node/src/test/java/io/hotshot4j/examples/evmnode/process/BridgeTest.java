@@ -83,7 +83,7 @@ class BridgeTest {
   }
 
   private static void anUncoveredBridgeIsRefused(BridgeDemo demo) throws IOException {
-    String payer = demo.l1().call("eth_accounts").items().get(0).text();
+    String payer = demo.l1().call("eth_accounts").items().getFirst().text();
     String balance = demo.l1().call("eth_getBalance", payer, "latest").text();
     demo.l1().call("anvil_setBalance", payer, "0x1");
     Command refused = Command.run(Map.of(), demo.deployment());

@@ -149,7 +149,7 @@ class HostedBridgeTest {
   private static JsonNode receipt(Node node) {
     for (ToyBlock block : node.client.chain()) {
       if (!block.transactions().isEmpty()) {
-        Bytes raw = block.transactions().get(0);
+        Bytes raw = block.transactions().getFirst();
         return ProxyProvider.result(
             Transactions.toJson(raw)
                 .put("transactionHash", Keccak.hash(raw).toString())

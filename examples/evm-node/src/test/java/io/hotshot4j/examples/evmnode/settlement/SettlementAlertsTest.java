@@ -119,7 +119,7 @@ class SettlementAlertsTest {
   }
 
   private static L1Bridge deployBridge(Anvil l1, Membership first) throws Exception {
-    try (L1Contracts contracts = L1Contracts.connect(List.of(l1.url()), DEPLOYER, notice -> {})) {
+    try (L1Contracts contracts = L1Contracts.connect(List.of(l1.url()), DEPLOYER, _ -> {})) {
       L1Bridge plan =
           contracts.planBridge(
               List.of(first),

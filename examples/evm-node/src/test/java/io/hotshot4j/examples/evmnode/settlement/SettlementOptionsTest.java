@@ -101,7 +101,7 @@ class SettlementOptionsTest {
   @Tag("slow")
   void theCommandsFailWithOneLine(@TempDir Path directory) throws IOException {
     String genesis = "--genesis=" + directory.resolve("absent.json");
-    try (Server l1 = Server.provider(request -> Map.of("result", "0x"))) {
+    try (Server l1 = Server.provider(_ -> Map.of("result", "0x"))) {
       String provider = "--l1-provider=" + l1.url();
       assertFails(1, "--l1-provider is required", "deploy", genesis);
       assertFails(1, "--sequencer-mnemonic is required", "deploy", genesis, provider);
@@ -118,8 +118,7 @@ class SettlementOptionsTest {
     }
     // The light client's address in place of the other one.
     try (Server l1 =
-        Server.provider(
-            request -> Map.of("error", Map.of("code", 3, "message", "execution reverted")))) {
+        Server.provider(_ -> Map.of("error", Map.of("code", 3, "message", "execution reverted")))) {
       assertFails(
           1,
           "check --execution-blocks",
@@ -138,7 +137,7 @@ class SettlementOptionsTest {
     for (List<String> call : calls) {
       assertEquals(
           0,
-          EvmNodeProgram.run(call, Map.of(), program -> program.setExecutionStrategy(parsed -> 0)),
+          EvmNodeProgram.run(call, Map.of(), program -> program.setExecutionStrategy(_ -> 0)),
           call::toString);
     }
   }

@@ -116,7 +116,7 @@ class StakedChainTest {
 
   private static L1Contracts contracts(Anvil l1) {
     L1Client client = new L1Client(List.of(l1.rpc()), Scheduler.SYSTEM);
-    return L1Contracts.connect(client, PAYER, line -> {});
+    return L1Contracts.connect(client, PAYER, _ -> {});
   }
 
   private static String[] options(Anvil l1, EthereumAddress inbox, String table, String... more) {

@@ -131,7 +131,7 @@ public final class TutorialProgram {
   private static List<String> read(Process shell, BufferedReader output) throws IOException {
     var done =
         new CompletableFuture<Boolean>().completeOnTimeout(false, STEP_SECONDS, TimeUnit.SECONDS);
-    var unused =
+    var _ =
         done.thenAccept(isInTime -> {
           if (!isInTime) {
             stop(shell);
@@ -199,7 +199,7 @@ public final class TutorialProgram {
         new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
       }
       return true;
-    } catch (IOException | IllegalArgumentException e) {
+    } catch (IOException | IllegalArgumentException _) {
       return false;
     }
   }

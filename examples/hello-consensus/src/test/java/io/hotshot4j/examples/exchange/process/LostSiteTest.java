@@ -163,7 +163,7 @@ class LostSiteTest {
               !isLoaded
                   || operators
                       .submit(1, request)
-                      .map(any -> transfers.incrementAndGet())
+                      .map(_ -> transfers.incrementAndGet())
                       .isPresent());
       Eventually.pause(100);
     }

@@ -133,7 +133,7 @@ final class MixedRollup implements AutoCloseable {
 
   /** Runs a command of the old release, and returns the file with its output. */
   private Path run(List<String> arguments) throws IOException {
-    String name = arguments.get(0);
+    String name = arguments.getFirst();
     Path output = Files.createTempFile(directory, name, ".out");
     try (Program command =
         new Program(name, file(name + ".log"), output, () -> exchange(oldClassPath, arguments))) {

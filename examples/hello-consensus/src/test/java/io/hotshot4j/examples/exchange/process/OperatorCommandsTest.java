@@ -230,7 +230,7 @@ class OperatorCommandsTest {
         .get(1)
         .follow(
             new BlockHeight(1),
-            (height, block) -> {
+            (_, block) -> {
               block.forEach(event -> events.add(event.type() + " " + event.data().utf8()));
               return !events.contains("fee " + last);
             });

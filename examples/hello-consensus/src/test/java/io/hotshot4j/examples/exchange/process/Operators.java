@@ -174,13 +174,13 @@ final class Operators implements AutoCloseable {
       return http.getJson(url(node), "/v0/info", NodeApi.TIMEOUT)
           .field("machine_version")
           .integer();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return 0;
     }
   }
 
   Optional<Json> get(int node, String path) {
-    return get(node, path, failure -> {});
+    return get(node, path, _ -> {});
   }
 
   private Optional<Json> get(int node, String path, Consumer<IOException> onFailure) {
@@ -201,7 +201,7 @@ final class Operators implements AutoCloseable {
     try {
       Http.Response answer = http.send(post, Duration.ofSeconds(3));
       return Optional.ofNullable(JSON.readTree(answer.body()).path("height").stringValue(null));
-    } catch (IOException | JacksonException e) {
+    } catch (IOException | JacksonException _) {
       return Optional.empty();
     }
   }

@@ -52,7 +52,7 @@ class MovedChainTest {
     List<Program> members = startOnOldChain();
     Program first = members.get(0);
     first.await("the first new block", () -> !blocks(first).isEmpty());
-    assertEquals(1_001, blocks(first).get(0));
+    assertEquals(1_001, blocks(first).getFirst());
     submit(0, NEWCOMER, 10);
     first.await("a block that is not pruned", () -> blocks(first).contains(1_005L));
     refusesOtherStates();
@@ -120,7 +120,7 @@ class MovedChainTest {
   /** The node has neither fetched the beginning of the chain nor applied a block again. */
   private static void assertContinues(Program node, long last) {
     node.await("a block", () -> !blocks(node).isEmpty() && node.output().contains(PRUNED));
-    assertEquals(last + 1, blocks(node).get(0));
+    assertEquals(last + 1, blocks(node).getFirst());
     assertFalse(node.output().contains("block " + last + " "));
   }
 

@@ -63,8 +63,8 @@ public final class Derivation {
   }
 
   private Inputs block(List<OrderedTransaction> envelopes) {
-    long height = envelopes.get(0).height();
-    long time = envelopes.get(0).timestampMillis() / 1000;
+    long height = envelopes.getFirst().height();
+    long time = envelopes.getFirst().timestampMillis() / 1000;
     Optional<Terms> terms =
         stage.activation().filter(since -> since.height() < height).map(Activation::terms);
     List<Inputs.Entry> entries = new ArrayList<>();

@@ -136,7 +136,7 @@ final class ForceProgram extends Subcommand {
     if (l2.isPresent()) {
       tell("Waiting for the rollup to execute it...");
       String state = "Transaction " + forced.hash() + " was delivered";
-      Progress quiet = new Progress(line -> {}, Duration.ofMinutes(1), time());
+      Progress quiet = new Progress(_ -> {}, Duration.ofMinutes(1), time());
       long block = quiet.await("its receipt", state, () -> forced.executedIn(l2.get()));
       say("executed in L2 block " + block);
     }

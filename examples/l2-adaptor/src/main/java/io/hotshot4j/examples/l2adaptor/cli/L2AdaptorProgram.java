@@ -48,15 +48,15 @@ public final class L2AdaptorProgram extends Program {
           "deploy",
           DeployProgram::new,
           "deploy-inbox",
-          environment -> new DeployInboxProgram(),
+          _ -> new DeployInboxProgram(),
           "force",
-          environment -> new ForceProgram(),
+          _ -> new ForceProgram(),
           "upgrade",
           UpgradeProgram::new,
           "rebuild",
-          environment -> new RebuildProgram(),
+          _ -> new RebuildProgram(),
           "operator",
-          environment -> new OperatorProgram());
+          _ -> new OperatorProgram());
 
   @Mixin private AdaptorArguments arguments = new AdaptorArguments();
   @Mixin private TermsArguments opening = new TermsArguments();

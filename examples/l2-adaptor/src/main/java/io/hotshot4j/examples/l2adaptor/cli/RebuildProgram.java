@@ -67,7 +67,7 @@ final class RebuildProgram extends Subcommand {
     ChainBuilder builder = new ChainBuilder(new AnvilNode(node), rules.chainId());
     try (PostedBlocks blocks = download(l1)) {
       // Data that cannot be used, such as that of another chain id, must leave the node untouched.
-      blocks.forEach(rules, inputs -> {});
+      blocks.forEach(rules, _ -> {});
       blocks.forEach(rules, builder::execute);
     }
     Json head = node.call("eth_getBlockByNumber", "latest", false);

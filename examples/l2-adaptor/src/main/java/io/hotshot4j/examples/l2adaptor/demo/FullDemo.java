@@ -82,12 +82,10 @@ public final class FullDemo {
                 "--slots-in-an-epoch=1",
                 "--prune-history=500"));
     http = parts.add(new Http("demo-rollup", 1 << 20));
-    contracts =
-        parts.add(L1Contracts.connect(List.of(l1.server()), RollupDemo.MNEMONIC, notice -> {}));
+    contracts = parts.add(L1Contracts.connect(List.of(l1.server()), RollupDemo.MNEMONIC, _ -> {}));
     network = new StakedNetwork(demo, bin, directory, firstPort + 3, l1.server(), contracts);
     hotshot =
-        parts.add(
-            HotShotClient.of(network.genesis, network.urls()).withListener((node, reason) -> {}));
+        parts.add(HotShotClient.of(network.genesis, network.urls()).withListener((_, _) -> {}));
   }
 
   /**
@@ -123,7 +121,7 @@ public final class FullDemo {
     TallyProcess first = rollupNode(1, contract, Mnemonic.secret(RollupDemo.MNEMONIC, 1).toHex());
     Process process = first.start();
     try (RepeatingTaskThread load =
-        new RepeatingTaskThread("demo-load", () -> submit(first), failure -> TIMEOUT)) {
+        new RepeatingTaskThread("demo-load", () -> submit(first), _ -> TIMEOUT)) {
       load.start();
       until("batch on L1", () -> first.number("finalized_until") > firstHeight);
       demo.say(
@@ -157,7 +155,7 @@ public final class FullDemo {
     until("ready network", () -> network.running().stream().allMatch(network::isReady));
     demo.say("4 members run with --retain 1000; filling that many blocks in another namespace ...");
     try (RepeatingTaskThread filler =
-        new RepeatingTaskThread("demo-filler", this::fill, failure -> Duration.ofSeconds(1))) {
+        new RepeatingTaskThread("demo-filler", this::fill, _ -> Duration.ofSeconds(1))) {
       filler.start();
       for (int goal = REPORTED_BLOCKS; goal <= StakedNetwork.RETAINED; goal += REPORTED_BLOCKS) {
         long height = goal;
@@ -179,7 +177,7 @@ public final class FullDemo {
   private Duration submit(TallyProcess node) {
     try {
       accepted.add(node.submit("load " + System.nanoTime()));
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The node is starting.
     }
     return Duration.ofMillis(100 + 30L * accepted.size());
@@ -216,8 +214,8 @@ public final class FullDemo {
     demo.say(
         "member-5 has joined in epoch %s; the DA committee is %s"
             .formatted(epoch.epoch(), committee.stream().map(StakedNetwork::name).toList()));
-    network.kill(committee.get(0));
-    demo.say("killed the DA member " + StakedNetwork.name(committee.get(0)) + " with kill -9");
+    network.kill(committee.getFirst());
+    demo.say("killed the DA member " + StakedNetwork.name(committee.getFirst()) + " with kill -9");
   }
 
   private Membership awaitMembers(int count) {

@@ -90,7 +90,7 @@ public final class RollupDemo {
             "genesis",
             () ->
                 demo.sequencers()
-                    .get(0)
+                    .getFirst()
                     .get("/v0/config/genesis")
                     .map(answer -> Hash.parse(answer.body().path("hash").asString(""))));
     EthereumAddress contract = deploy(chain, genesis, sequencers);
@@ -119,7 +119,7 @@ public final class RollupDemo {
   private static Optional<Boolean> answers(JsonRpc client) {
     try {
       return Optional.of(client.call("eth_chainId").isText());
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Optional.empty();
     }
   }
@@ -127,8 +127,7 @@ public final class RollupDemo {
   private EthereumAddress deploy(JsonRpc chain, Hash genesis, List<URI> sequencers)
       throws IOException, InterruptedException {
     EthereumKey key = Mnemonic.account(MNEMONIC, 0);
-    try (L1Contracts contracts =
-            L1Contracts.connect(List.of(chain.server()), MNEMONIC, notice -> {});
+    try (L1Contracts contracts = L1Contracts.connect(List.of(chain.server()), MNEMONIC, _ -> {});
         HotShotClient client = HotShotClient.connect(genesis, sequencers)) {
       EthereumAddress rollup;
       if (phase == 1) {
@@ -202,7 +201,7 @@ public final class RollupDemo {
 
   private long view(long height) {
     return demo.sequencers()
-        .get(0)
+        .getFirst()
         .get("/v0/availability/header/" + height)
         .map(answer -> answer.body().path("view").longValue(0))
         .orElse(0L);
@@ -211,7 +210,7 @@ public final class RollupDemo {
   private static Optional<FixedBlocks.Fixed> fixed(FixedBlocks blocks, long height) {
     try {
       return blocks.find(height);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Optional.empty();
     }
   }

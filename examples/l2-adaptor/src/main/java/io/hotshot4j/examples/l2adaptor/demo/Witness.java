@@ -73,7 +73,7 @@ record Witness(Contract contract, Contract lightClient, HotShotClient hotshot) {
     try {
       contract.call("latest", SHOW, new AbiWriter().structure(evidence));
       return true;
-    } catch (RpcErrorException reverted) {
+    } catch (RpcErrorException _) {
       return false;
     }
   }
@@ -82,7 +82,7 @@ record Witness(Contract contract, Contract lightClient, HotShotClient hotshot) {
   private AbiWriter settled(Block block) throws IOException {
     long head = lightClient.provider().call("eth_blockNumber").counter();
     List<Json> events = lightClient.logs(FINALIZED, 0, head);
-    Json newest = events.get(events.size() - 1);
+    Json newest = events.getLast();
     Block top = hotshot.block(Contract.number(newest.field("topics").byteArrays().get(1), 0));
     Bytes committee = lightClient.read(Json.quantity(head), "committee()", new AbiWriter(), 1);
     AbiWriter evidence = new AbiWriter();

@@ -136,7 +136,7 @@ final class AnvilChain {
       Position cursor;
       try {
         cursor = probe < first ? Cursor.positionOf(header(probe).miner()) : stored(probe);
-      } catch (RpcErrorException e) {
+      } catch (RpcErrorException _) {
         return low;
       }
       if (cursor.height() < height) {

@@ -191,7 +191,7 @@ final class AnvilMiner {
       }
       List<SignedTransaction> part = transactions.subList(from, until);
       if (part.size() == 1) {
-        send(part.get(0));
+        send(part.getFirst());
       } else {
         rpc.call(part.stream().map(AnvilMiner::sending).toList());
       }
@@ -211,7 +211,7 @@ final class AnvilMiner {
         .words()
         .forEach((slot, word) ->
             calls.add(new Call("anvil_setStorageAt", account, Json.quantity(slot), word)));
-    Header pending = Header.of(atHead(calls).get(0));
+    Header pending = Header.of(atHead(calls).getFirst());
     if (!pending.baseFee().equals(head().nextBaseFee())
         || pending.gasLimit() != head().gasLimit()) {
       throw new IOException("the rollup node's base fee or gas limit was changed");

@@ -107,8 +107,7 @@ final class BlockRule {
     return !included.isEmpty()
         && (next.gasLimit() > gasLimit - gas
             || next.upfrontCost().compareTo(sender.balance()) > 0
-            || next.maxFee().compareTo(included.get(included.size() - 1).transaction().maxFee())
-                > 0);
+            || next.maxFee().compareTo(included.getLast().transaction().maxFee()) > 0);
   }
 
   private void include(SignedTransaction next, Account sender) {

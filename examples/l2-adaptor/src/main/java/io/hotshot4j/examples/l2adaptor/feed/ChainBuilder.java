@@ -199,7 +199,7 @@ public final class ChainBuilder {
   }
 
   private static Position last(List<BlockRule.Outcome> outcomes) {
-    return outcomes.get(outcomes.size() - 1).entry().position();
+    return outcomes.getLast().entry().position();
   }
 
   private void moved() {

@@ -160,7 +160,7 @@ public final class Feed implements Progress, AutoCloseable {
       } else {
         recover(builder, last.height());
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       LOG.warn(
           "the rollup node has lost blocks; feeding it again. This is expected if it was"
               + " restarted or rewound");
@@ -293,7 +293,7 @@ public final class Feed implements Progress, AutoCloseable {
     }
     return now.get()
         .activation()
-        .filter(any -> node instanceof BlockNode)
+        .filter(_ -> node instanceof BlockNode)
         .flatMap(since -> timer.heartbeat(since.terms(), System.nanoTime()));
   }
 

@@ -78,7 +78,7 @@ public final class Outbox implements FeedListener, AutoCloseable {
   private final Progress progress;
   private final OutboxLog<SignedTransaction> file;
   private final Host host;
-  private volatile Consumer<SignedTransaction> onAccepted = transaction -> {};
+  private volatile Consumer<SignedTransaction> onAccepted = _ -> {};
 
   /** Keeps a lasting defect from being logged at every tick. Only {@link #tick} uses it. */
   private long quietUntilNanos;
@@ -324,7 +324,7 @@ public final class Outbox implements FeedListener, AutoCloseable {
       return Optional.empty();
     }
     if (!bundles) {
-      return Optional.of(OutboxEnvelope.single(accounts.get(0).first().orElseThrow(), salt++));
+      return Optional.of(OutboxEnvelope.single(accounts.getFirst().first().orElseThrow(), salt++));
     }
     List<List<Waiting>> runs = accounts.stream().map(Outbox::sendable).toList();
     return Optional.of(OutboxEnvelope.bundle(runs, salt++, hotshot.maxEnvelopeBytes()));

@@ -68,7 +68,7 @@ final class BlockTags {
           inputs = now;
         }
         return finalized;
-      } catch (IOException e) {
+      } catch (IOException _) {
         throw new RpcError(RpcError.UNAVAILABLE, "the finalized block is unknown; try again later");
       }
     }

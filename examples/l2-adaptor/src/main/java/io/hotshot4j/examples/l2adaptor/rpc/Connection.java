@@ -87,7 +87,7 @@ final class Connection {
     }
     try {
       threads.execute(() -> run(request));
-    } catch (RejectedExecutionException e) {
+    } catch (RejectedExecutionException _) {
       abort(); // The server is closing.
     }
   }

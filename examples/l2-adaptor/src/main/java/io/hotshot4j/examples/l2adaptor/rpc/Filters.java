@@ -47,7 +47,7 @@ final class Filters {
           .concurrencyLevel(1)
           .expireAfterAccess(EXPIRY)
           .maximumWeight(MAX_WEIGHT)
-          .<String, Filter>weigher((id, filter) -> filter.criteria.weight())
+          .<String, Filter>weigher((_, filter) -> filter.criteria.weight())
           .build();
 
   // Guarded by this: a ring of the last accepted transactions.

@@ -138,7 +138,7 @@ public final class Methods {
     }
     try {
       outbox.awaitEnd(coming.get().hash(), RECEIPT_TIMEOUT);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } finally {
       waiting.release();

@@ -49,7 +49,7 @@ final class NodeReader {
   }
 
   JsonNode read(String method, Object... parameters) throws RpcError {
-    return read(List.of(new Call(method, parameters))).get(0);
+    return read(List.of(new Call(method, parameters))).getFirst();
   }
 
   List<JsonNode> read(List<Call> calls) throws RpcError {
@@ -61,7 +61,7 @@ final class NodeReader {
     if (expensiveReads.getQueueLength() >= WAITING_EXPENSIVE_READS) {
       throw busy();
     }
-    return send(expensiveReads, List.of(new Call(method, parameters))).get(0);
+    return send(expensiveReads, List.of(new Call(method, parameters))).getFirst();
   }
 
   /** Asks the node, which has a block a moment before the feed reports it. */
@@ -102,7 +102,7 @@ final class NodeReader {
       if (!permits.tryAcquire(LONGEST_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
         throw busy();
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw unavailable();
     }
@@ -112,7 +112,7 @@ final class NodeReader {
       throw e.kind() == RpcException.Kind.TOO_LARGE
           ? new RpcError(RpcError.LIMIT, TOO_LARGE)
           : unavailable();
-    } catch (IOException | JacksonException e) {
+    } catch (IOException | JacksonException _) {
       throw unavailable();
     } finally {
       permits.release();

@@ -36,7 +36,7 @@ final class Requests {
     JsonNode request;
     try {
       request = JSON.readTree(body);
-    } catch (JacksonException e) {
+    } catch (JacksonException _) {
       return refusal(RpcError.PARSE, "the body is not JSON");
     }
     if (request.isMissingNode()) {

@@ -82,7 +82,7 @@ final class Sockets implements AutoCloseable {
     return new Connection.Line() {
       @Override
       public void send(String text, Runnable done) {
-        session.sendText(text, Callback.from(done, failure -> done.run()));
+        session.sendText(text, Callback.from(done, _ -> done.run()));
       }
 
       @Override

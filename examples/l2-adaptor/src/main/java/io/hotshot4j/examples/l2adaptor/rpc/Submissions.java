@@ -44,7 +44,7 @@ final class Submissions {
     SignedTransaction transaction = decode(hex);
     try {
       outbox.add(transaction, recentState(transaction.sender()));
-    } catch (OutboxException onRecentState) {
+    } catch (OutboxException _) {
       // The wallet may have seen a block that the feed has not reported yet.
       try {
         outbox.add(transaction, state(transaction.sender()));
@@ -92,7 +92,7 @@ final class Submissions {
         results.add(NodeReader.parsed(result));
       }
       return AccountState.parse(results);
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw NodeReader.unavailable();
     }
   }

@@ -67,7 +67,7 @@ final class SyncState {
         Thread.sleep(POLL_MILLIS);
         return;
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
     throw new RpcError(RpcError.UNAVAILABLE, BEHIND);

@@ -15,7 +15,7 @@ public final class WaitingServer implements AutoCloseable {
    */
   public WaitingServer(String host, int port, TrustedProxies proxies, Supplier<String> reason) {
     Requests.Handler refusal =
-        (method, parameters) -> {
+        (_, _) -> {
           throw new RpcError(RpcError.UNAVAILABLE, reason.get());
         };
     server =

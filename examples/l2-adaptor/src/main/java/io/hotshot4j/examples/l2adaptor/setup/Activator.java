@@ -87,7 +87,7 @@ public final class Activator {
         }
         read(blocks.get());
       }
-    } catch (ClientException pruned) {
+    } catch (ClientException _) {
       return false;
     }
     return derivation.stage().equals(Stage.NEW);
@@ -173,7 +173,7 @@ public final class Activator {
           SignedTransaction.decode(Envelope.decode(envelope.payload()).transaction())
               .transaction()
               .chainId();
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       return;
     }
     if (chainId != rollup.chainId()) {

@@ -13,7 +13,7 @@ class GuideCommandsTest {
   void optionsAreParsed() throws Exception {
     Map<String, String> environment = Map.of("ESPRESSO_ZKEVM_SEQUENCER_MNEMONIC", "sample");
     for (List<String> call : GuideCommands.of("l2-adaptor")) {
-      Optional<CommandLine> subcommand = L2AdaptorProgram.subcommand(call.get(0), environment);
+      Optional<CommandLine> subcommand = L2AdaptorProgram.subcommand(call.getFirst(), environment);
       if (subcommand.isPresent()) {
         subcommand.get().parseArgs(call.stream().skip(1).toArray(String[]::new));
       } else {

@@ -108,7 +108,7 @@ class BlockRuleTest {
     BlockRule.Accounts node =
         addresses -> {
           reads++;
-          return addresses.stream().collect(Collectors.toMap(it -> it, it -> state));
+          return addresses.stream().collect(Collectors.toMap(it -> it, _ -> state));
         };
     return BlockRule.nextBlock(entries, node, BigInteger.valueOf(baseFee), gasLimit).stream()
         .map(outcome -> mark(outcome.skip()))

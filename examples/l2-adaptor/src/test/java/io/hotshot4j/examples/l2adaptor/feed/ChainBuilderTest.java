@@ -75,7 +75,7 @@ class ChainBuilderTest {
 
     @Override
     public Position position() {
-      return executed.isEmpty() ? Position.START : executed.get(executed.size() - 1);
+      return executed.isEmpty() ? Position.START : executed.getLast();
     }
 
     @Override

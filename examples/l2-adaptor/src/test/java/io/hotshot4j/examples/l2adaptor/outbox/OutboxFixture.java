@@ -75,7 +75,7 @@ abstract class OutboxFixture {
   final Outbox open(Optional<Path> directory, Pool.Limits limits) {
     return new Outbox(
         new FakeHotshot(),
-        account -> state(),
+        _ -> state(),
         new FakeFeed(),
         OutboxFile.open(directory),
         limits,
@@ -166,7 +166,7 @@ abstract class OutboxFixture {
     @Override
     public CompletableFuture<?> submitAsync(Bytes envelope) {
       submit(envelope);
-      boolean isRejected = rejected.contains(submitted.get(submitted.size() - 1));
+      boolean isRejected = rejected.contains(submitted.getLast());
       return new CompletableFuture<Boolean>() {
         @Override
         public Boolean get() throws ExecutionException {

@@ -157,8 +157,7 @@ class AnvilBlocksTest {
       for (Inputs inputs : INPUTS) {
         retry(() -> builder.execute(inputs));
       }
-      assertEquals(
-          BLOCKS.get(BLOCKS.size() - 1).get("hash"), anvil.block(builder.head()).get("hash"));
+      assertEquals(BLOCKS.getLast().get("hash"), anvil.block(builder.head()).get("hash"));
     }
   }
 
@@ -235,7 +234,7 @@ class AnvilBlocksTest {
       AnvilNode node = new AnvilNode(anvil.rpc());
       SignedTransaction any = call(4, 0, FEE, SYSTEM);
       assertThrows(IOException.class, () -> node.execute(any, new Position(1, 0), 999));
-      assertEquals(2, build(anvil.rpc(), List.of(INPUTS.get(0), activation)).head());
+      assertEquals(2, build(anvil.rpc(), List.of(INPUTS.getFirst(), activation)).head());
     }
   }
 
@@ -259,7 +258,7 @@ class AnvilBlocksTest {
   }
 
   private static void assertSameChain(Anvil anvil) throws IOException {
-    assertEquals(BLOCKS.get(BLOCKS.size() - 1).get("hash"), anvil.block("latest").get("hash"));
+    assertEquals(BLOCKS.getLast().get("hash"), anvil.block("latest").get("hash"));
   }
 
   private static boolean isWrite(JsonNode request) {

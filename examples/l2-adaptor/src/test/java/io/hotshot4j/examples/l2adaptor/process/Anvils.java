@@ -35,7 +35,7 @@ final class Anvils {
   /** Pays from the first test account. */
   static L1Contracts contracts(Anvil l1) {
     L1Client client = new L1Client(List.of(l1.rpc()), Scheduler.SYSTEM);
-    return L1Contracts.connect(client, Anvil.MNEMONIC, notice -> {});
+    return L1Contracts.connect(client, Anvil.MNEMONIC, _ -> {});
   }
 
   static EthereumAddress deployLightClient(Anvil l1, Genesis genesis, List<URI> members)

@@ -114,8 +114,8 @@ class ChangingMembersTest {
 
   /** Starts the newcomers, changes the members, and stops each leaver as soon as it may leave. */
   private static void change(HotshotNetwork hotshot, List<Integer> from, List<Integer> to) {
-    to.stream().filter(index -> !from.contains(index)).forEach(index -> hotshot.add());
-    SequencerGateway member = hotshot.node(from.get(0)).gateway();
+    to.stream().filter(index -> !from.contains(index)).forEach(_ -> hotshot.add());
+    SequencerGateway member = hotshot.node(from.getFirst()).gateway();
     Membership current = member.epochStatus().orElseThrow().membership();
     Roster next = new Roster(to.stream().map(hotshot::key).map(Seat::of).toList());
     Change change =

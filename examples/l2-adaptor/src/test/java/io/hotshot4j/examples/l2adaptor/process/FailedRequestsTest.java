@@ -80,7 +80,7 @@ class FailedRequestsTest {
   private String run(String label, String command, L1Client l1) throws IOException {
     String[] words = command.split(" ");
     CommandLine program = L2AdaptorProgram.subcommand(words[0], variables).orElseThrow();
-    program.<Subcommand>getCommand().runIn(l1.scheduler(), urls -> l1);
+    program.<Subcommand>getCommand().runIn(l1.scheduler(), _ -> l1);
     StringWriter output = new StringWriter();
     PrintWriter both = new PrintWriter(output);
     program.setOut(both).setErr(both);

@@ -77,7 +77,7 @@ final class FaultyNode implements AutoCloseable {
         sockets.add(socket);
         threads.execute(() -> serve(socket));
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // Closed.
     }
   }
@@ -98,7 +98,7 @@ final class FaultyNode implements AutoCloseable {
           socket.getOutputStream().write(response.getBytes(StandardCharsets.US_ASCII));
         }
       }
-    } catch (IOException | JacksonException e) {
+    } catch (IOException | JacksonException _) {
       // The client sees a closed connection.
     }
   }

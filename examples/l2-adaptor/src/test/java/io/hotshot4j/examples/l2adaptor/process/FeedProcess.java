@@ -43,7 +43,7 @@ final class FeedProcess implements AutoCloseable {
   public static void main(String[] arguments) throws IOException {
     List<URI> urls = Stream.of(arguments).skip(1).map(URI::create).toList();
     Hash genesis = Hash.of(Bytes.ofHex(arguments[0]).toByteArray());
-    feed(HotShotClient.connect(genesis, urls.subList(1, urls.size())), urls.get(0));
+    feed(HotShotClient.connect(genesis, urls.subList(1, urls.size())), urls.getFirst());
     System.in.readAllBytes();
     Runtime.getRuntime().halt(0);
   }

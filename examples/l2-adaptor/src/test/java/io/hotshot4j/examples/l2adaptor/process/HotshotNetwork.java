@@ -161,7 +161,7 @@ final class HotshotNetwork implements AutoCloseable {
   }
 
   Genesis genesis() {
-    return nodes.get(0).gateway().genesis().orElseThrow();
+    return nodes.getFirst().gateway().genesis().orElseThrow();
   }
 
   /** Where the nodes serve, beginning with the one at an index. */

@@ -91,10 +91,10 @@ class ReplacedFoundersTest {
   @Test
   void settlementOutlastsTheFoundersAndAnAbsentMajorityOfTheStake() throws Exception {
     List<MeshNode> newcomers = nodes("newcomer", 4);
-    MeshNode absent = nodes("absent", 1).get(0);
-    MeshNode late = nodes("late", 1).get(0);
+    MeshNode absent = nodes("absent", 1).getFirst();
+    MeshNode late = nodes("late", 1).getFirst();
     RepeatingTaskThread load = parts.add(load());
-    await("the first transfer", founders.get(0), () -> executed() > 0);
+    await("the first transfer", founders.getFirst(), () -> executed() > 0);
 
     for (MeshNode node : concat(founders, newcomers)) {
       register(node, 1);
@@ -104,18 +104,18 @@ class ReplacedFoundersTest {
     for (MeshNode node : newcomers) {
       node.start(genesis, founders, following);
     }
-    awaitMembers(newcomers.get(0), concat(founders, newcomers));
+    awaitMembers(newcomers.getFirst(), concat(founders, newcomers));
 
     for (MeshNode node : founders) {
       stake(0, "leave", "--key=" + node.keyFile);
     }
     stake(0, "seal");
-    awaitMembers(newcomers.get(0), newcomers);
+    awaitMembers(newcomers.getFirst(), newcomers);
     for (MeshNode node : founders) {
       await("a founder may leave", node, () -> status(node).at("/node/may_leave").asBoolean());
     }
     founders.forEach(MeshNode::close);
-    awaitSettlement(newcomers.get(0));
+    awaitSettlement(newcomers.getFirst());
 
     register(late, 1);
     stake(0, "seal");
@@ -206,13 +206,13 @@ class ReplacedFoundersTest {
             String raw = "0x" + USER.transfer(sent.get()).encoded().toHex();
             wallets.call("eth_sendRawTransaction", raw);
             sent.incrementAndGet();
-          } catch (IOException e) {
+          } catch (IOException _) {
             // The adaptor may have been killed between taking a transfer and answering.
             sent.accumulateAndGet(executed(), Math::max);
           }
           return pause;
         };
-    RepeatingTaskThread load = new RepeatingTaskThread("load", transfer, failure -> pause);
+    RepeatingTaskThread load = new RepeatingTaskThread("load", transfer, _ -> pause);
     load.start();
     return load;
   }
@@ -228,7 +228,8 @@ class ReplacedFoundersTest {
   }
 
   private void claim(MeshNode absent, MeshNode member) throws Exception {
-    assertTrue(stake(1, "claim", "--key=" + founders.get(0).keyFile).contains("try again then"));
+    assertTrue(
+        stake(1, "claim", "--key=" + founders.getFirst().keyFile).contains("try again then"));
     stake(0, "leave", "--key=" + absent.keyFile);
     stake(0, "seal");
     l1.call("evm_increaseTime", Duration.ofDays(8).toSeconds());

@@ -105,7 +105,7 @@ class SameStateTest {
     // Without the option, a killed anvil leaves its old states on disk.
     try (Anvil first = Anvils.rollup(Wallet.CHAIN, "--prune-history", "100");
         Anvil second = Anvils.rollup(Wallet.CHAIN, "--prune-history", "100", "--order", "fifo");
-        FaultyNode faulty = new FaultyNode(second.rpc(), request -> Fault.rarely(faults));
+        FaultyNode faulty = new FaultyNode(second.rpc(), _ -> Fault.rarely(faults));
         HotShotClient client = HotShotClient.of(hotshot.genesis(), hotshot.addresses(0));
         Feed feed = FeedProcess.feed(client, first.url());
         FeedProcess other = new FeedProcess(client, hotshot.addresses(1), faulty.address())) {

@@ -384,7 +384,7 @@ class SetupTest {
                 node.url(),
                 Optional.empty(),
                 storage,
-                key.map(present -> writer),
+                key.map(_ -> writer),
                 key,
                 providers,
                 Optional.of(rollup),
@@ -433,7 +433,7 @@ class SetupTest {
 
   private String network() {
     return " --sequencer-url "
-        + hotshot.addresses(0).get(0)
+        + hotshot.addresses(0).getFirst()
         + " --genesis "
         + hotshot.genesis().hash();
   }

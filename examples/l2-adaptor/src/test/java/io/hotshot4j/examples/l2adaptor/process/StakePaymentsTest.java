@@ -67,7 +67,7 @@ class StakePaymentsTest {
         l1,
         client -> {
           CommandLine program =
-              StakesProgram.commandLine(SEQUENCER, name, environment, urls -> client).orElseThrow();
+              StakesProgram.commandLine(SEQUENCER, name, environment, _ -> client).orElseThrow();
           StringWriter out = new StringWriter();
           StringWriter err = new StringWriter();
           if (program.setOut(new PrintWriter(out)).setErr(new PrintWriter(err)).execute(options)

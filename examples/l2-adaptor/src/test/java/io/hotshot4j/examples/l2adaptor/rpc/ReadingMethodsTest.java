@@ -198,7 +198,7 @@ class ReadingMethodsTest {
     byte[] batch =
         ("[" + "{\"id\":1,\"method\":\"a\"},".repeat(2) + "{\"id\":3,\"method\":\"a\"}]")
             .getBytes(StandardCharsets.UTF_8);
-    String answers = Requests.answer(batch, (method, parameters) -> large).orElseThrow();
+    String answers = Requests.answer(batch, (_, _) -> large).orElseThrow();
     assertTrue(answers.contains("\"id\":3,\"error\":{\"code\":-32005"));
   }
 }

@@ -67,8 +67,7 @@ class ServerRoutesTest {
             Outbox.open(new SilentHotshot(), chain.client(), chain.progress, Optional.empty());
         L1Client l1 = L1Client.open(List.of(URI.create("http://l1.invalid")));
         BatchWriter writer = unstartedWriter(l1);
-        FinalityPoller finality =
-            new FinalityPoller(l1, Optional.empty(), (rpc, known, found) -> {});
+        FinalityPoller finality = new FinalityPoller(l1, Optional.empty(), (_, _, _) -> {});
         RpcServer server =
             new RpcServer(
                 "127.0.0.1",

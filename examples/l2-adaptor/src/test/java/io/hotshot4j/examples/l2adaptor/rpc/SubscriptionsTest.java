@@ -125,7 +125,7 @@ class SubscriptionsTest {
       clients.add(client);
       assertEquals(i < 100, client.call("eth_subscribe", addresses.toString()).has("result"));
     }
-    clients.get(0).connection.close();
+    clients.getFirst().connection.close();
     assertTrue(new Client().call("eth_subscribe", addresses.toString()).has("result"));
   }
 

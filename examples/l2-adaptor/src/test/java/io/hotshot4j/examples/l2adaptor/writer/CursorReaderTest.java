@@ -29,7 +29,7 @@ class CursorReaderTest {
         io.hotshot4j.ethereum.internal.l1.L1Client.open(
             Stream.of(providers).map(ScriptedL1::url).toList()),
         Optional.empty(),
-        new CursorReader(ScriptedL1.ROLLUP, height -> 2));
+        new CursorReader(ScriptedL1.ROLLUP, _ -> 2));
   }
 
   private static long poll(FinalityPoller settlement) throws InterruptedException {
@@ -66,7 +66,7 @@ class CursorReaderTest {
   @Test
   void withoutOldStateAReadingOfTheHeadCountsOnceItsBlockIsFinal() throws Exception {
     Pruning l1 = new Pruning();
-    CursorReader reader = new CursorReader(ScriptedL1.ROLLUP, height -> 2);
+    CursorReader reader = new CursorReader(ScriptedL1.ROLLUP, _ -> 2);
     List<Long> found = new ArrayList<>();
     for (l1.head = 300; l1.head <= 600; l1.head += 100) {
       reader.read(l1, 0, found::add);

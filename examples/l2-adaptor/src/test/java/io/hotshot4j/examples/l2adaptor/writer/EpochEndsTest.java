@@ -257,7 +257,7 @@ class EpochEndsTest {
                 genesis,
                 this::fetchEpochs,
                 this::block,
-                (older, newer) -> List.of(),
+                (_, _) -> List.of(),
                 () -> urls(names),
                 connection)
             ::update,
@@ -279,7 +279,7 @@ class EpochEndsTest {
         Proxy.newProxyInstance(
             getClass().getClassLoader(),
             new Class<?>[] {EpochHistory.class},
-            (proxy, latest, none) -> epochs.get(known - 1));
+            (_, _, _) -> epochs.get(known - 1));
   }
 
   /** Returns batches that have had three rounds in epoch 1, with only that epoch in existence. */
@@ -414,7 +414,7 @@ class EpochEndsTest {
   @Test
   void aDeploymentTakesOnlyTheCommitteeThatTheChainNames() throws Exception {
     try (L1Contracts contracts =
-        L1Contracts.connect(List.of(l1.url()), "%064x".formatted(1), notice -> {})) {
+        L1Contracts.connect(List.of(l1.url()), "%064x".formatted(1), _ -> {})) {
       for (int epoch = 0; epoch < 4; epoch++) {
         contracts.deployLightClient(epochs.get(epoch), urls("liar", "8"));
         Bytes creation = l1.mined.get(epoch).transaction().data();

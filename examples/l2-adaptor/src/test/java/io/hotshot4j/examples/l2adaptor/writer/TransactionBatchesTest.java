@@ -92,7 +92,7 @@ class TransactionBatchesTest {
 
   /** Makes one call, as the contract takes it; returns whether there was one. */
   private boolean write(TransactionBatches batches) throws IOException, InterruptedException {
-    Part last = posted.isEmpty() ? new Part(1, -1, Bytes.EMPTY) : posted.get(posted.size() - 1);
+    Part last = posted.isEmpty() ? new Part(1, -1, Bytes.EMPTY) : posted.getLast();
     Optional<Batches.Batch> batch = batches.next(last.height(), last.number() + 1);
     if (batch.isPresent()) {
       Bytes words = batch.get().call().slice(4, batch.get().call().length() - 4);
@@ -174,7 +174,7 @@ class TransactionBatchesTest {
     reached = 3;
     assertTrue(write(batches));
     assertEquals(expected(1, 2), read(posted));
-    assertEquals(2, read(posted).get(0).transactions().get(0).position().index());
+    assertEquals(2, read(posted).getFirst().transactions().getFirst().position().index());
   }
 
   @Test

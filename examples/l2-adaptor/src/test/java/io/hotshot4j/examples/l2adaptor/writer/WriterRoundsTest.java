@@ -108,7 +108,7 @@ class WriterRoundsTest {
         sender,
         new Phases(
             Payer.of(KEY),
-            rollup -> Optional.of(new Batches.Batch(TRANSFER, false)),
+            _ -> Optional.of(new Batches.Batch(TRANSFER, false)),
             new StateBatches(() -> height, backlog, this::update, maxStateAge)));
   }
 
@@ -117,7 +117,7 @@ class WriterRoundsTest {
     new FinalizedState(1, Math.min(to, signedUntil), HASH, HASH, 0, 1, HASH)
         .words()
         .forEach(state::word);
-    return Optional.of(state.call("update()")).filter(any -> to > newest);
+    return Optional.of(state.call("update()")).filter(_ -> to > newest);
   }
 
   /** Time passes only while the writer waits. */
@@ -126,7 +126,7 @@ class WriterRoundsTest {
         Proxy.newProxyInstance(
             getClass().getClassLoader(),
             new Class<?>[] {Scheduler.class},
-            (self, method, arguments) ->
+            (_, method, arguments) ->
                 switch (method.getName()) {
                   case "sleep" -> {
                     nanos += Math.max(((Duration) arguments[0]).toNanos(), TIMEOUT.toNanos() / 2);
@@ -229,7 +229,7 @@ class WriterRoundsTest {
     l1.pooled = null;
     l1.minesAtOnce = true;
     assertBatchesAfterRound(2);
-    assertEquals(0, l1.mined.get(0).transaction().nonce());
+    assertEquals(0, l1.mined.getFirst().transaction().nonce());
   }
 
   @Test
@@ -271,7 +271,7 @@ class WriterRoundsTest {
     decide();
     assertBatchesAfterRound(0);
     assertEquals(1, writer.stateUpdates());
-    assertEquals(Optional.of(LIGHT_CLIENT), l1.mined.get(0).transaction().to());
+    assertEquals(Optional.of(LIGHT_CLIENT), l1.mined.getFirst().transaction().to());
 
     l1.view("latest", lag, new AbiWriter().number(20), new AbiWriter().number(0));
     assertBatchesAfterRound(0);
@@ -324,7 +324,7 @@ class WriterRoundsTest {
     var first = l1.pooled;
     whileWaiting = l1::mine;
     assertBatchesAfterRound(1);
-    assertEquals(first, l1.mined.get(0));
+    assertEquals(first, l1.mined.getFirst());
   }
 
   @ParameterizedTest
@@ -371,7 +371,7 @@ class WriterRoundsTest {
     whileWaiting = l1.errors::clear;
     decideTransfer();
     assertBatchesAfterRound(1);
-    assertEquals(GWEI, l1.mined.get(0).transaction().maxPriorityFee().longValueExact());
+    assertEquals(GWEI, l1.mined.getFirst().transaction().maxPriorityFee().longValueExact());
   }
 
   @Test

@@ -37,7 +37,7 @@ class LedgerDrillTest {
       startAll();
       try (Load load = new Load(members)) {
         report("started", load);
-        crash(1, file -> false, load);
+        crash(1, _ -> false, load);
         report("kill -9", load);
         crash(2, file -> !file.equals("key.pem"), load);
         assertUsedASnapshot(members.get(2));
@@ -138,7 +138,7 @@ class LedgerDrillTest {
               for (JsonNode state : states) {
                 System.out.println(
                     "height " + state.get("height") + ": " + state.get("commitment"));
-                assertEquals(states.get(0).required("commitment"), state.get("commitment"));
+                assertEquals(states.getFirst().required("commitment"), state.get("commitment"));
               }
               return true;
             });

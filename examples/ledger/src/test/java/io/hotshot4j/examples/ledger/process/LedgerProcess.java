@@ -147,7 +147,7 @@ final class LedgerProcess implements AutoCloseable {
       return new Answer(response.statusCode(), response.body());
     } catch (IOException e) {
       return new Answer(e instanceof ConnectException ? Answer.NOT_SENT : Answer.LOST, "{}");
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return new Answer(Answer.LOST, "{}");
     }

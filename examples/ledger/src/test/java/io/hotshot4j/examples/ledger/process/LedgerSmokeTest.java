@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LedgerSmokeTest {
   @Test
   void servesItsRoutes(@TempDir Path directory) throws IOException {
-    try (LedgerProcess node = LedgerProcess.create(directory, 1, 1).get(0)) {
+    try (LedgerProcess node = LedgerProcess.create(directory, 1, 1).getFirst()) {
       node.start(List.of());
       node.awaitReady();
       assertEquals("{\"result\":7}", node.post("/transfers?from=bank&to=a&amount=7").body());

@@ -30,7 +30,7 @@ final class ApiPort {
       int port = Integer.parseInt(Files.readString(storage.resolve(FILE)).strip());
       probe.bind(new InetSocketAddress(host, port));
       return probe.getLocalPort();
-    } catch (IOException | IllegalArgumentException e) {
+    } catch (IOException | IllegalArgumentException _) {
       return 0;
     }
   }

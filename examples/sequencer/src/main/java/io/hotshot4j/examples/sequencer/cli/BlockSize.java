@@ -14,7 +14,7 @@ public final class BlockSize implements ITypeConverter<Integer> {
       if (bytes >= 1 << 20 && bytes <= Genesis.MOST_BLOCK_BYTES) {
         return (int) bytes;
       }
-    } catch (TypeConversionException e) {
+    } catch (TypeConversionException _) {
       // Its message names another range.
     }
     throw new TypeConversionException("'" + value + "' is not a size from 1M to 16M, such as 8M");

@@ -38,7 +38,7 @@ public final class DemoOptions {
     @Override
     public Integer call() {
       return DemoSteps.run(
-          Objects.requireNonNull(spec).commandLine(), (demo, bin, state) -> demo.status());
+          Objects.requireNonNull(spec).commandLine(), (demo, _, _) -> demo.status());
     }
   }
 
@@ -48,8 +48,7 @@ public final class DemoOptions {
 
     @Override
     public Integer call() {
-      return DemoSteps.run(
-          Objects.requireNonNull(spec).commandLine(), (demo, bin, state) -> demo.down());
+      return DemoSteps.run(Objects.requireNonNull(spec).commandLine(), (demo, _, _) -> demo.down());
     }
   }
 }

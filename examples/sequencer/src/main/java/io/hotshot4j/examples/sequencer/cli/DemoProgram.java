@@ -36,6 +36,6 @@ public final class DemoProgram extends Program {
 
   @Override
   public Integer call() {
-    return DemoSteps.start(program(), background, (demo, bin, state) -> demo.up(options.port()));
+    return DemoSteps.start(program(), background, (demo, _, _) -> demo.up(options.port()));
   }
 }

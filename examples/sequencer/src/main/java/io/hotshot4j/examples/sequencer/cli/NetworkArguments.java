@@ -196,7 +196,7 @@ final class NetworkArguments extends Arguments {
     public Choice convert(String value) {
       try {
         return Choice.valueOf(value.strip().toUpperCase(Locale.ROOT));
-      } catch (IllegalArgumentException e) {
+      } catch (IllegalArgumentException _) {
         throw new TypeConversionException("'" + value + "' is not auto, mesh, cdn or nats");
       }
     }

@@ -70,7 +70,7 @@ final class SequencerCheck extends CheckProgram {
   private static void checkAcceptedLog(NodeHome home, String chain) {
     Path file = home.path().resolve("accepted.log");
     try {
-      AcceptedDamage damage = AcceptedLog.read(file, PoolLimits.defaults(), transaction -> {});
+      AcceptedDamage damage = AcceptedLog.read(file, PoolLimits.defaults(), _ -> {});
       if (damage.isFound() && !home.isInUse()) {
         throw new ProgramException(
             "the chain is valid (%s), but %s is damaged: %s. The next start repairs the file"

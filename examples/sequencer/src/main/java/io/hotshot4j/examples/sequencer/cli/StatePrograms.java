@@ -40,13 +40,13 @@ final class StatePrograms {
     if (arguments.isEmpty()) {
       return Optional.empty();
     }
-    if (arguments.get(0).equals("members")) {
+    if (arguments.getFirst().equals("members")) {
       return Optional.of(
           MembersProgram.run(names, arguments.subList(1, arguments.size()), environment, streams));
     }
     OutputStream out = new FileOutputStream(FileDescriptor.out);
     String[] rest = arguments.subList(1, arguments.size()).toArray(new String[0]);
-    return commandLine(names, arguments.get(0), environment, System.in, out)
+    return commandLine(names, arguments.getFirst(), environment, System.in, out)
         .map(program -> streams.apply(program).execute(rest));
   }
 

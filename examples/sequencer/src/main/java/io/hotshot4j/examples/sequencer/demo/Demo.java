@@ -148,14 +148,14 @@ public final class Demo {
     List<NodeClient> nodes = clients(processes);
     say("submitting one sample transaction per second; press Ctrl-C to stop the demo");
     long submitted = 0;
-    long reported = height(nodes.get(0));
+    long reported = height(nodes.getFirst());
     for (int tick = 1; !stopping; tick++) {
       if (tick % TICKS_A_SECOND == 0) {
         int which = (int) (submitted % nodes.size());
         nodes.get(which).submit(which + 1, "sample " + ++submitted + ", " + System.nanoTime());
       }
       if (tick % (REPORT_SECONDS * TICKS_A_SECOND) == 0) {
-        long height = height(nodes.get(0));
+        long height = height(nodes.getFirst());
         say("height %s, %s blocks in %s s".formatted(height, height - reported, REPORT_SECONDS));
         reported = height;
       }
@@ -306,7 +306,7 @@ public final class Demo {
               + "/"
               + nodes.size()
               + " sequencers are ready"
-              + nodes.get(0).get("/readyz").map(a -> waiting(a)).orElse("");
+              + nodes.getFirst().get("/readyz").map(a -> waiting(a)).orElse("");
       if (!now.equals(told)) {
         say(now);
         told = now;
@@ -325,7 +325,7 @@ public final class Demo {
   }
 
   private void printUrls(List<NodeClient> nodes) {
-    say("watch the network at " + nodes.get(0).base() + "/");
+    say("watch the network at " + nodes.getFirst().base() + "/");
     for (int i = 0; i < nodes.size(); i++) {
       say("sequencer " + (i + 1) + "  " + nodes.get(i).base() + "/");
     }
@@ -336,7 +336,7 @@ public final class Demo {
         IntStream.range(0, 3)
             .mapToObj(i -> nodes.get(i).submit(i + 1, "hello from the demo, " + System.nanoTime()))
             .toList();
-    NodeClient reader = nodes.get(nodes.size() - 1);
+    NodeClient reader = nodes.getLast();
     for (String hash : hashes) {
       String path = "/v0/availability/transaction/hash/" + hash;
       NodeClient.Answer answer = await(reader, path);

@@ -24,7 +24,7 @@ record DemoFiles(Path state) {
   List<Started> started() {
     try {
       return Files.readAllLines(list()).stream().map(Started::parse).toList();
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return List.of();
     } catch (IOException e) {
       throw new DemoException("cannot read " + list() + ": " + FailureText.describe(e), e);

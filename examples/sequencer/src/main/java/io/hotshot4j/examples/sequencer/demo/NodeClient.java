@@ -58,7 +58,7 @@ public final class NodeClient {
     try {
       Http.Response response = HTTP.send(request, Duration.ofSeconds(10));
       return Optional.of(new Answer(response.status(), JSON.readTree(response.body())));
-    } catch (IOException | JacksonException e) {
+    } catch (IOException | JacksonException _) {
       return Optional.empty();
     }
   }

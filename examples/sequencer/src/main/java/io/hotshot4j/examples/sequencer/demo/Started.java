@@ -70,7 +70,7 @@ record Started(String name, long pid, long startMillis, int port, long startTick
     try {
       String stat = Files.readString(Path.of("/proc", "" + pid, "stat"));
       return Long.parseLong(stat.substring(stat.lastIndexOf(')') + 1).trim().split(" ")[TICKS]);
-    } catch (IOException | NumberFormatException | ArrayIndexOutOfBoundsException e) {
+    } catch (IOException | NumberFormatException | ArrayIndexOutOfBoundsException _) {
       return 0;
     }
   }

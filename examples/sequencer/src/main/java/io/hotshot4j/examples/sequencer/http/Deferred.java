@@ -32,7 +32,7 @@ record Deferred(Context context, Executor threads) {
   CompletableFuture<?> arrival(Chain chain, long height, Duration most) {
     return most.isZero() || chain.reader().height() >= height
         ? CompletableFuture.completedFuture(null)
-        : chain.reader().arrival(height, most).handleAsync((arrived, late) -> null, threads);
+        : chain.reader().arrival(height, most).handleAsync((_, _) -> null, threads);
   }
 
   /**

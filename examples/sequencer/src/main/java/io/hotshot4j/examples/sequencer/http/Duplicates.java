@@ -42,12 +42,12 @@ record Duplicates(
 
   private void later(Hash hash, CompletableFuture<Waiters.Decided> result, long decided) {
     try {
-      var unused =
+      var _ =
           timer.schedule(
               () -> lookups.execute(() -> check(hash, result, decided)),
               PAUSE_MILLIS,
               TimeUnit.MILLISECONDS);
-    } catch (RejectedExecutionException e) {
+    } catch (RejectedExecutionException _) {
       // The server is stopping, and has refused the request.
     }
   }
@@ -82,7 +82,7 @@ record Duplicates(
         return;
       }
       next = Math.min(decided, node.status().map(it -> it.decidedHeight().value()).orElse(UNKNOWN));
-    } catch (QueryException e) {
+    } catch (QueryException _) {
       // The database logs its own failures, and may be back before the timeout.
     }
     later(hash, result, next);

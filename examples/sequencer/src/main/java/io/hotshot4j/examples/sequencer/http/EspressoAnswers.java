@@ -45,9 +45,9 @@ record EspressoAnswers(Chain chain, BlockAnswers own, NodeGateway node) {
   private byte[] table(ArchivedBlock block) {
     int count = block.block().header().transactionCount();
     List<NamespaceEntry> entries = count == 0 ? List.of() : entries(block);
-    if (entries.size() == 1 && EspressoEncoding.fitsTable(entries.get(0).namespace())) {
+    if (entries.size() == 1 && EspressoEncoding.fitsTable(entries.getFirst().namespace())) {
       return EspressoEncoding.table(
-          entries.get(0).namespace(), count, block.block().header().payloadLength());
+          entries.getFirst().namespace(), count, block.block().header().payloadLength());
     }
     return EspressoEncoding.table(
         EspressoEncoding.byNamespace(entries.isEmpty() ? List.of() : transactions(block)));

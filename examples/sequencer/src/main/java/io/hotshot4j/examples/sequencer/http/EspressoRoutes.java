@@ -150,7 +150,7 @@ final class EspressoRoutes {
   private Handler byHash(BiFunction<ArchivedBlock, Integer, ?> answer) {
     return context -> {
       TransactionPlace place = place(context);
-      large.around(one(c -> place.height(), at -> answer.apply(at, place.index()))).handle(context);
+      large.around(one(_ -> place.height(), at -> answer.apply(at, place.index()))).handle(context);
     };
   }
 
@@ -191,10 +191,10 @@ final class EspressoRoutes {
 
   private void streams(RoutesConfig routes, Streams streams) {
     Map<String, Function<WsContext, StreamFeed>> feeds = new LinkedHashMap<>();
-    feeds.put("headers/{height}", c -> feed("headers", at -> Stream.of(answers.header(at))));
-    feeds.put("blocks/{height}", c -> feed("blocks", at -> Stream.of(answers.block(at))));
-    feeds.put("payloads/{height}", c -> feed("payloads", at -> Stream.of(answers.payload(at))));
-    feeds.put("transactions/{height}", c -> feed("transactions", answers::each));
+    feeds.put("headers/{height}", _ -> feed("headers", at -> Stream.of(answers.header(at))));
+    feeds.put("blocks/{height}", _ -> feed("blocks", at -> Stream.of(answers.block(at))));
+    feeds.put("payloads/{height}", _ -> feed("payloads", at -> Stream.of(answers.payload(at))));
+    feeds.put("transactions/{height}", _ -> feed("transactions", answers::each));
     feeds.put(
         "transactions/{height}/namespace/{namespace}",
         c -> {

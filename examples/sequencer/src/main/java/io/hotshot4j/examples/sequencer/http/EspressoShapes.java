@@ -181,7 +181,7 @@ final class EspressoShapes {
       return new NamespaceAnswer(
           found
               .proof()
-              .filter(proof -> !found.transactions().isEmpty())
+              .filter(_ -> !found.transactions().isEmpty())
               .map(ProofShapes.OfNamespace::of)
               .orElse(null),
           withoutProof(found).transactions());

@@ -50,7 +50,7 @@ final class Explorer {
     routes.get(path + "/blocks/latest/{limit}", c -> blocks(c, chain.reader().height()));
     routes.get(
         path + "/blocks/{from}/{limit}", c -> blocks(c, known(Parameters.height(c, "from"))));
-    transactions(routes, path + "/transactions/latest/{limit}", c -> end());
+    transactions(routes, path + "/transactions/latest/{limit}", _ -> end());
     transactions(
         routes,
         path + "/transactions/from/{height}/{offset}/{limit}",
@@ -193,7 +193,7 @@ final class Explorer {
 
   private void transactions(
       RoutesConfig routes, String path, Function<Context, TransactionPlace> start) {
-    routes.get(path, list(start, c -> new LatestReader.All()));
+    routes.get(path, list(start, _ -> new LatestReader.All()));
     routes.get(
         path + "/block/{block}",
         list(start, c -> new LatestReader.OfBlock(known(Parameters.height(c, "block")))));
@@ -244,7 +244,7 @@ final class Explorer {
         context,
         new ExplorerSummary(
             new Summary(
-                blocks.isEmpty() ? null : blocks.get(0),
+                blocks.isEmpty() ? null : blocks.getFirst(),
                 new Overview(height, totals.transactions(), latest.namespaces(MAX_NAMESPACES)),
                 blocks.subList(0, Math.min(IN_SUMMARY, blocks.size())),
                 lines(latest.transactions(end(), IN_SUMMARY, new LatestReader.All())),

@@ -38,7 +38,7 @@ record L1Positions(ChainReader reader) {
   private boolean followsL1() {
     try {
       return reader.headerAt(reader.height()).flatMap(this::inherited).isPresent();
-    } catch (ApiError pruned) {
+    } catch (ApiError _) {
       return false;
     }
   }

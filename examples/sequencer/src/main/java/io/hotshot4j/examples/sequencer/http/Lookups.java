@@ -99,7 +99,7 @@ public record Lookups(ChainReader chain, NodeGateway node) {
         Uninterruptibles.getUninterruptibly(chain.arrival(decided, MAX_WAIT));
       }
       return Optional.empty();
-    } catch (ExecutionException e) {
+    } catch (ExecutionException _) {
       return Optional.of("the query database lacks decided blocks");
     }
   }

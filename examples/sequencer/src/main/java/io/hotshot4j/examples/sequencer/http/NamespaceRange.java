@@ -191,7 +191,7 @@ final class NamespaceRange {
    * proof of its own, and that commit proof.
    */
   private RangeProof finish(List<RangeProof.Content> blocks) {
-    Leaf last = blocks.get(blocks.size() - 1).block().leaf();
+    Leaf last = blocks.getLast().block().leaf();
     List<Leaf> above = new ArrayList<>();
     ArchivedBlock block = chain.block(last.height().value());
     Optional<CommitProof> proof = block.proof();

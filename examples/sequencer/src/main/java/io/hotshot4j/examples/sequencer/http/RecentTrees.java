@@ -24,7 +24,7 @@ final class RecentTrees {
       CacheBuilder.newBuilder()
           .concurrencyLevel(1)
           .maximumWeight(CAPACITY_BYTES)
-          .weigher((Hash any, NamespaceTree tree) -> weight(tree.payload()))
+          .weigher((Hash _, NamespaceTree tree) -> weight(tree.payload()))
           .build();
 
   private static int weight(Payload payload) {

@@ -77,9 +77,8 @@ record SettledRoutes(
             .request()
             .arrival(chain, height, query.timeout())
             .thenRun(() -> chain.header(height))
-            .thenCompose(
-                stored -> verdicts.await(query.request(), height, query.deadline(), condition))
-            .thenCompose(holds -> then.apply(query)));
+            .thenCompose(_ -> verdicts.await(query.request(), height, query.deadline(), condition))
+            .thenCompose(_ -> then.apply(query)));
   }
 
   private CompletableFuture<Void> withCertificate(
@@ -115,7 +114,7 @@ record SettledRoutes(
       Json.write(
           context,
           new CertifiedAnswer(
-              !form.equals(block), Shapes.hex(proof.certificate()), paths(proof).get(0)));
+              !form.equals(block), Shapes.hex(proof.certificate()), paths(proof).getFirst()));
     }
   }
 

@@ -48,7 +48,7 @@ final class Shapes {
     static @Nullable ProposerBody of(Block block, KnownEpochs epochs) {
       return epochs
           .membership(block.leaf().epoch())
-          .filter(known -> block.height().isAfter(BlockHeight.GENESIS))
+          .filter(_ -> block.height().isAfter(BlockHeight.GENESIS))
           .map(known -> known.leader(block.view()))
           .map(proposer -> new ProposerBody(proposer.index(), "0x" + proposer.key()))
           .orElse(null);

@@ -111,7 +111,7 @@ record StateSignatures(Chain chain, SettlementLookups verdicts, NodeGateway node
     }
     try {
       node.recordSignedState();
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw ApiError.unavailable(
           "not_running", "this node signs no state, because it cannot write to its directory");
     }
@@ -159,7 +159,7 @@ record StateSignatures(Chain chain, SettlementLookups verdicts, NodeGateway node
    */
   private Roster roster(Genesis genesis, Epoch epoch) {
     return node.roster(epoch)
-        .or(() -> Optional.of(genesis).filter(any -> epoch.equals(Epoch.FIRST)).map(Roster::of))
+        .or(() -> Optional.of(genesis).filter(_ -> epoch.equals(Epoch.FIRST)).map(Roster::of))
         .orElseThrow(() ->
             ApiError.notFound(
                 "unknown_epoch",

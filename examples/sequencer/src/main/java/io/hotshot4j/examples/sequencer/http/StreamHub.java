@@ -246,7 +246,7 @@ final class StreamHub {
           isLast
               ? Callback.from(
                   () -> turns.run(() -> resume(reader, unsent)),
-                  failure -> turns.run(() -> forget(reader)))
+                  _ -> turns.run(() -> forget(reader)))
               : Callback.NOOP;
       reader.line.send(message, reader.feed.isBinary(), isLast, done);
     }

@@ -81,9 +81,9 @@ final class SubmitBody {
         throw malformed("unexpected data after the " + kind);
       }
       return read;
-    } catch (UnexpectedEndOfInputException e) {
+    } catch (UnexpectedEndOfInputException _) {
       throw malformed("unexpected end of input");
-    } catch (StreamConstraintsException e) {
+    } catch (StreamConstraintsException _) {
       throw malformed(
           "the limits are %s digits per number, %s characters per name and a nesting depth of %s"
               .formatted(MAX_DIGITS, MAX_NAME, MAX_DEPTH));
@@ -166,7 +166,7 @@ final class SubmitBody {
       // Few payloads have white space, such as the line breaks of MIME, so only a failure looks for
       // it.
       return Base64.getDecoder().decode(text);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       String joined = WHITE_SPACE.matcher(text).replaceAll("");
       if (joined.length() == text.length()) {
         throw invalidPayload();

@@ -150,7 +150,7 @@ final class SubmitRoutes {
     for (String path : paths) {
       config.routes.post(
           path,
-          context -> {
+          _ -> {
             throw new NotFoundResponse();
           });
     }
@@ -166,7 +166,7 @@ final class SubmitRoutes {
                 .exchange()
                 .after(
                     submit(request, transaction),
-                    result -> request.exchange().answer(JSON, SubmitAnswers.hash(transaction))));
+                    _ -> request.exchange().answer(JSON, SubmitAnswers.hash(transaction))));
   }
 
   /** Handles a submission in Espresso's format, which has its own encoding and transaction hash. */
@@ -186,7 +186,7 @@ final class SubmitRoutes {
                   : Json.bytes(EspressoShapes.hashOf(transaction));
           exchange.after(
               submit(request, transaction),
-              result -> exchange.answer(binary ? BINARY : JSON, ByteBuffer.wrap(answer)));
+              _ -> exchange.answer(binary ? BINARY : JSON, ByteBuffer.wrap(answer)));
         });
   }
 
@@ -201,7 +201,7 @@ final class SubmitRoutes {
           exchange.expectSilence(timeout);
           // Release the request's memory once only the pool holds the transaction.
           Function<Transaction, CompletableFuture<SubmitResult>> submitter =
-              each -> submit(request, each).whenComplete((result, failure) -> exchange.release());
+              each -> submit(request, each).whenComplete((_, _) -> exchange.release());
           exchange.after(
               waiters.await(exchange.client(), transaction, timeout, submitter),
               decided -> exchange.answer(JSON, SubmitAnswers.decided(decided)));
@@ -239,11 +239,11 @@ final class SubmitRoutes {
     int length = transaction.bytes().length();
     return submit(request, List.of(transaction))
         .thenApply(results -> {
-          if (results.get(0) == SubmitResult.TOO_LARGE) {
+          if (results.getFirst() == SubmitResult.TOO_LARGE) {
             throw ApiError.tooLarge(
                 "the transaction of " + length + " bytes does not fit in a block");
           }
-          return results.get(0);
+          return results.getFirst();
         });
   }
 

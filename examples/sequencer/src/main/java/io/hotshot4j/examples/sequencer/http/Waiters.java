@@ -145,8 +145,8 @@ final class Waiters implements AutoCloseable {
             () -> result.completeExceptionally(late(hash, timeout)),
             timeout.toNanos(),
             TimeUnit.NANOSECONDS);
-    var unused =
-        result.whenComplete((decided, failure) -> {
+    var _ =
+        result.whenComplete((_, _) -> {
           if (lookup.cancel(false)) {
             lookups.remove(lookup);
           }
@@ -172,7 +172,7 @@ final class Waiters implements AutoCloseable {
         result.complete(
             new Decided(transaction.hash().toString(), place.get().height(), place.get().index()));
       } else {
-        var unused =
+        var _ =
             submit
                 .apply(transaction)
                 .whenComplete((taken, failure) -> {
@@ -210,7 +210,7 @@ final class Waiters implements AutoCloseable {
         };
     Future<?> checks =
         answers.scheduleWithFixedDelay(check, DOUBT_MILLIS, DOUBT_MILLIS, TimeUnit.MILLISECONDS);
-    var unused = result.whenComplete((decided, failure) -> checks.cancel(false));
+    var _ = result.whenComplete((_, _) -> checks.cancel(false));
   }
 
   private static ApiError inDoubt(Hash hash) {

@@ -71,7 +71,7 @@ final class WebSocketLine implements StreamConnection {
           socket.setOption(option.getKey(), option.getValue());
         }
         takesPings = false;
-      } catch (IOException closed) {
+      } catch (IOException _) {
         cutOff();
       }
     }

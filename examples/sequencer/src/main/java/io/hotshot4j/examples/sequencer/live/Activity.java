@@ -171,7 +171,7 @@ public final class Activity {
   }
 
   private Tally tally(PublicKey member) {
-    return tallies.computeIfAbsent(member, key -> new Tally());
+    return tallies.computeIfAbsent(member, _ -> new Tally());
   }
 
   // ---------------------------------------------------------------- results

@@ -94,7 +94,7 @@ public class ExecutingApplication extends ForwardingApplication {
     }
     CompletionStage<Void> executed = executor.onDecide(block);
     // Wait for the archive first, so that its failure is reported even if the executor hangs.
-    return archived.thenCompose(done -> executed);
+    return archived.thenCompose(_ -> executed);
   }
 
   @Override

@@ -70,7 +70,7 @@ final class AcceptedFile implements Closeable {
       BasicFileAttributes now = Files.readAttributes(path, BasicFileAttributes.class);
       modified = now.lastModifiedTime();
       return Objects.equals(identity, now.fileKey()) && now.size() == size && channel.isOpen();
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return false;
     }
   }
@@ -125,7 +125,7 @@ final class AcceptedFile implements Closeable {
       return 0;
     } catch (ClosedChannelException e) {
       throw e;
-    } catch (IOException e) {
+    } catch (IOException _) {
       int missing = target.remaining();
       target.put(new byte[missing]);
       return missing;

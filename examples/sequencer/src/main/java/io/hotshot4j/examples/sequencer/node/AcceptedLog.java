@@ -53,7 +53,7 @@ public final class AcceptedLog implements AutoCloseable {
   // Guarded by this.
   private final AcceptedRecords records;
   private final Map<Hash, Entry> pooled = new LinkedHashMap<>();
-  private Predicate<Hash> isPooled = hash -> true;
+  private Predicate<Hash> isPooled = _ -> true;
   private Supplier<OptionalLong> poolHeight = OptionalLong::empty;
 
   /** The checked heights of the pooled transactions, of the unfinished ones, and in the file. */

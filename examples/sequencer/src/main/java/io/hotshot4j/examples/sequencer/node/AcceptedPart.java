@@ -139,8 +139,7 @@ final class AcceptedPart {
     List<Long> found = new ArrayList<>();
     AcceptedDamage damage =
         AcceptedSegment.read(
-            content,
-            (offset, length) -> found.add(key(offset, AcceptedSegment.crcAt(content, offset))));
+            content, (offset, _) -> found.add(key(offset, AcceptedSegment.crcAt(content, offset))));
     return !damage.isFound()
         && found.equals(liveEntries().map(entry -> key(entry.offset, entry.crc)).toList());
   }

@@ -86,7 +86,7 @@ final class AcceptedRecords {
     this.path = path;
     this.opener = opener;
     this.onLost = onLost;
-    report(AcceptedLogLoader.read(path, transaction -> {}));
+    report(AcceptedLogLoader.read(path, _ -> {}));
     AcceptedLogLoader.compact(path);
     file = new AcceptedFile(path, opener);
     try {
@@ -240,7 +240,7 @@ final class AcceptedRecords {
   Optional<Transaction> tryRead(Entry entry) {
     try {
       return transactionOf(entry);
-    } catch (IOException e) {
+    } catch (IOException _) {
       isSuspect = true;
       return Optional.empty();
     }
@@ -331,8 +331,8 @@ final class AcceptedRecords {
   }
 
   private void writeMarks(List<Entry> near) throws IOException {
-    Entry first = near.get(0);
-    int length = near.get(near.size() - 1).offset - first.offset + 1;
+    Entry first = near.getFirst();
+    int length = near.getLast().offset - first.offset + 1;
     if (file.read(scratch.clear().limit(length), first.position() + STATE).limit() == length) {
       near.forEach(entry -> scratch.put(entry.offset - first.offset, AcceptedSegment.DECIDED));
       file.write(scratch, first.position() + STATE);
@@ -352,7 +352,7 @@ final class AcceptedRecords {
       checked = (checked + 1) % parts.size();
       try {
         isSuspect = !isIntact(parts.get(checked));
-      } catch (IOException e) {
+      } catch (IOException _) {
         isSuspect = true;
       }
       flush();

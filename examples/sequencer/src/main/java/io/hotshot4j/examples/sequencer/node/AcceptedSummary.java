@@ -90,7 +90,7 @@ record AcceptedSummary(Path log) {
       long value = content.getLong(offset);
       boolean isIntact = value >= 0 && value == ~content.getLong(offset + Long.BYTES);
       return isIntact ? new Field(OptionalLong.of(value), false) : Field.DAMAGED;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Field.ABSENT;
     }
   }

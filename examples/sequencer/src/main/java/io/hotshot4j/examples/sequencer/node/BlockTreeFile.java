@@ -39,7 +39,7 @@ public final class BlockTreeFile {
   public static Optional<BlockTree> read(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
       return Optional.of(BlockTree.decode(Bytes.wrap(in.readNBytes(MAX_BYTES))));
-    } catch (IOException | DecodeException e) {
+    } catch (IOException | DecodeException _) {
       return Optional.empty(); // The database warns about the proofs that it then lacks.
     }
   }

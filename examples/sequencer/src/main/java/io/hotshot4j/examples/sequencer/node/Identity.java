@@ -140,7 +140,7 @@ record Identity(KeyPair key, Optional<Genesis> genesis, Optional<NodeHome> gener
           signed(state)
               .flatMap(StoredRecords.Signed::genesis)
               .filter(it -> !it.equals(stored.hash()));
-    } catch (IOException | SequencerException e) {
+    } catch (IOException | SequencerException _) {
       return; // Damage to the storage is for the engine to repair or report.
     }
     if (other.isPresent()) {

@@ -212,7 +212,7 @@ final class Links implements CdnStartup {
         .map(CdnAddress::host)
         .or(() ->
             nats.map(it ->
-                PeerAddress.parse(it.serverUrls().get(0).replaceFirst("^\\w+://", "")).host()));
+                PeerAddress.parse(it.serverUrls().getFirst().replaceFirst("^\\w+://", "")).host()));
   }
 
   /**

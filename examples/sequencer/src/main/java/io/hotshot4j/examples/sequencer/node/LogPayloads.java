@@ -60,7 +60,7 @@ final class LogPayloads implements PayloadLog, AutoCloseable {
       @Override
       public CompletionStage<Void> beginAnew(WriteBatch batch) {
         return super.beginAnew(batch)
-            .thenRun(() -> anchor = batch.decided().get(0).height().value());
+            .thenRun(() -> anchor = batch.decided().getFirst().height().value());
       }
 
       @Override
@@ -109,7 +109,7 @@ final class LogPayloads implements PayloadLog, AutoCloseable {
     ConsensusStorage storage = running;
     try {
       return storage == null || storage.decided(new BlockHeight(height)).isPresent();
-    } catch (UncheckedIOException e) {
+    } catch (UncheckedIOException _) {
       return true;
     }
   }
@@ -145,7 +145,7 @@ final class LogPayloads implements PayloadLog, AutoCloseable {
   static void requestRepair(Optional<HotShotNode> engine, long height) {
     try {
       engine.ifPresent(node -> node.decided(new BlockHeight(height)));
-    } catch (UncheckedIOException e) {
+    } catch (UncheckedIOException _) {
       // The engine has seen the damage now, and fetches the block.
     }
   }

@@ -56,7 +56,7 @@ public final class MemberAddresses implements ApplicationGenesis {
   private static Optional<MemberAddress> read(Bytes data) {
     try {
       return data.isEmpty() ? Optional.empty() : Optional.of(MemberAddress.decode(data));
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       return Optional.empty();
     }
   }

@@ -64,7 +64,7 @@ final class NodeMeters {
       String description,
       Function<MeshStatus, Long> value) {
     // A counter holds its object weakly, and this one lives as long as the registry.
-    FunctionCounter.builder("hotshot.mesh." + name, this, self -> mesh.get().map(value).orElse(0L))
+    FunctionCounter.builder("hotshot.mesh." + name, this, _ -> mesh.get().map(value).orElse(0L))
         .description(description)
         .register(meters.registry());
   }

@@ -117,7 +117,7 @@ final class PruningExecution extends ExecutingApplication implements SnapshotApp
       BlockTree tree = tree(at, snapshot);
       check.beforeRestore(at);
       trees.beginWith(tree);
-      return archive.begin(at, tree).thenCompose(begun -> executor.restore(at, Bytes.EMPTY));
+      return archive.begin(at, tree).thenCompose(_ -> executor.restore(at, Bytes.EMPTY));
     } catch (DecodeException | IOException e) {
       return CompletableFuture.failedStage(e);
     }

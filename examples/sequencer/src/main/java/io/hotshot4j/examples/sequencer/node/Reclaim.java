@@ -120,7 +120,7 @@ record Reclaim(SequencerSettings settings, NodeHome state, QueryStore database, 
     try {
       Optional<Bytes> stored = storage.snapshot();
       return stored.isEmpty() ? 0 : StoredRecords.snapshot(stored.get()).block().height().value();
-    } catch (IOException | DecodeException e) {
+    } catch (IOException | DecodeException _) {
       return 0; // A new one replaces it.
     }
   }

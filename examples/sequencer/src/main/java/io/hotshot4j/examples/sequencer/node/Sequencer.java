@@ -60,14 +60,14 @@ public final class Sequencer implements AutoCloseable {
       parts.add(gateway.registry());
       ExternalState external =
           execution
-              .map(any -> ExternalState.EXECUTION_CLIENT)
-              .or(() -> settings.queryServer().map(any -> ExternalState.QUERY_DATABASE))
+              .map(_ -> ExternalState.EXECUTION_CLIENT)
+              .or(() -> settings.queryServer().map(_ -> ExternalState.QUERY_DATABASE))
               .orElse(ExternalState.NONE);
       gateway.reportsWith(new Reporter(identity.key().publicKey(), external));
       gateway.readsL1With(settings.l1().map(Ethereum.Builder::build), execution);
       Optional<LogPayloads> payloads =
           state
-              .filter(home -> settings.queryServer().isEmpty())
+              .filter(_ -> settings.queryServer().isEmpty())
               .map(home -> parts.add(new LogPayloads(home.consensus())));
       QueryStore database =
           parts.add(
@@ -125,10 +125,10 @@ public final class Sequencer implements AutoCloseable {
       parts
           .add(node.startInBackground())
           .ended()
-          .whenComplete((nothing, failure) -> onEnd(failure, settings.network()))
+          .whenComplete((_, failure) -> onEnd(failure, settings.network()))
           // If onEnd itself fails, as when classes no longer load, still end with a failure.
-          .whenComplete((nothing, failure) ->
-              Optional.ofNullable(failure).ifPresent(ended::completeExceptionally));
+          .whenComplete(
+              (_, failure) -> Optional.ofNullable(failure).ifPresent(ended::completeExceptionally));
     } catch (RuntimeException e) {
       // Failure policy: the caller gets the failure, and nothing stays open.
       parts.close();

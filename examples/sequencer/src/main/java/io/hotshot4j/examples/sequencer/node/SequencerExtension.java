@@ -161,10 +161,10 @@ final class SequencerExtension implements NodeExtension {
     ExecutedChain.require(
         execution.isPresent(), genesis, "the genesis from " + settings.network().describe());
     state
-        .filter(home -> !hasRun && identity.isSoleFounderOf(genesis))
+        .filter(_ -> !hasRun && identity.isSoleFounderOf(genesis))
         .ifPresent(home -> home.nextStart().markNewKey(identity.key().publicKey()));
     // Store the genesis before the query database is bound to it.
-    state.filter(home -> !hasRun).ifPresent(home -> home.store(genesis));
+    state.filter(_ -> !hasRun).ifPresent(home -> home.store(genesis));
     if (!settings.retention().isAll()
         && !settings.retrieval()
         && genesis.availability().isDispersed()) {
@@ -208,7 +208,7 @@ final class SequencerExtension implements NodeExtension {
     StoredChain chain = storedChain(run, run.file("latest-tree"));
     ArchiveWriter writer = run.own(database.writer(chain, settings.retrieval()));
     archive = writer;
-    settings.queryServer().ifPresent(server -> gateway.state().needs(writer::trouble));
+    settings.queryServer().ifPresent(_ -> gateway.state().needs(writer::trouble));
     if (execution.isPresent()) {
       return execution.get().begin(run, gateway::roster);
     }
@@ -295,21 +295,21 @@ final class SequencerExtension implements NodeExtension {
     // Checked last, because a snapshot withdraws the confirmation before it replaces the tree.
     return archivedRoot(block)
         .or(() -> snapshotTrees.flatMap(it -> it.rootBelow(block.height().value())))
-        .filter(any -> trustsTree());
+        .filter(_ -> trustsTree());
   }
 
   private Optional<Hash> archivedRoot(Block block) {
     long height = block.height().value();
     try {
       Optional<Hash> root =
-          block.header().end().flatMap(end -> database.chain().rootBelowPrunedEnd(height));
+          block.header().end().flatMap(_ -> database.chain().rootBelowPrunedEnd(height));
       if (root.isEmpty()
           && height <= database.height()
           && height >= database.chain().provableFrom()) {
         root = Optional.of(database.chain().treeBelow(height).root());
       }
       return root;
-    } catch (QueryException e) {
+    } catch (QueryException _) {
       return Optional.empty(); // It is pruned, or the database reports its trouble itself.
     }
   }
@@ -319,7 +319,7 @@ final class SequencerExtension implements NodeExtension {
       return until.value() <= database.height() && height.value() >= database.chain().provableFrom()
           ? Optional.of(database.chain().proofOf(height.value(), until.value()).path())
           : Optional.empty();
-    } catch (QueryException e) {
+    } catch (QueryException _) {
       return Optional.empty();
     }
   }
@@ -348,7 +348,7 @@ final class SequencerExtension implements NodeExtension {
   private Optional<Block> copyOfBlock(long height) {
     try {
       return database.chain().headerAt(height);
-    } catch (QueryException e) {
+    } catch (QueryException _) {
       return Optional.empty();
     }
   }

@@ -236,7 +236,7 @@ public final class SequencerGateway implements NodeGateway {
   public Optional<MembersStatus> membersStatus() {
     Optional<HotShotNode> engine = state.running();
     return engine
-        .flatMap(any -> members.flatMap(Members::status))
+        .flatMap(_ -> members.flatMap(Members::status))
         .map(now ->
             MembersStatus.of(
                 key().orElseThrow(),
@@ -286,7 +286,7 @@ public final class SequencerGateway implements NodeGateway {
 
   @Override
   public Optional<SettlementTree> settlementTree() {
-    return state.running().flatMap(any -> settlement).flatMap(Settlement::tree);
+    return state.running().flatMap(_ -> settlement).flatMap(Settlement::tree);
   }
 
   @Override

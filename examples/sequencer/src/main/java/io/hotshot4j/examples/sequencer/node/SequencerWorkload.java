@@ -31,7 +31,7 @@ record SequencerWorkload(SequencerSettings real) implements WarmUpWorkload, Node
   @Override
   public Client start(Network network) throws IOException, InterruptedException {
     if (real.queryServer().isPresent()) { // Only the throwaway members need SQLite.
-      SqliteLibrary.place(Optional.of(network.homes().get(0)));
+      SqliteLibrary.place(Optional.of(network.homes().getFirst()));
     }
     var cdn =
         new CdnAddress(
@@ -75,7 +75,7 @@ record SequencerWorkload(SequencerSettings real) implements WarmUpWorkload, Node
         access,
         new NetworkSettings(
             Optional.of(cdn),
-            real.network().mesh().map(any -> mesh),
+            real.network().mesh().map(_ -> mesh),
             Optional.empty(),
             Timing.defaults()),
         Optional.empty(),

@@ -71,7 +71,7 @@ final class SnapshotTrees {
           add(tree);
         }
       }
-    } catch (IOException | DecodeException | QueryException e) {
+    } catch (IOException | DecodeException | QueryException _) {
       // The engine and the database report their own damage.
     }
   }
@@ -97,7 +97,7 @@ final class SnapshotTrees {
         tree = tree.append(StoredRecords.block(next.get().block()).block().commitment());
       }
       return Optional.of(tree.root());
-    } catch (UncheckedIOException | DecodeException e) {
+    } catch (UncheckedIOException | DecodeException _) {
       return Optional.empty();
     }
   }

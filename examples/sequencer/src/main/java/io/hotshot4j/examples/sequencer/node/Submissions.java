@@ -70,7 +70,7 @@ final class Submissions {
   private volatile Optional<AcceptedLog> accepted = Optional.empty();
   private volatile Optional<SubmitGate> gate = Optional.empty();
   private volatile Optional<SubmitQueue> queue = Optional.empty();
-  private volatile LongFunction<Stored> stored = height -> Stored.WHOLE;
+  private volatile LongFunction<Stored> stored = _ -> Stored.WHOLE;
   private final AtomicInteger checksWithoutPayloads = new AtomicInteger();
   private volatile long awaitedPayload = NONE;
 
@@ -187,7 +187,7 @@ final class Submissions {
       long height = chain.height();
       long from = Math.max(1, Math.max(chain.oldest(), height - LATE_PAYLOADS));
       return from > height ? height : chain.firstMissing(from, height + 1).orElse(height + 1) - 1;
-    } catch (QueryException e) {
+    } catch (QueryException _) {
       return 0; // Nothing counts as checked, which is safe.
     }
   }
@@ -220,7 +220,7 @@ final class Submissions {
         checksWithoutPayloads.set(0);
       }
       return missing == NONE ? Stored.WHOLE : Stored.WITHOUT_SOME_PAYLOADS;
-    } catch (QueryException e) {
+    } catch (QueryException _) {
       return Stored.NOT_YET;
     }
   }
@@ -394,7 +394,7 @@ final class Submissions {
     }
     early.offer(node::resubmit);
     accepted.ifPresent(AcceptedLog::sweep); // The engine may have started from a snapshot.
-    var unused = node.termination().whenComplete((end, failure) -> retire(node));
+    var _ = node.termination().whenComplete((_, _) -> retire(node));
   }
 
   @SuppressWarnings("ReferenceEquality")

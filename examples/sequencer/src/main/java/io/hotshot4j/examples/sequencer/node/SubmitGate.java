@@ -89,7 +89,7 @@ final class SubmitGate {
     return last.isPresent()
         && IsolatedMemberSubmissionCutoff.isTooLong(
             key,
-            known.get(known.size() - 1),
+            known.getLast(),
             last.get(),
             state.filter(it -> it.isNewKey(key)).isPresent(),
             System.currentTimeMillis());
@@ -131,7 +131,7 @@ final class SubmitGate {
     }
     List<Committee> known = committees.get();
     if (known.stream().anyMatch(this::isMember)) {
-      if (!hasEngine && !isMember(known.get(known.size() - 1))) {
+      if (!hasEngine && !isMember(known.getLast())) {
         throw new NodeRemovedException(
             "this node's key was removed from the committee, so it accepts no transactions; submit"
                 + " them to a member");
@@ -139,7 +139,7 @@ final class SubmitGate {
       if (!hasEngine && wasAbsent.get()) {
         throw new NotAdmittedException(IsolatedMemberSubmissionCutoff.REFUSAL);
       }
-    } else if (!hasRelay && !(hasEngine && hasReached(known.get(known.size() - 1)))) {
+    } else if (!hasRelay && !(hasEngine && hasReached(known.getLast()))) {
       throw new NotAdmittedException(
           "this node is an observer that no member has admitted yet; try again later, or submit to"
               + " a member");

@@ -85,7 +85,7 @@ final class SubmitQueue implements AutoCloseable {
 
   /** Starts the timer that calls {@link #tick} every second to expire waiting submissions. */
   void startClock() {
-    var unused = clock.scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.SECONDS);
+    var _ = clock.scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.SECONDS);
   }
 
   /** Queues a submission, or refuses it if the queue is full, stalled or closed. Never blocks. */
@@ -155,7 +155,7 @@ final class SubmitQueue implements AutoCloseable {
       while (!closed && waiting.isEmpty() && checkedAt == ticks) {
         wait();
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       closed = true;
     }
     return !closed;

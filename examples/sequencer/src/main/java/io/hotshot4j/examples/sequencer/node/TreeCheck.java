@@ -112,7 +112,7 @@ final class TreeCheck {
   private boolean stores(long height) {
     try {
       return storage.decided(new BlockHeight(height)).isPresent();
-    } catch (UncheckedIOException e) {
+    } catch (UncheckedIOException _) {
       return true; // It is damaged, not pruned.
     }
   }
@@ -139,7 +139,7 @@ final class TreeCheck {
       isFromPeer = true;
       restored = at.height().value();
       if (file.isPresent()) {
-        DurableFiles.rewrite(peerMark().orElseThrow(), out -> {});
+        DurableFiles.rewrite(peerMark().orElseThrow(), _ -> {});
         Files.deleteIfExists(file.get());
         DurableFiles.syncDirectory(file.get().toAbsolutePath().resolveSibling("."));
       }
@@ -153,7 +153,7 @@ final class TreeCheck {
   private synchronized void confirm(long height) throws IOException {
     if (height >= restored) {
       if (file.isPresent()) {
-        DurableFiles.rewrite(file.get(), out -> {});
+        DurableFiles.rewrite(file.get(), _ -> {});
         Files.deleteIfExists(peerMark().orElseThrow());
       }
       isConfirmed = true;
@@ -169,7 +169,7 @@ final class TreeCheck {
     isRunning = true;
     ScheduledExecutorService thread =
         Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("sequencer-tree-check"));
-    var unused = thread.scheduleWithFixedDelay(() -> attempt(members), 0, 1, TimeUnit.SECONDS);
+    var _ = thread.scheduleWithFixedDelay(() -> attempt(members), 0, 1, TimeUnit.SECONDS);
     return thread::shutdownNow;
   }
 
@@ -215,7 +215,7 @@ final class TreeCheck {
                 + " doc/rollups/settlement.md#confirm-the-block-tree",
             e.getMessage());
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

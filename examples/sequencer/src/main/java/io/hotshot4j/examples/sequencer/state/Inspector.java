@@ -138,7 +138,7 @@ public final class Inspector {
     }
     try {
       return Optional.of(StorageView.openInUse(directory.consensus()));
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Optional.empty();
     }
   }
@@ -221,7 +221,7 @@ public final class Inspector {
     if (hasFile) {
       try {
         key = Optional.of(KeyFiles.read(directory.keyFile(), Optional.empty()).publicKey());
-      } catch (KeyFileException e) {
+      } catch (KeyFileException _) {
         // The key is encrypted; the safety record may have the public key.
       }
     }
@@ -309,7 +309,7 @@ public final class Inspector {
       Payload.decode(payload, payload.length() / 4)
           .transactions()
           .forEach(transaction -> waiting.remove(transaction.hash()));
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       // A payload that cannot be decoded counts as empty on every node.
     }
   }
@@ -342,7 +342,7 @@ public final class Inspector {
   private static long size(Path file) {
     try {
       return Files.size(file);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return 0;
     }
   }

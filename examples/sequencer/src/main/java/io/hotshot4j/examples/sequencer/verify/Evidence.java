@@ -166,7 +166,7 @@ public record Evidence(
                 .formatted(fields.where()));
       }
       return new CommitProof(
-          path, path.get(path.size() - 1), certificate(fields.object("commit_certificate")));
+          path, path.getLast(), certificate(fields.object("commit_certificate")));
     }
     CommitProof proof =
         new CommitProof(path, leaf(fields.object("child")), certificate(fields.object("child_qc")));

@@ -114,7 +114,7 @@ record Fields(Map<?, ?> node, String where) {
       if (node.get(name) instanceof String text) {
         return Bytes.wrap(Base64.getDecoder().decode(text));
       }
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       // Reported below.
     }
     throw wrong(path(name), "bytes in base64");
@@ -132,7 +132,7 @@ record Fields(Map<?, ?> node, String where) {
       if (text.startsWith("0x")) {
         return decoder.decode(Bytes.wrap(HexFormat.of().parseHex(text, 2, text.length())));
       }
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       // Reported below.
     } catch (DecodeException e) {
       throw new DocumentException("'" + path(name) + "' is malformed: " + e.getMessage());
@@ -145,7 +145,7 @@ record Fields(Map<?, ?> node, String where) {
       if (value instanceof String text) {
         return Hash.parse(text);
       }
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       // Reported below.
     }
     throw wrong(where, "0x and 64 hex digits");

@@ -149,7 +149,7 @@ class DamagedFilesTest {
       } catch (AssertionError | RuntimeException e) {
         // All failures are reported together.
         failures.add(trial + "FAILED " + e + "; warnings: " + warnings.stream().limit(3).toList());
-        System.out.println(failures.get(failures.size() - 1));
+        System.out.println(failures.getLast());
       }
       delete(copy);
     }
@@ -192,9 +192,7 @@ class DamagedFilesTest {
     }
     try (Sequencer node = started) {
       CompletableFuture<String> ended =
-          node.ended()
-              .toCompletableFuture()
-              .handle((none, e) -> e == null ? "" : "" + e.getMessage());
+          node.ended().toCompletableFuture().handle((_, e) -> e == null ? "" : "" + e.getMessage());
       Eventually.until(
           "the node is ready or has ended",
           () -> ended.isDone() || node.gateway().readiness().ready(),
@@ -204,7 +202,7 @@ class DamagedFilesTest {
       }
       assertEquals(Optional.of(SampleMembers.key(0).publicKey()), node.gateway().key());
       String name = String.valueOf(file.getFileName());
-      answers.forEach((question, answer) -> compare(rich, node, question, name));
+      answers.forEach((question, _) -> compare(rich, node, question, name));
       rich.decide(node, 10);
       requirePending(rich, node, name);
       if (!wasGood && !name.startsWith("log-")) {
@@ -266,7 +264,7 @@ class DamagedFilesTest {
   private static Optional<Bytes> safetyRecord(Path directory) {
     try (StorageView view = StorageView.open(directory.resolve("consensus"))) {
       return view.state().safetyRecord();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Optional.empty();
     }
   }

@@ -34,7 +34,7 @@ final class Forwarder implements AutoCloseable {
       while (true) {
         forward(listener.accept());
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // Closed.
     }
   }
@@ -53,7 +53,7 @@ final class Forwarder implements AutoCloseable {
   private static void copy(Socket from, Socket to) {
     try (to) {
       from.getInputStream().transferTo(to.getOutputStream());
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The other direction has ended.
     }
   }

@@ -278,7 +278,7 @@ class MembersProgramTest {
   @Test
   @Order(7)
   void aNodeThatIsCutOffSaysSo() throws Exception {
-    running.remove(0).close();
+    running.removeFirst().close();
     awaitStatus(founder, "up to date:       no: it is not connected");
     String status = status(founder);
     assertContains("unreachable:      1\n  " + NEWCOMER, status);
@@ -292,7 +292,7 @@ class MembersProgramTest {
   void aHeldNodeSignsNoState() throws Exception {
     String route = "/v0/state-signature/block/1";
     assertEquals(200, get(founder + route).statusCode());
-    running.remove(0).close();
+    running.removeFirst().close();
     write("state-0/light-clients", "held\n");
     HttpResponse<String> refusal = get(node(0) + route);
     assertEquals(503, refusal.statusCode());

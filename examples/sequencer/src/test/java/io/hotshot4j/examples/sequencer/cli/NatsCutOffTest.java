@@ -47,7 +47,7 @@ class NatsCutOffTest {
   @TempDir private Path directory;
 
   private static int[] ports() {
-    return IntStream.range(0, SERVERS).map(any -> FreePorts.next()).toArray();
+    return IntStream.range(0, SERVERS).map(_ -> FreePorts.next()).toArray();
   }
 
   @AfterEach

@@ -124,7 +124,7 @@ class OptionVariablesTest {
           .options()
           .forEach(other -> {
             if (other.required() && !other.longestName().equals(option)) {
-              all.put(variableOf(other), values(other.longestName()).get(0));
+              all.put(variableOf(other), values(other.longestName()).getFirst());
             }
           });
       CommandLine line = program.apply(all);

@@ -132,7 +132,7 @@ final class RichDirectory implements AutoCloseable {
       }
     }
     try (QueryStore store =
-        QueryStore.inDirectory(path.resolve("query"), (height, leaf) -> Optional.empty())) {
+        QueryStore.inDirectory(path.resolve("query"), (_, _) -> Optional.empty())) {
       store.bind(GENESIS);
       store.pruner().retain(Retention.ofBlocks(last - keptFrom));
       Eventually.until("the database is pruned", () -> !store.pruner().prune());
@@ -246,7 +246,7 @@ final class RichDirectory implements AutoCloseable {
 
   private long endEpoch(Sequencer node, int number) {
     Roster now = node.gateway().roster(new Epoch(number)).orElseThrow();
-    Seat seat = now.seats().get(0);
+    Seat seat = now.seats().getFirst();
     Roster next =
         new Roster(List.of(new Seat(new Member(seat.key(), number + 1), seat.ethereum())));
     Instant expires = Instant.now().plus(Duration.ofHours(1));

@@ -129,7 +129,7 @@ class CannotTellTest {
     api.database.housekeeping().retain(Retention.ofBlocks(1));
     api.database.housekeeping().prune();
     api.node.pool =
-        transaction -> {
+        _ -> {
           api.node.submitted.clear(); // It is not pending.
           return SubmitResult.DUPLICATE;
         };
@@ -144,7 +144,7 @@ class CannotTellTest {
     String status = "/v0/submit/status/" + SOUGHT.hash();
     assertEquals("{\"status\":\"unknown\",\"height\":null}", api.get(status).toString());
     api.node.pool =
-        transaction -> {
+        _ -> {
           api.node.submitted.clear();
           api.node.isInDoubt = true;
           return SubmitResult.ACCEPTED;

@@ -64,7 +64,7 @@ class ClientTest {
     assertEquals(transaction(7, "followed").hash(), hash);
     assertEquals(TransactionStatus.PENDING, client.status(hash));
     assertEquals(TransactionStatus.UNKNOWN, client.status(Hash.ZERO));
-    api.decide(api.chain.next(transaction(1, "other"), api.node.submitted.get(0)));
+    api.decide(api.chain.next(transaction(1, "other"), api.node.submitted.getFirst()));
     assertEquals(TransactionStatus.decided(1), client.status(hash));
     assertEquals(1, client.height());
     assertEquals(SampleChain.GENESIS, client.genesis());
@@ -89,7 +89,7 @@ class ClientTest {
   @Test
   void aTransactionMayLookLikeEspressosBinaryForm() {
     Hash hash = client.submit(0x0000010007000000L, Bytes.ofHex("00000000" + "0100000000000000ff"));
-    assertEquals(api.node.submitted.get(0).hash(), hash);
+    assertEquals(api.node.submitted.getFirst().hash(), hash);
   }
 
   @Test
@@ -97,9 +97,9 @@ class ClientTest {
     api.node.result = SubmitResult.POOL_FULL;
     ClientException full =
         assertThrows(ClientException.class, () -> client.submit(7, Bytes.ofUtf8("x")));
-    assertEquals(nodes.get(0), full.node());
+    assertEquals(nodes.getFirst(), full.node());
     assertTrue(full.toString().contains("pool_full"), full.getMessage());
-    assertTrue(full.toString().contains(nodes.get(0) + ": "), full.getMessage());
+    assertTrue(full.toString().contains(nodes.getFirst() + ": "), full.getMessage());
     ClientException large =
         assertThrows(ClientException.class, () -> client.submit(7, Bytes.wrap(new byte[1 << 20])));
     assertTrue(large.toString().contains("too_large"), large.getMessage());

@@ -91,7 +91,7 @@ class ConsumerPaceTest {
         var block = chain.next(ours);
         long begin = System.nanoTime();
         database.add(block);
-        assertEquals(ours.hash(), stream.next().transactions().get(0).hash());
+        assertEquals(ours.hash(), stream.next().transactions().getFirst().hash());
         micros[i] = (System.nanoTime() - begin) / 1000;
       }
       Arrays.sort(micros);

@@ -55,7 +55,7 @@ final class FakeGateway implements NodeGateway {
   final List<Transaction> submitted = new CopyOnWriteArrayList<>();
   final List<String> submitters = new CopyOnWriteArrayList<>();
   volatile SubmitResult result = SubmitResult.ACCEPTED;
-  volatile Function<Transaction, SubmitResult> pool = transaction -> result;
+  volatile Function<Transaction, SubmitResult> pool = _ -> result;
   volatile CompletableFuture<Boolean> stored = CompletableFuture.completedFuture(true);
 
   /** Gets a permit for each submission. */
@@ -99,7 +99,7 @@ final class FakeGateway implements NodeGateway {
     submitted.clear();
     submitters.clear();
     result = SubmitResult.ACCEPTED;
-    pool = transaction -> result;
+    pool = _ -> result;
     backlogged = false;
     running = true;
     refilling = false;
@@ -158,7 +158,7 @@ final class FakeGateway implements NodeGateway {
     submitted.addAll(transactions);
     List<SubmitResult> results = transactions.stream().map(pool).toList();
     held.release();
-    return stored.thenApply(any -> results);
+    return stored.thenApply(_ -> results);
   }
 
   /** Answers no submission until {@link #stored} is completed. */
@@ -292,9 +292,10 @@ final class FakeGateway implements NodeGateway {
                 0,
                 null,
                 new MembersStatus.Held(2, Hash.ZERO.toString(), true, List.of()),
-                new MembersStatus.Due(1L, members, 1, 0L, 0L, List.of(members.get(0).key()), "why"),
+                new MembersStatus.Due(
+                    1L, members, 1, 0L, 0L, List.of(members.getFirst().key()), "why"),
                 new MembersStatus.Node(
-                    members.get(0).key(),
+                    members.getFirst().key(),
                     true,
                     false,
                     List.of("it is a member"),
@@ -307,7 +308,7 @@ final class FakeGateway implements NodeGateway {
   @Override
   public Optional<Roster> roster(Epoch epoch) {
     return genesis()
-        .filter(network -> epoch.equals(Epoch.FIRST))
+        .filter(_ -> epoch.equals(Epoch.FIRST))
         .map(Roster::of)
         .or(() -> Optional.ofNullable(rosters.get(epoch)));
   }

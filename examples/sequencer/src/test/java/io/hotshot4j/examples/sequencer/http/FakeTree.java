@@ -113,6 +113,6 @@ final class FakeTree implements SettlementTree {
                     .toList())
             .encoded();
     requested.release();
-    return signed.thenApply(done -> encoded);
+    return signed.thenApply(_ -> encoded);
   }
 }

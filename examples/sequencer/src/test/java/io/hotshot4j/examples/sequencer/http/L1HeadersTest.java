@@ -199,7 +199,7 @@ class L1HeadersTest {
 
   private L1Positions keptFrom(long oldest) {
     InvocationHandler pruned =
-        (proxy, method, arguments) ->
+        (_, method, arguments) ->
             method.getName().equals("headerAt") && (Long) arguments[0] < oldest
                 ? Optional.empty()
                 : method.invoke(api.database.reader(), arguments);

@@ -55,7 +55,7 @@ class LimitsTest {
   void waitersPushOutNeitherEachOtherNorStreamsNorRequests() throws Exception {
     Semaphore arrived = new Semaphore(0);
     api.node.pool =
-        each -> {
+        _ -> {
           arrived.release();
           return SubmitResult.ACCEPTED;
         };

@@ -146,7 +146,7 @@ class OpenApiTest {
       assertEquals(1, forms.size(), at);
       ObjectNode form = schema.deepCopy().asObject();
       form.remove("oneOf");
-      forms.get(0).forEach(form.withArrayProperty("required")::add);
+      forms.getFirst().forEach(form.withArrayProperty("required")::add);
       requireFits(document, form, value, at);
     } else if (schema.has("oneOf")) {
       if (!value.isNull()) {

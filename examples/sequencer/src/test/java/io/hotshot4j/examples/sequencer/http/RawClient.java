@@ -85,7 +85,7 @@ final class RawClient implements AutoCloseable {
       return input.read() < 0;
     } catch (SocketTimeoutException e) {
       throw e;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return true;
     }
   }

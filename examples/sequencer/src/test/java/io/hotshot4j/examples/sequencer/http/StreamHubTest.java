@@ -231,7 +231,7 @@ class StreamHubTest {
     assertEquals(List.of(), idle.ends);
     pass(1);
     assertEquals(1, idle.ends.size());
-    assertTrue(idle.ends.get(0).startsWith("4408 too_slow: "), idle.ends.get(0));
+    assertTrue(idle.ends.getFirst().startsWith("4408 too_slow: "), idle.ends.getFirst());
     assertEquals(List.of(), reading.ends);
     idle.takeAll();
     turns.runAll();
@@ -263,7 +263,7 @@ class StreamHubTest {
     pass(40);
     assertEquals(2, there.pings);
     assertEquals(List.of(), there.ends);
-    assertTrue(lost.ends.get(0).startsWith("4408 no_answer: "), lost.ends.get(0));
+    assertTrue(lost.ends.getFirst().startsWith("4408 no_answer: "), lost.ends.getFirst());
   }
 
   @Test

@@ -341,7 +341,7 @@ class SubmitApiTest {
   private void accepted(HttpResponse<byte[]> response, Transaction expected) {
     assertEquals(200, response.statusCode(), new String(response.body()));
     assertEquals("\"" + expected.hash() + "\"", new String(response.body()));
-    assertEquals(expected, api.node.submitted.get(api.node.submitted.size() - 1));
+    assertEquals(expected, api.node.submitted.getLast());
   }
 
   private static String json(String namespace, String payload) {

@@ -301,13 +301,13 @@ class SubmitRoutesTest {
         AddressRange.ofClient(address),
         SampleChain.transaction(9, payload),
         Duration.ofSeconds(60),
-        transaction -> CompletableFuture.completedFuture(SubmitResult.ACCEPTED));
+        _ -> CompletableFuture.completedFuture(SubmitResult.ACCEPTED));
   }
 
   @Test
   void aBugCostsOneRequest() throws Exception {
     api.node.pool =
-        each -> {
+        _ -> {
           throw new StackOverflowError("expected by this test");
         };
     api.error(500, "internal", api.post(SUBMIT, ONE));
@@ -322,7 +322,7 @@ class SubmitRoutesTest {
     String body = route.equals(BATCH) ? "[" + ONE + "]" : ONE;
     List<Boolean> inline = Collections.synchronizedList(new ArrayList<>());
     api.node.pool =
-        each -> {
+        _ -> {
           inline.add(
               Arrays.stream(new Throwable().getStackTrace())
                   .anyMatch(frame -> frame.getMethodName().equals("onFillable")));
@@ -340,7 +340,7 @@ class SubmitRoutesTest {
   private Semaphore arrivals() {
     Semaphore arrived = new Semaphore(0);
     api.node.pool =
-        each -> {
+        _ -> {
           arrived.release();
           return SubmitResult.ACCEPTED;
         };

@@ -156,7 +156,7 @@ class SubmitTokensTest {
         ClientException refusal =
             assertThrows(ClientException.class, () -> anybody.submit(7, payload));
         assertTrue(refusal.toString().contains("401 unauthorized"), refusal.toString());
-        anybody.withToken(BETA).withListener((node, reason) -> {}).submit(7, payload);
+        anybody.withToken(BETA).withListener((_, _) -> {}).submit(7, payload);
         assertEquals(List.of("beta"), api.node.submitters);
         assertThrows(IllegalArgumentException.class, () -> anybody.withToken("a b"));
       }

@@ -190,7 +190,7 @@ class TlsTest {
           sockets.add(socket);
           ask(socket);
         }
-        ask(sockets.get(0));
+        ask(sockets.getFirst());
       } finally {
         for (SSLSocket socket : sockets) {
           socket.close();

@@ -82,7 +82,7 @@ class ActivityTest {
       decide(0);
     }
     assertEquals(120, activity.seconds().size());
-    assertEquals(503, activity.blocks().get(0).height(), "the newest first");
+    assertEquals(503, activity.blocks().getFirst().height(), "the newest first");
   }
 
   @Test

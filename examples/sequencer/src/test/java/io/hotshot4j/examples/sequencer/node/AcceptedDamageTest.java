@@ -79,7 +79,7 @@ class AcceptedDamageTest {
   /** An earlier log that is still open belongs to a process that was killed. */
   private AcceptedLog open() {
     pool.clear();
-    AcceptedLog log = AcceptedLog.open(file(), disk, PoolLimits.defaults(), hash -> false);
+    AcceptedLog log = AcceptedLog.open(file(), disk, PoolLimits.defaults(), _ -> false);
     log.follow(pool::containsKey);
     opened.add(log);
     return log;
@@ -106,7 +106,7 @@ class AcceptedDamageTest {
   /** Some records have 64 bytes, so that a flipped length points at another one. */
   private List<Transaction> transactions(int bytes) {
     List<Transaction> all = new ArrayList<>();
-    for (int sum = 0; sum < bytes; sum += all.get(all.size() - 1).bytes().length()) {
+    for (int sum = 0; sum < bytes; sum += all.getLast().bytes().length()) {
       byte[] content = new byte[random.nextInt(4) > 0 ? 55 : 8 + random.nextInt(30_000)];
       if (random.nextBoolean()) {
         random.nextBytes(content);
@@ -206,7 +206,7 @@ class AcceptedDamageTest {
       assertEquals(log.damages(), logged.list.size(), place);
       if (lost > 0) {
         assertTrue(
-            logged.list.get(0).getFormattedMessage().contains(file() + " was damaged"), place);
+            logged.list.getFirst().getFormattedMessage().contains(file() + " was damaged"), place);
         assertTrue(log.lostRecords() >= 1, place);
       }
       if (lost > 0 && fault == Fault.BIT) {
@@ -404,7 +404,7 @@ class AcceptedDamageTest {
     assertEquals(SubmitResult.DUPLICATE, accept(log, transaction(1, "a"), this::offer));
     assertEquals(
         SubmitResult.DUPLICATE,
-        accept(log, transaction(1, "decided"), any -> SubmitResult.DUPLICATE));
+        accept(log, transaction(1, "decided"), _ -> SubmitResult.DUPLICATE));
     assertTrue(log.commit());
     assertEquals(List.of(transaction(1, "a")), stored());
   }
@@ -440,7 +440,7 @@ class AcceptedDamageTest {
   @Test
   void anInterruptLosesNothing() throws IOException {
     add(open(), List.of(transaction(1, "a")));
-    AcceptedLog log = AcceptedLog.open(file(), PoolLimits.defaults(), hash -> false);
+    AcceptedLog log = AcceptedLog.open(file(), PoolLimits.defaults(), _ -> false);
     opened.add(log);
     Thread.currentThread().interrupt();
     log.resume(this::offer);

@@ -153,7 +153,7 @@ class AcceptedLogTest {
     AcceptedLog log =
         open(
             PoolLimits.defaults(),
-            hash -> {
+            _ -> {
               if (room > 0) {
                 throw new QueryException("the server is down");
               }
@@ -170,8 +170,8 @@ class AcceptedLogTest {
   void aTransactionThatMovesDuringARecallIsKept() {
     AcceptedLog log = open();
     add(log, transaction(1, "a"));
-    log.recall(hash -> ++lookups == 1);
-    log.recall(hash -> false);
+    log.recall(_ -> ++lookups == 1);
+    log.recall(_ -> false);
     assertEquals(1, log.unfinished());
   }
 
@@ -353,7 +353,7 @@ class AcceptedLogTest {
       Predicate<Hash> isDecided = hash -> database.reader().transaction(hash).isPresent();
       add(open(), transaction(1, "never decided"), transaction(1, "in block 1"));
       AcceptedLog log = AcceptedLog.open(file(), PoolLimits.defaults(), isDecided);
-      log.follow(hash -> false);
+      log.follow(_ -> false);
       database.housekeeping().guardWith(log::letGo);
       for (int i = 1; i <= 320; i++) {
         accept(log, transaction(1, "in block " + i), this::offer);
@@ -375,7 +375,7 @@ class AcceptedLogTest {
       Predicate<Hash> isDecided = hash -> database.reader().transaction(hash).isPresent();
       add(open(), transaction(1, "never decided"), transaction(1, "in block 1"));
       AcceptedLog log = AcceptedLog.open(file(), PoolLimits.defaults(), isDecided);
-      log.follow(hash -> false);
+      log.follow(_ -> false);
       database.housekeeping().guardWith(log::letGo);
       BlockTree below = BlockTree.EMPTY;
       for (int i = 1; i <= 5; i++) {

@@ -16,7 +16,7 @@ class EventBurstsTest {
   void everyCounterGetsEachEventAndOnlyTheFirstOfABurstIsFollowedByAPause() {
     EventBursts bursts =
         new EventBursts(
-            List.of(event -> steps.add("a" + event.sequence()), event -> steps.add("b")),
+            List.of(event -> steps.add("a" + event.sequence()), _ -> steps.add("b")),
             () -> millis * 1_000_000,
             () -> {
               steps.add("pause");

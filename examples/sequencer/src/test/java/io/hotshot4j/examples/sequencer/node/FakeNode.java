@@ -190,7 +190,7 @@ final class FakeNode implements HotShotNode {
 
   @Override
   public Flow.Publisher<NodeEvent> events() {
-    return subscriber -> {};
+    return _ -> {};
   }
 
   @Override

@@ -73,14 +73,13 @@ class ForcedTransactionsTest {
         l1.deploy(node.gateway().genesis().orElseThrow().hash().toString(), 1);
       }
       try (AcceptedLog log =
-          AcceptedLog.open(
-              state.resolve(Identity.ACCEPTED), PoolLimits.defaults(), hash -> false)) {
+          AcceptedLog.open(state.resolve(Identity.ACCEPTED), PoolLimits.defaults(), _ -> false)) {
         log.accept(
             List.of(STRANDED, BEHIND),
             all -> Collections.nCopies(all.size(), SubmitResult.ACCEPTED));
         assertTrue(log.commit());
       }
-      IntStream.range(0, 16).forEach(i -> l1.send(7, Bytes.ofUtf8("sent 16 times").toByteArray()));
+      IntStream.range(0, 16).forEach(_ -> l1.send(7, Bytes.ofUtf8("sent 16 times").toByteArray()));
       l1.send(7, Bytes.ofUtf8("decided before").toByteArray());
       l1.send(L1Entry.NAMESPACE, new byte[1]);
       l1.finalizeAll();

@@ -43,14 +43,16 @@ class LargeCommitteeTest {
         CdnClient client =
             CdnClient.create(
                 CdnClientOptions.of(
-                        new CdnAddress("localhost", server.port()), Ed25519.signer(keys.get(0)), 0)
+                        new CdnAddress("localhost", server.port()),
+                        Ed25519.signer(keys.getFirst()),
+                        0)
                     .withStoredGenesis(genesis),
                 new CdnClientListener() {});
         QueryDatabase database = QueryDatabase.inMemory()) {
       client.network().toCompletableFuture().get(60, TimeUnit.SECONDS);
       try (HotShotNode node =
           HotShot.node(genesis)
-              .crypto(Ed25519.suite(keys.get(0)))
+              .crypto(Ed25519.suite(keys.getFirst()))
               .transport(client.transport())
               .storage(MemoryStorage.create())
               .application(
@@ -59,7 +61,7 @@ class LargeCommitteeTest {
                           database,
                           () -> 0,
                           new Activity(Clock.systemUTC()),
-                          text -> {},
+                          _ -> {},
                           Optional.empty())))
               .start()) {
         assertEquals(NodeState.RUNNING, node.status().state());

@@ -75,8 +75,7 @@ class LeavingSequencerTest {
     }
     FullOnce disk = new FullOnce(() -> {});
     int port = FreePorts.next();
-    try (Sequencer sequencer =
-        Sequencer.start(settings(path, port, Retention.ALL), directory -> disk)) {
+    try (Sequencer sequencer = Sequencer.start(settings(path, port, Retention.ALL), _ -> disk)) {
       assertTrue(disk.roomy.await(60, TimeUnit.SECONDS));
       try (CdnServer server = CdnServer.start(CdnServerOptions.of(port, 4), Ed25519.verifier())) {
         assertEquals(port, server.port());
@@ -105,15 +104,14 @@ class LeavingSequencerTest {
                         .findAny()));
     try (CdnServer server = CdnServer.start(CdnServerOptions.of(0, 4), Ed25519.verifier());
         Sequencer sequencer =
-            Sequencer.start(
-                settings(path, server.port(), Retention.ofBlocks(1_000)), directory -> disk)) {
+            Sequencer.start(settings(path, server.port(), Retention.ofBlocks(1_000)), _ -> disk)) {
       assertTrue(disk.roomy.await(60, TimeUnit.SECONDS));
       Eventually.value(
           "the node runs or has failed",
           () ->
               sequencer.ended().toCompletableFuture().isDone()
                   ? Optional.of(true)
-                  : sequencer.gateway().status().map(status -> true));
+                  : sequencer.gateway().status().map(_ -> true));
       assertFalse(sequencer.ended().toCompletableFuture().isDone(), "it has failed");
     }
   }

@@ -11,6 +11,6 @@ final class OneByOne {
 
   static SubmitResult accept(
       AcceptedLog log, Transaction transaction, Function<Transaction, SubmitResult> pool) {
-    return log.accept(List.of(transaction), all -> all.stream().map(pool).toList()).get(0);
+    return log.accept(List.of(transaction), all -> all.stream().map(pool).toList()).getFirst();
   }
 }

@@ -53,13 +53,13 @@ class OwnershipTest {
     start(1);
     assertNames(home.keyFile(), () -> start(2));
 
-    assertNames(home.keyFile(), () -> ChainTools.of(home).check(repair -> {}));
+    assertNames(home.keyFile(), () -> ChainTools.of(home).check(_ -> {}));
 
     Files.writeString(
         home.genesisFile(),
         "{\"members\": [{\"key\": \"%s\", \"stake\": 3}]}".formatted(MEMBER.publicKey()));
     assertNames(home.genesisFile(), () -> start(1));
-    assertNames(home.genesisFile(), () -> ChainTools.of(home).check(repair -> {}));
+    assertNames(home.genesisFile(), () -> ChainTools.of(home).check(_ -> {}));
   }
 
   /** Only the operator knows whether the file is unused, or has replaced the node's key. */
@@ -69,7 +69,7 @@ class OwnershipTest {
     start(1);
     Files.delete(home.keyFile());
     KeyFiles.write(home.keyFile(), Ed25519.insecureKeyPair(2), Optional.empty());
-    Executable check = () -> ChainTools.of(home).check(repair -> {});
+    Executable check = () -> ChainTools.of(home).check(_ -> {});
     String message = String.valueOf(assertThrows(RuntimeException.class, check).getMessage());
     assertTrue(message.contains("move this one out of the directory"), message);
     Files.delete(home.keyFile());
@@ -106,7 +106,7 @@ class OwnershipTest {
       log.setLevel(null);
     }
     assertEquals(1, lines.list.size(), lines.list::toString);
-    String line = lines.list.get(0).getFormattedMessage();
+    String line = lines.list.getFirst().getFormattedMessage();
     assertTrue(line.contains("the key " + former) && line.contains(home.keyFile() + " is"), line);
   }
 
@@ -121,7 +121,7 @@ class OwnershipTest {
     try (QueryDatabase database = QueryDatabase.inMemory()) {
       database.bind(home.genesis().orElseThrow());
       Node.builder(home)
-          .application(run -> new SequencerApplication(database))
+          .application(_ -> new SequencerApplication(database))
           .transport(run -> MemoryNetwork.create().endpoint(run.id()))
           .start()
           .close();

@@ -25,8 +25,8 @@ class PoolSizeTest {
   @Test
   void aStartLeavesAcceptedTransactionsOnTheDisk(@TempDir Path directory) throws IOException {
     Path file = directory.resolve("accepted.log");
-    try (AcceptedLog log = AcceptedLog.open(file, PoolLimits.defaults(), hash -> false)) {
-      log.accept(List.of(Transaction.ofUtf8("one")), all -> List.of(SubmitResult.ACCEPTED));
+    try (AcceptedLog log = AcceptedLog.open(file, PoolLimits.defaults(), _ -> false)) {
+      log.accept(List.of(Transaction.ofUtf8("one")), _ -> List.of(SubmitResult.ACCEPTED));
     }
     AcceptedPart part = AcceptedPart.of(0, ByteBuffer.wrap(Files.readAllBytes(file)));
     assertNull(part.liveEntries().findFirst().orElseThrow().transaction);

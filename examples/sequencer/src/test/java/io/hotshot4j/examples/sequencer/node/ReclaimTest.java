@@ -50,7 +50,7 @@ class ReclaimTest {
     try (QueryStore database = QueryStore.open(query, GENESIS)) {
       database
           .pruner()
-          .copyWith((until, latest) -> {
+          .copyWith((until, _) -> {
             asked.add(until);
             return false;
           });
@@ -112,8 +112,7 @@ class ReclaimTest {
       // A closed writer notes that a rebuild is due, and copies nothing.
       var writer =
           database.writer(
-              new StoredChain(MemoryStorage.create(), Optional.empty(), height -> {}, RETENTION),
-              true);
+              new StoredChain(MemoryStorage.create(), Optional.empty(), _ -> {}, RETENTION), true);
       writer.close();
       writer.resumeFrom(150);
       assertTrue(database.trouble().orElseThrow().contains("it has block 40 of 150"));

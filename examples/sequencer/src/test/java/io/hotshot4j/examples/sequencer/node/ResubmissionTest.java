@@ -44,7 +44,7 @@ class ResubmissionTest {
 
   // The parts of the current run.
   private FakeNode node = new FakeNode();
-  private IntConsumer storeUpTo = height -> {};
+  private IntConsumer storeUpTo = _ -> {};
 
   private Path file() {
     return directory.resolve("accepted.log");
@@ -77,7 +77,7 @@ class ResubmissionTest {
     try (QueryDatabase database = QueryDatabase.inMemory()) {
       database.bind(SampleChain.GENESIS);
       store(database, 1, 5);
-      try (AcceptedLog log = AcceptedLog.open(file(), PoolLimits.defaults(), hash -> false)) {
+      try (AcceptedLog log = AcceptedLog.open(file(), PoolLimits.defaults(), _ -> false)) {
         log.searchIn(5, above -> Submissions.completeUpTo(database.reader(), above));
         gateway
             .submissions()
@@ -92,7 +92,7 @@ class ResubmissionTest {
   }
 
   private void accept() {
-    run(5, database -> {}, submissions -> submissions.submit(List.of(PENDING)).join());
+    run(5, _ -> {}, submissions -> submissions.submit(List.of(PENDING)).join());
   }
 
   private List<Transaction> stored() throws IOException {
@@ -121,7 +121,7 @@ class ResubmissionTest {
     accept();
     run(
         10,
-        database -> {},
+        _ -> {},
         submissions -> {
           submissions.offerAgain();
           storeUpTo.accept(10);
@@ -155,7 +155,7 @@ class ResubmissionTest {
   void theCheckedHeightWaitsForTheResubmissionAndThenFollowsTheEngine() {
     var summary = new AcceptedSummary(file());
     accept();
-    run(LAST, database -> store(database, 7, LAST), submissions -> {});
+    run(LAST, database -> store(database, 7, LAST), _ -> {});
     assertEquals(OptionalLong.of(5), summary.checkedHeight());
     run(LAST, database -> store(database, 7, LAST), Submissions::offerAgain);
     assertEquals(OptionalLong.of(LAST), summary.checkedHeight());

@@ -114,11 +114,11 @@ class RetainingSequencerTest {
   private static Sequencer start(Path state, CdnServer server, Retention retention, long usable)
       throws Exception {
     if (!Files.exists(state.resolve("key.pem"))) {
-      KeyFiles.write(state.resolve("key.pem"), SampleChain.KEYS.get(0), Optional.empty());
+      KeyFiles.write(state.resolve("key.pem"), SampleChain.KEYS.getFirst(), Optional.empty());
     }
     return Sequencer.start(
         LeavingSequencerTest.settings(state, server.port(), retention),
-        directory ->
+        _ ->
             new Disk() {
               @Override
               public long usableBytes() {

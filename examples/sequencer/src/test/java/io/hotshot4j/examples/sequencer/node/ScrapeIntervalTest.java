@@ -194,7 +194,7 @@ class ScrapeIntervalTest {
         .findAny()
         .orElseThrow()
         .findValuesAsString("expr")
-        .get(0);
+        .getFirst();
   }
 
   /** A gauge is NaN until the node has started. */
@@ -251,7 +251,7 @@ class ScrapeIntervalTest {
           new ProcessBuilder("promtool", "test", "rules", file.toString())
               .redirectErrorStream(true)
               .start();
-    } catch (IOException e) {
+    } catch (IOException _) {
       process = abort("promtool is not installed (package prometheus)");
     }
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

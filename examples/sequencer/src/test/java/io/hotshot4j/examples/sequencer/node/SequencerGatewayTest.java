@@ -68,8 +68,8 @@ class SequencerGatewayTest {
   @Test
   void aNodeThatStartsAsRemovedKeepsWhatItHasAccepted(@TempDir Path directory) throws IOException {
     Path file = directory.resolve("accepted.log");
-    try (AcceptedLog log = AcceptedLog.open(file, PoolLimits.defaults(), hash -> false)) {
-      gateway.submissions().keepIn(log, height -> Stored.WHOLE);
+    try (AcceptedLog log = AcceptedLog.open(file, PoolLimits.defaults(), _ -> false)) {
+      gateway.submissions().keepIn(log, _ -> Stored.WHOLE);
       gateway.submit(List.of(transaction(1, "early"))).join();
       node.isRemoved = true;
       start();
@@ -89,10 +89,10 @@ class SequencerGatewayTest {
   @Test
   void storedTransactionsAreResubmittedOnlyWhenTheDatabaseHasCaughtUp(@TempDir Path directory) {
     Path file = directory.resolve("accepted.log");
-    try (AcceptedLog log = AcceptedLog.open(file, PoolLimits.defaults(), hash -> false)) {
-      accept(log, transaction(1, "a"), each -> SubmitResult.ACCEPTED);
+    try (AcceptedLog log = AcceptedLog.open(file, PoolLimits.defaults(), _ -> false)) {
+      accept(log, transaction(1, "a"), _ -> SubmitResult.ACCEPTED);
     }
-    try (AcceptedLog log = AcceptedLog.open(file, PoolLimits.defaults(), hash -> false)) {
+    try (AcceptedLog log = AcceptedLog.open(file, PoolLimits.defaults(), _ -> false)) {
       gateway.submissions().keepIn(log, height -> height <= stored ? Stored.WHOLE : Stored.NOT_YET);
       gateway.state().needs(() -> Optional.of("the query database is behind"));
       assertEquals(
@@ -116,13 +116,13 @@ class SequencerGatewayTest {
   @Test
   void aMissingPayloadDelaysResubmissionAndNothingElse(@TempDir Path directory) {
     Path file = directory.resolve("accepted.log");
-    try (AcceptedLog log = AcceptedLog.open(file, PoolLimits.defaults(), hash -> false)) {
-      accept(log, transaction(1, "old"), each -> SubmitResult.ACCEPTED);
+    try (AcceptedLog log = AcceptedLog.open(file, PoolLimits.defaults(), _ -> false)) {
+      accept(log, transaction(1, "old"), _ -> SubmitResult.ACCEPTED);
     }
-    try (AcceptedLog log = AcceptedLog.open(file, PoolLimits.defaults(), hash -> false)) {
+    try (AcceptedLog log = AcceptedLog.open(file, PoolLimits.defaults(), _ -> false)) {
       gateway
           .submissions()
-          .keepIn(log, height -> node.room == 0 ? Stored.WHOLE : Stored.WITHOUT_SOME_PAYLOADS);
+          .keepIn(log, _ -> node.room == 0 ? Stored.WHOLE : Stored.WITHOUT_SOME_PAYLOADS);
       gateway.state().connected("connected");
       start();
       node.room = 0;
@@ -141,11 +141,11 @@ class SequencerGatewayTest {
   @Test
   void theNextEngineGetsWhatTheLastOneDidNotDecide(@TempDir Path directory) {
     Path file = directory.resolve("accepted.log");
-    try (AcceptedLog log = AcceptedLog.open(file, PoolLimits.defaults(), hash -> false)) {
-      gateway.submissions().keepIn(log, height -> Stored.WHOLE);
+    try (AcceptedLog log = AcceptedLog.open(file, PoolLimits.defaults(), _ -> false)) {
+      gateway.submissions().keepIn(log, _ -> Stored.WHOLE);
       start();
       gateway.submit(List.of(transaction(1, "decided"), transaction(1, "pending"))).join();
-      node.submitted.remove(0);
+      node.submitted.removeFirst();
       gateway.state().suspend("the disk is full");
       node.close();
       gateway.state().resume();
@@ -330,6 +330,6 @@ class SequencerGatewayTest {
   }
 
   private static SubmitResult submit(SequencerGateway gateway, Transaction transaction) {
-    return gateway.submit(List.of(transaction)).join().get(0);
+    return gateway.submit(List.of(transaction)).join().getFirst();
   }
 }

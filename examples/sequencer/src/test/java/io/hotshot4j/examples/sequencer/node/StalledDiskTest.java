@@ -58,9 +58,9 @@ class StalledDiskTest {
 
   StalledDiskTest(@TempDir Path directory) {
     file = directory.resolve("accepted.log");
-    log = AcceptedLog.open(file, disk, PoolLimits.defaults(), hash -> false);
+    log = AcceptedLog.open(file, disk, PoolLimits.defaults(), _ -> false);
     gateway.learned(GENESIS, GENESIS.committee().member(0).key());
-    gateway.submissions().keepIn(log, height -> Stored.WHOLE);
+    gateway.submissions().keepIn(log, _ -> Stored.WHOLE);
     queue = gateway.submissions().startQueue();
   }
 
@@ -148,7 +148,8 @@ class StalledDiskTest {
       }
       thaw.complete(true);
       starting.join();
-      HttpRequest retry = request(server, routes.get(0)).POST(BodyPublishers.ofString(ONE)).build();
+      HttpRequest retry =
+          request(server, routes.getFirst()).POST(BodyPublishers.ofString(ONE)).build();
       int answer = 503;
       for (int i = 0; i < 100_000 && answer == 503; i++) {
         answer = client.send(retry, BodyHandlers.ofString()).statusCode();
@@ -182,7 +183,7 @@ class StalledDiskTest {
 
   @Test
   void memoryIsLimitedWhileTheDiskStalls() throws Exception {
-    var unused = stall();
+    var _ = stall();
     Transaction large = Transaction.of(Bytes.wrap(new byte[1 << 20]));
     for (long bytes = 2 << 20; bytes <= SubmitQueue.MEMORY_BYTES; bytes += 1 << 20) {
       assertFalse(submit(large).isDone());

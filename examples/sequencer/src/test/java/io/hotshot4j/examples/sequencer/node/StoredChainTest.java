@@ -19,7 +19,7 @@ class StoredChainTest {
       boolean prunes, long size, @TempDir Path directory) {
     Optional<Path> file = Optional.of(directory.resolve("latest-tree"));
     Retention retention = prunes ? Retention.ofBlocks(100) : Retention.ALL;
-    var chain = new StoredChain(MemoryStorage.create(), file, height -> {}, retention);
+    var chain = new StoredChain(MemoryStorage.create(), file, _ -> {}, retention);
     chain.save(BlockTree.EMPTY.append(Hash.ZERO));
 
     chain.save(BlockTree.EMPTY);

@@ -18,7 +18,7 @@ class SubmitQueueTest {
     Semaphore mayEnd = new Semaphore(0);
     try (var queue =
         new SubmitQueue(
-            any -> {
+            _ -> {
               begun.release();
               mayEnd.acquireUninterruptibly();
             },

@@ -27,9 +27,9 @@ class TransportProblemsTest {
     TransportProblems obstacles =
         new TransportProblems(
             new NetworkSettings(
-                Optional.of(new CdnAddress("localhost", 1)).filter(any -> relay.equals("cdn")),
+                Optional.of(new CdnAddress("localhost", 1)).filter(_ -> relay.equals("cdn")),
                 Optional.of(MeshSettings.DEFAULTS),
-                Optional.of(nats).filter(any -> relay.equals("nats")),
+                Optional.of(nats).filter(_ -> relay.equals("nats")),
                 Timing.defaults()));
     state.explainBy(obstacles);
     state.connected("starting");

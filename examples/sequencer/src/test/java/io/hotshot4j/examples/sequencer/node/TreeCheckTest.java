@@ -56,15 +56,15 @@ class TreeCheckTest {
     Files.delete(directory.resolve(TreeCheck.FILE));
     check = reopened();
     settled = Map.of(new BlockHeight(5), Hash.ZERO, new BlockHeight(9), Hash.ZERO);
-    check.attempt(block -> false);
+    check.attempt(_ -> false);
     assertFalse(check.isConfirmed());
 
     settled = Map.of(new BlockHeight(5), database.treeBelow(5).root());
-    check.attempt(block -> false);
+    check.attempt(_ -> false);
     assertTrue(reopened().isConfirmed());
 
     check.beforeRestore(block(5));
-    check.attempt(block -> false);
+    check.attempt(_ -> false);
     assertFalse(check.isConfirmed());
   }
 
@@ -79,14 +79,14 @@ class TreeCheckTest {
   void aPeersTreeIsTrustedOnceTheMembersHaveSignedIt() throws IOException {
     check.beforeRestore(block(5));
     check.onStart(new BlockHeight(5));
-    check.attempt(block -> false);
-    check.attempt(block -> {
+    check.attempt(_ -> false);
+    check.attempt(_ -> {
       throw new IOException("they sign another root");
     });
     assertFalse(check.isConfirmed());
     assertFalse(reopened().isConfirmed());
 
-    check.attempt(block -> true);
+    check.attempt(_ -> true);
     assertTrue(reopened().isConfirmed());
   }
 
@@ -103,13 +103,13 @@ class TreeCheckTest {
   void aPeersTreeIsNotPassedOnWhileTheMembersCouldConfirmIt() throws IOException {
     check.beforeRestore(block(5));
     assertFalse(check.maySnapshot());
-    check.attempt(block -> false);
+    check.attempt(_ -> false);
     assertTrue(check.maySnapshot(), "the members have no addresses");
-    check.attempt(block -> {
+    check.attempt(_ -> {
       throw new IOException("they sign another root");
     });
     assertFalse(check.maySnapshot());
-    check.attempt(block -> true);
+    check.attempt(_ -> true);
     assertTrue(check.maySnapshot());
     assertTrue(reopened().maySnapshot());
   }

@@ -58,7 +58,7 @@ class WaitingSequencerTest {
   }
 
   private static SubmitResult submit(Sequencer sequencer, String payload) {
-    return sequencer.gateway().submit(List.of(transaction(1, payload))).join().get(0);
+    return sequencer.gateway().submit(List.of(transaction(1, payload))).join().getFirst();
   }
 
   @Test
@@ -86,6 +86,6 @@ class WaitingSequencerTest {
             .filter(message -> message.contains("can safely resubmit"))
             .toList();
     assertEquals(1, warnings.size(), logged.list.toString());
-    assertTrue(warnings.get(0).startsWith("2 transactions"), warnings.get(0));
+    assertTrue(warnings.getFirst().startsWith("2 transactions"), warnings.getFirst());
   }
 }

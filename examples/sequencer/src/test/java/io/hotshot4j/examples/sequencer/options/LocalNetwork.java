@@ -81,7 +81,7 @@ final class LocalNetwork implements AutoCloseable {
         "block of " + transaction,
         () ->
             databases
-                .get(0)
+                .getFirst()
                 .reader()
                 .transaction(transaction.hash())
                 .flatMap(place -> nodes.get(0).decided(new BlockHeight(place.height()))));

@@ -38,7 +38,7 @@ class TimingOptionsTest {
       long apart =
           withoutTimeouts(
               network,
-              attempt -> {
+              _ -> {
                 long next = network.node(0).status().decidedHeight().value() + 7;
                 return timestamp(network.block(next + 1)) - timestamp(network.block(next));
               });
@@ -106,7 +106,7 @@ class TimingOptionsTest {
             1,
             Duration.ZERO);
     long start = millis();
-    try (LocalNetwork network = new LocalNetwork(timing, 100, database -> new Naysayer())) {
+    try (LocalNetwork network = new LocalNetwork(timing, 100, _ -> new Naysayer())) {
       Entered second = entered(network, 2, start);
       Entered third = entered(network, 3, second.after());
       Entered fourth = entered(network, 4, third.after());

@@ -92,6 +92,6 @@ class ClientNetworkTest {
           applied.get(1).height(), client.status(second).height(), "as another node has it");
     }
     assertEquals(2, applied.size(), "each once");
-    assertTrue(left.get(0).startsWith(network.api(2).url().toString()), left::toString);
+    assertTrue(left.getFirst().startsWith(network.api(2).url().toString()), left::toString);
   }
 }

@@ -104,12 +104,12 @@ class FailoverNetworkTest {
 
   @Test
   void aLostPayloadThatIsNotInTheLogIsRetrieved(@TempDir Path directory) {
-    requireRefillFromPeer(directory, state -> {}, network -> network.useProtocolVersion(1, 1));
+    requireRefillFromPeer(directory, _ -> {}, network -> network.useProtocolVersion(1, 1));
   }
 
   @Test
   void aLostBlockThatIsDamagedInTheLogIsFetched(@TempDir Path directory) {
-    requireRefillFromPeer(directory, FailoverNetworkTest::damageLog, network -> {});
+    requireRefillFromPeer(directory, FailoverNetworkTest::damageLog, _ -> {});
   }
 
   private static void damageLog(Path state) {

@@ -43,7 +43,7 @@ class L1ProvidersTest {
         ProcessNetwork network =
             new ProcessNetwork(
                 directory, 4, ProcessNetwork.quick("--host=127.0.0.1").toArray(String[]::new))) {
-      List<FakeL1Provider> providers = network.members().stream().map(n -> l1.provider()).toList();
+      List<FakeL1Provider> providers = network.members().stream().map(_ -> l1.provider()).toList();
       network.cdn().start();
       network.start(LATE);
       for (int node = 1; node < LATE; node++) {

@@ -62,7 +62,7 @@ class LauncherTest {
     try (ProcessNetwork network = new ProcessNetwork(directory, 1, "--log-file=" + log)) {
       network.cdn().start();
       network.cdn().awaitLog("listening");
-      String first = Files.readAllLines(log).get(0);
+      String first = Files.readAllLines(log).getFirst();
       assertTrue(first.contains(version + " on Java "), first);
     }
   }

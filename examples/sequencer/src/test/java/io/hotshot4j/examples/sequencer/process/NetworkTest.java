@@ -91,7 +91,7 @@ class NetworkTest {
     network.start(4);
     for (int node = 1; node <= MEMBERS; node++) {
       network.awaitReady(node);
-      network.api(node).awaitTransaction(decided.get(0));
+      network.api(node).awaitTransaction(decided.getFirst());
     }
   }
 

@@ -48,7 +48,7 @@ class OpenFilesTest {
         most = Math.max(most, clients.size() % 100 == 0 ? node.openFiles() : 0);
       }
       assertTrue(most < LIMIT * 2 / 3, most + " files were open");
-      Socket oldest = clients.get(0);
+      Socket oldest = clients.getFirst();
       oldest.setSoTimeout((int) Eventually.LIMIT.toMillis());
       assertTrue(new String(oldest.getInputStream().readNBytes(12), UTF_8).endsWith("429"));
     } finally {

@@ -108,7 +108,7 @@ final class Operator {
   }
 
   static <T> String assertDecides(List<T> nodes, Function<T, NodeApi> api) {
-    String hash = api.apply(nodes.get(0)).submit(1, UUID.randomUUID().toString());
+    String hash = api.apply(nodes.getFirst()).submit(1, UUID.randomUUID().toString());
     nodes.forEach(node -> api.apply(node).awaitTransaction(hash));
     return hash;
   }

@@ -150,7 +150,7 @@ class ChainFileTest {
       SampleFile.load(SampleFile.of(chain), running);
       SampleFile.load(later(chain, 270, 300, 280), pruned);
       Progress pruning =
-          (what, done, total) -> {
+          (_, _, _) -> {
             if (Files.exists(pruned.resolve("consensus"))) {
               replace(running.resolve("consensus"), pruned.resolve("consensus"));
             }
@@ -158,7 +158,7 @@ class ChainFileTest {
       try (NodeHome held = NodeHome.of(running).lock()) {
         ChainReport report =
             job.equals("check")
-                ? tools(held.path()).progress(pruning).check(repair -> {})
+                ? tools(held.path()).progress(pruning).check(_ -> {})
                 : tools(held.path()).progress(pruning).backup(temporary.resolve("file"));
         assertEquals(270, report.first(), job);
         assertEquals(300, report.last(), job);

@@ -185,10 +185,12 @@ class ChangedMembersTest {
 
   @Test
   void endsMustBeValidAndInOrder() throws IOException {
-    EpochEnd first = ENDS.get(0);
+    EpochEnd first = ENDS.getFirst();
     EpochEnd weak =
         new EpochEnd(
-            first.block(), first.closing(), SampleChain.certificate(first.closing().get(0), 0, 1));
+            first.block(),
+            first.closing(),
+            SampleChain.certificate(first.closing().getFirst(), 0, 1));
     assertRefused("the end of epoch 1 is invalid: its certificate", file(List.of(weak), BLOCKS));
     assertRefused("end of epoch 1 is invalid: it ends epoch 2", file(ENDS.subList(1, 2), BLOCKS));
     assertRefused("end of epoch 2 is invalid", file(List.of(first, first), BLOCKS));
@@ -216,12 +218,12 @@ class ChangedMembersTest {
   @Test
   void aNodeThatWasStoppedOnASecondChainIsToldHowToRejoin() throws IOException {
     SampleChain other = new SampleChain();
-    EpochEnd second = endsIn(List.of(other.next(), other.ending(keys(20, 24)))).get(0);
+    EpochEnd second = endsIn(List.of(other.next(), other.ending(keys(20, 24)))).getFirst();
     assertRefused(
         "ends has two ends of the first epoch: this node was stopped on a second chain",
         () -> SampleFile.check(withExtraEnd("second", second)));
     assertRefused(
-        "replace it with a copy", () -> SampleFile.check(withExtraEnd("same", ENDS.get(0))));
+        "replace it with a copy", () -> SampleFile.check(withExtraEnd("same", ENDS.getFirst())));
   }
 
   private Path withExtraEnd(String name, EpochEnd end) throws IOException {
@@ -272,7 +274,7 @@ class ChangedMembersTest {
   }
 
   private static PublicKey key(int number) {
-    return keys(number, number + 1).get(0).publicKey();
+    return keys(number, number + 1).getFirst().publicKey();
   }
 
   @Test

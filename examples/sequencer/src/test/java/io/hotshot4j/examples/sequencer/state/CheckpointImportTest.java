@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node starts only from what the checkpoint confirms. Blocks 3 and 6 end the epochs. */
 class CheckpointImportTest {
-  private static final Progress QUIET = (what, done, total) -> {};
+  private static final Progress QUIET = (_, _, _) -> {};
   private static final String UNFINISHED = "an import with --checkpoint 6:";
 
   @TempDir private Path directory = Path.of(".");
@@ -117,7 +117,7 @@ class CheckpointImportTest {
   @Test
   void anImportThatIsKilledBlocksTheDirectory() {
     Progress killed =
-        (what, done, total) -> {
+        (_, _, _) -> {
           throw new InternalError("no handler runs");
         };
     assertThrows(InternalError.class, () -> load(range(1, 9), directory, 2, killed));

@@ -194,7 +194,7 @@ class RestoredMemberTest {
     Eventually.until("it votes again", () -> witness.lastVote.get() > last + 20);
     assertEquals(List.of(), List.copyOf(witness.twice));
     assertTrue(node.status().decidedHeight().value() > known);
-    QueryDatabase rebuilt = databases.get(databases.size() - 1);
+    QueryDatabase rebuilt = databases.getLast();
     Eventually.until("the query database is rebuilt", () -> rebuilt.height() > known);
     assertEquals(node.epochs().ends(Epoch.FIRST, 2), rebuilt.reader().ends(Epoch.FIRST, 2));
   }

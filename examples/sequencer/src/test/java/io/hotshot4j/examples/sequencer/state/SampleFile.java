@@ -50,7 +50,7 @@ final class SampleFile {
 
   /** Of blocks in a row. */
   static byte[] of(List<DecidedBlock> blocks) {
-    long first = blocks.get(0).height().value();
+    long first = blocks.getFirst().height().value();
     SampleFile file =
         new SampleFile("HS4JCHN1", SampleChain.GENESIS, first, first + blocks.size() - 1);
     blocks.forEach(file::block);
@@ -59,7 +59,7 @@ final class SampleFile {
 
   /** The same, with a snapshot of one of them, for who begins there. */
   static byte[] of(List<DecidedBlock> blocks, DecidedBlock snapshot, BlockTree below) {
-    long first = blocks.get(0).height().value();
+    long first = blocks.getFirst().height().value();
     SampleFile file =
         new SampleFile("HS4JCHN1", SampleChain.GENESIS, first, first + blocks.size() - 1);
     return file.snapshot(snapshot, below).all(blocks).bytes();
@@ -114,7 +114,7 @@ final class SampleFile {
   }
 
   static ChainReport check(Path directory) {
-    return tools(directory).check(repair -> {});
+    return tools(directory).check(_ -> {});
   }
 
   static List<Bytes> undecided(Path directory) throws IOException {

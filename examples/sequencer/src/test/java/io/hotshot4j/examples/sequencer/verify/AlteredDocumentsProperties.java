@@ -95,7 +95,7 @@ class AlteredDocumentsProperties {
     try {
       ProofDocument parsed = ProofDocument.parse(MAPPER.writeValueAsBytes(document));
       return checker.check(parsed, Optional.empty(), payload).proven();
-    } catch (DocumentException e) {
+    } catch (DocumentException _) {
       return false;
     }
   }

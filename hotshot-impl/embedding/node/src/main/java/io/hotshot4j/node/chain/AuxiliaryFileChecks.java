@@ -62,7 +62,7 @@ final class AuxiliaryFileChecks {
     try (InputStream in =
         Files.newInputStream(home.path().resolve(ChainFileFormat.BLOCK_TREE_FILE))) {
       return Optional.of(BlockTree.decode(Bytes.wrap(in.readNBytes(1 << 12))));
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return Optional.empty();
     }
   }

@@ -43,7 +43,7 @@ record BackupRestore(
       for (long done = 1; reader.next().isPresent(); done++) {
         settings.progress.at("backup blocks read", done, reader.last - reader.first + 1);
       }
-      reader.finish((offset, chunk) -> {});
+      reader.finish((_, _) -> {});
       if (hadKey) {
         requireSameKey(home, reader);
       }
@@ -136,7 +136,7 @@ record BackupRestore(
           DurableFiles.write(file, content);
         };
     try (InputStream in = Files.newInputStream(backup)) {
-      var unused =
+      var _ =
           new ChainFileReader(backup.toString(), in, ChainFileFormat.Kind.BACKUP, settings, files);
     }
     PrivateFiles.restrictDirectory(home.path(), "extensions");

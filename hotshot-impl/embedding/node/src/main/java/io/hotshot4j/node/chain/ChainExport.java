@@ -110,7 +110,7 @@ final class ChainExport {
     try {
       file.record(type, Bytes.wrap(Files.readAllBytes(source)));
       return true;
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return false;
     }
   }
@@ -122,7 +122,7 @@ final class ChainExport {
   private Optional<BlockTree> blockTree() {
     try {
       return AuxiliaryFileChecks.blockTree(state.home);
-    } catch (IOException | DecodeException e) {
+    } catch (IOException | DecodeException _) {
       return Optional.empty();
     }
   }
@@ -137,7 +137,7 @@ final class ChainExport {
     // Includes the snapshot only if the whole stored chain is written: a node can begin with it
     // only if it gets all later blocks too.
     Optional<StoredSnapshot> snapshot =
-        state.snapshot.filter(any -> first == state.first() && last == state.last());
+        state.snapshot.filter(_ -> first == state.first() && last == state.last());
     if (snapshot.isPresent()) {
       // Writes the Merkle tree over the block hashes as an additional SNAPSHOT record, before the
       // real one. A reader that does not know the tree uses only the last record of this type, and
@@ -161,7 +161,7 @@ final class ChainExport {
       settings.progress.at("blocks written", height - first + 1, last - first + 1);
     }
     if (snapshot.isPresent()) {
-      state.readChunks(settings, (offset, chunk) -> file.record(ChainFileFormat.CHUNK, chunk));
+      state.readChunks(settings, (_, chunk) -> file.record(ChainFileFormat.CHUNK, chunk));
     }
     return new DefaultChainReport(first, last, file.written());
   }

@@ -83,7 +83,7 @@ final class ChainFileReader {
         in,
         wanted,
         settings,
-        (file, content) -> content.writeTo(OutputStream.nullOutputStream()));
+        (_, content) -> content.writeTo(OutputStream.nullOutputStream()));
   }
 
   /**

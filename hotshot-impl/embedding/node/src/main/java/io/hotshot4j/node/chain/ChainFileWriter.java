@@ -73,7 +73,7 @@ final class ChainFileWriter {
         record(ChainFileFormat.PIECE, Bytes.wrap(piece));
         left -= piece.length;
       }
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       // The running node has deleted the file, so the backup does not need it.
     }
   }

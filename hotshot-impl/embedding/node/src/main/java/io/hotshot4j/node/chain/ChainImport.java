@@ -262,7 +262,7 @@ final class ChainImport {
       // The file's snapshot is usable if the storage is empty, or already has the file's first
       // block, as after an interrupted import of the same file.
       boolean begins = present == 0 || stored(file.first).isPresent();
-      snapshot = file.extra(ChainFileFormat.SNAPSHOT).filter(any -> begins).map(StoredSnapshot::of);
+      snapshot = file.extra(ChainFileFormat.SNAPSHOT).filter(_ -> begins).map(StoredSnapshot::of);
       // Rejects a file that has neither a stored parent block nor a snapshot to start from. A
       // backup may be exempt, because it has no snapshot if the application keeps its own state.
       if (snapshot.isEmpty()
@@ -352,7 +352,7 @@ final class ChainImport {
    * this proof. Blocks that the same later block proves thus share one long proof in memory.
    */
   private Bytes sameAsBefore(Bytes proof) {
-    Bytes previous = unproven.isEmpty() ? proof : unproven.get(unproven.size() - 1).proof();
+    Bytes previous = unproven.isEmpty() ? proof : unproven.getLast().proof();
     return previous.equals(proof) ? previous : proof;
   }
 

@@ -27,12 +27,12 @@ final class ChainToolSettings {
   /** Whether the application is known to take snapshots, and so needs one for a pruned chain. */
   boolean needsSnapshot;
 
-  StateRule stateRule = (epochs, parent, snapshot) -> block -> Optional.empty();
+  StateRule stateRule = (_, _, _) -> _ -> Optional.empty();
   Optional<Genesis> genesis = Optional.empty();
   Optional<Checkpoint> checkpoint = Optional.empty();
   Verifier verifier = Ed25519.verifier();
   QuorumScheme quorums = Ed25519.quorumScheme();
-  Progress progress = (step, done, total) -> {};
+  Progress progress = (_, _, _) -> {};
 
   /**
    * Returns an epoch history that holds only the first epoch. Throws if the members' keys are not

@@ -139,7 +139,7 @@ final class ChainVerifier {
   private Leaf subjectOf(CommitProof proof) {
     return epochs
         .end(proof.childQc().epoch())
-        .filter(end -> isTopOfAnEnd(proof))
+        .filter(_ -> isTopOfAnEnd(proof))
         .map(end -> end.block().leaf())
         .orElse(proof.subject());
   }
@@ -174,7 +174,7 @@ final class ChainVerifier {
               || VidScheme.of(membership.committee())
                   .commitment(encoded, NamespaceRanges.NONE)
                   .equals(header.vidCommitment()));
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       return false;
     }
   }

@@ -50,7 +50,7 @@ final class EpochEndReader {
       EpochEnd end = EpochEnd.decode(encoded);
       return end.epoch().equals(Epoch.FIRST)
           && epochs.end(Epoch.FIRST).filter(own -> !own.block().equals(end.block())).isPresent();
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       return false;
     }
   }
@@ -125,7 +125,7 @@ final class EpochEndReader {
     try {
       Optional<StoredBlock> stored = storage.decided(new BlockHeight(height));
       return stored.isEmpty() ? Optional.empty() : Optional.of(ChainBlock.of(stored.get()));
-    } catch (DecodeException | UncheckedIOException e) {
+    } catch (DecodeException | UncheckedIOException _) {
       return Optional.empty();
     }
   }

@@ -169,9 +169,9 @@ final class HomeFileBackupPolicy {
   /** Returns the sorted names of the home's files and directories that no {@code Origin} lists. */
   static List<String> unknown(NodeHome home) throws IOException {
     List<String> names = new ArrayList<>();
-    forEachIn("", home.path(), (name, file) -> names.add(name));
+    forEachIn("", home.path(), (name, _) -> names.add(name));
     if (names.remove("consensus")) {
-      forEachIn("consensus/", home.consensus(), (name, file) -> names.add(name));
+      forEachIn("consensus/", home.consensus(), (name, _) -> names.add(name));
     }
     return names.stream().filter(name -> origin(name).isEmpty()).sorted().toList();
   }

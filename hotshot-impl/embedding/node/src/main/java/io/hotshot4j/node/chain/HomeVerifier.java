@@ -56,7 +56,7 @@ final class HomeVerifier {
     if (!check.isProven()) {
       throw state.fault(last, "it has no proof of finality");
     }
-    state.readChunks(settings, (offset, chunk) -> {});
+    state.readChunks(settings, (_, _) -> {});
     requireSnapshot(state, settings);
     AuxiliaryFileChecks.check(
         StoredChainView.signed(state.storage),

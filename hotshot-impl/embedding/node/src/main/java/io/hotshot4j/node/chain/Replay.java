@@ -123,7 +123,7 @@ public final class Replay {
 
   private <T> T reading(Reader<T> reader) {
     // The files are only read, so a failure to close one loses nothing.
-    try (CloseableStack files = new CloseableStack(e -> {})) {
+    try (CloseableStack files = new CloseableStack(_ -> {})) {
       return reader.read(ReplaySource.open(source, settings, files));
     } catch (BlockPrunedException e) {
       throw new NodeException(e.getMessage() + ", or replay a backup", e);

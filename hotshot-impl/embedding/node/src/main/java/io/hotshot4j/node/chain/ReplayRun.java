@@ -122,7 +122,7 @@ final class ReplayRun implements AutoCloseable {
     Optional<StoredSnapshot> snapshot =
         chain
             .snapshot()
-            .filter(any -> from.isEmpty())
+            .filter(_ -> from.isEmpty())
             .filter(it ->
                 it.file().isPresent()
                     ? application instanceof StreamingSnapshotApplication
@@ -212,7 +212,7 @@ final class ReplayRun implements AutoCloseable {
     try {
       List<Runnable> tasks = screening.map(it -> it.prepare(payload)).orElse(List.of());
       if (tasks.size() > 1) {
-        var unused = workers.map(tasks, run);
+        var _ = workers.map(tasks, run);
       } else {
         tasks.forEach(Runnable::run);
       }
@@ -266,7 +266,7 @@ final class ReplayRun implements AutoCloseable {
   }
 
   private void complete(String name, Callable<CompletionStage<Void>> method) {
-    await(name, () -> method.call().thenApply(done -> true));
+    await(name, () -> method.call().thenApply(_ -> true));
   }
 
   private <T> T await(String name, Callable<CompletionStage<T>> method) {

@@ -57,7 +57,7 @@ record ReplaySource(
         file.epochs,
         file.first,
         file.last,
-        file.extra(ChainFileFormat.SNAPSHOT).filter(any -> file.first > 1).map(StoredSnapshot::of),
+        file.extra(ChainFileFormat.SNAPSHOT).filter(_ -> file.first > 1).map(StoredSnapshot::of),
         height -> block(file, height),
         () -> {
           // The chunks follow the blocks, so they need a pass of their own.

@@ -177,7 +177,7 @@ final class StoredChainView implements Closeable {
    */
   ChainVerifier check(ChainToolSettings settings, long first, Optional<StoredSnapshot> among) {
     return new ChainVerifier(
-        settings, epochs, Optional.of(genesis.block()).filter(any -> first == 1), among);
+        settings, epochs, Optional.of(genesis.block()).filter(_ -> first == 1), among);
   }
 
   /**
@@ -204,7 +204,7 @@ final class StoredChainView implements Closeable {
     }
     try (StorageView now = view(home)) {
       return EpochEndReader.first(now) > height;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }
@@ -225,7 +225,7 @@ final class StoredChainView implements Closeable {
       byte[] chunk = new byte[length];
       chunks.readFully(chunk);
       return Bytes.wrap(chunk);
-    } catch (EOFException e) {
+    } catch (EOFException _) {
       throw new DecodeException("its file is truncated");
     }
   }

@@ -114,7 +114,7 @@ final class UnfinishedImportGuard {
     try {
       Checkpoint earlier = Checkpoint.parse(Files.readString(home.importMark()).strip());
       return checkpoint.filter(now -> !earlier.height().isAfter(now.height())).isPresent();
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return false; // The mark is damaged, so the import needs a new directory.
     }
   }

@@ -25,7 +25,7 @@ public final class MemberKeyParser {
               || (given.length() == 64 && scheme.isValidKey(new PublicKey(given)))
           ? Optional.empty()
           : Optional.of(Secp256k1.publicKey(given)).filter(scheme::isValidKey);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return Optional.empty(); // The caller reports the key as it was given.
     }
   }

@@ -37,7 +37,7 @@ final class SettlementTreeSegment implements BlockTree.Nodes {
 
   void append(Hash entry) {
     nodes.add(entry);
-    tree = tree.append(entry, (level, index, root) -> nodes.add(root));
+    tree = tree.append(entry, (_, _, root) -> nodes.add(root));
   }
 
   Hash entry(long height) {

@@ -51,7 +51,7 @@ public enum ChainFormat {
       // Decode as BLOCK_TREE for both formats. They differ only in that, with EXECUTED, the header
       // of an epoch's last block never has an L1 position.
       return HeaderPart.position(BLOCK_TREE, header);
-    } catch (ChangeException e) {
+    } catch (ChangeException _) {
       return Optional.empty();
     }
   }
@@ -64,11 +64,11 @@ public enum ChainFormat {
   public boolean hasMembersData(Block block, int members) {
     try {
       if (block.header().end().isPresent()) {
-        var unused = HeaderPart.Ending.of(this, block.header());
+        var _ = HeaderPart.Ending.of(this, block.header());
         return true;
       }
       return HeaderPart.summary(this, block, members).isPresent();
-    } catch (DecodeException | ChangeException e) {
+    } catch (DecodeException | ChangeException _) {
       return false;
     }
   }

@@ -266,7 +266,7 @@ public final class ChangeFile {
       if (millis >= 0 && millis <= View.MAX_VALUE) {
         return Instant.ofEpochMilli(millis);
       }
-    } catch (DateTimeException | ArithmeticException e) {
+    } catch (DateTimeException | ArithmeticException _) {
       // The exception thrown below reports the invalid time.
     }
     throw new IllegalArgumentException(
@@ -326,7 +326,7 @@ public final class ChangeFile {
       if (verifier.isValidKey(key)) {
         return key;
       }
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       // The exception thrown below reports the invalid key.
     }
     throw new IllegalArgumentException(

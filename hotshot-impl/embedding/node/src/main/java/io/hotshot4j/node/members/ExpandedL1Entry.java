@@ -109,7 +109,7 @@ record ExpandedL1Entry(List<Transaction> transactions) {
   Optional<String> objectionTo(Payload payload) {
     Map<Long, Deque<Transaction>> due = new HashMap<>();
     for (Transaction each : transactions) {
-      due.computeIfAbsent(NamespacedTransaction.namespaceOf(each), any -> new ArrayDeque<>())
+      due.computeIfAbsent(NamespacedTransaction.namespaceOf(each), _ -> new ArrayDeque<>())
           .add(each);
     }
     for (Transaction each : payload.transactions()) {

@@ -112,8 +112,7 @@ final class L1EntryInclusionRules {
   Plan plan(BuildContext context, MembersState parent, boolean ends) {
     boolean mayHaveEntry =
         context.maxTransactions() > 0 && parent.membership().supportsSettlement();
-    Optional<L1Entry> entry =
-        source.filter(any -> mayHaveEntry).flatMap(step(parent, ends)::choose);
+    Optional<L1Entry> entry = source.filter(_ -> mayHaveEntry).flatMap(step(parent, ends)::choose);
     ExpandedL1Entry content = entry.map(ExpandedL1Entry::of).orElse(ExpandedL1Entry.NONE);
     if (entry.isPresent() && !fits(entry.get(), content, context)) {
       entry = Optional.empty();
@@ -129,7 +128,7 @@ final class L1EntryInclusionRules {
     return new Plan(
         position.isPresent() ? content.rest(context) : context,
         content,
-        position.filter(any -> !ends).map(L1Position::headerPrefix).orElse(Bytes.EMPTY));
+        position.filter(_ -> !ends).map(L1Position::headerPrefix).orElse(Bytes.EMPTY));
   }
 
   private static L1Step step(MembersState parent, boolean ends) {
@@ -206,7 +205,7 @@ final class L1EntryInclusionRules {
       return excess;
     }
     try {
-      L1Entry entry = L1Entry.of(entries.get(0));
+      L1Entry entry = L1Entry.of(entries.getFirst());
       if (!named.equals(Optional.of(entry.batch().position()))) {
         return Optional.of("the header must name the L1 position after the block's entry");
       }

@@ -93,7 +93,7 @@ public final class Members implements NodeExtension {
 
   /** Returns the extension for one node of any application. */
   public static Members create() {
-    return create(ChainFormat.GENERAL, height -> Optional.empty());
+    return create(ChainFormat.GENERAL, _ -> Optional.empty());
   }
 
   /**
@@ -344,7 +344,7 @@ public final class Members implements NodeExtension {
       }
       try {
         scheduler.sleep(Duration.ofMillis(POLL_MILLIS));
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       }
     }
@@ -428,7 +428,7 @@ public final class Members implements NodeExtension {
     try {
       requireOpen(change, now);
       return true;
-    } catch (ChangeException e) {
+    } catch (ChangeException _) {
       return false;
     }
   }

@@ -60,7 +60,7 @@ final class MembersStateLoader {
       return Stream.concat(ending.roster().stream(), unlisted.stream())
           .filter(roster -> roster.hash().equals(ending.hash()))
           .findFirst();
-    } catch (DecodeException | ChangeException e) {
+    } catch (DecodeException | ChangeException _) {
       return Optional.empty();
     }
   }
@@ -172,7 +172,7 @@ final class MembersStateLoader {
       }
       MembersState state = MembersSnapshotCodec.split(format, at, own, epochs).state();
       return Optional.of(new StateAtHeight(at.height().value(), state));
-    } catch (IOException | DecodeException e) {
+    } catch (IOException | DecodeException _) {
       // Continue without the unreadable snapshot: the engine reports it, and the blocks alone may
       // be enough.
       return Optional.empty();
@@ -190,7 +190,7 @@ final class MembersStateLoader {
       if (stored.isPresent()) {
         return Optional.of(StoredRecords.block(stored.get().block()).block());
       }
-    } catch (UncheckedIOException | DecodeException e) {
+    } catch (UncheckedIOException | DecodeException _) {
       // Fall back to a copy of the unreadable block. The engine repairs the stored one when it
       // needs it.
     }

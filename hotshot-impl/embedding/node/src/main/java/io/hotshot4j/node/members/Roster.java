@@ -50,7 +50,7 @@ public final class Roster {
       return Committee.of(members);
     } catch (IllegalArgumentException e) {
       throw ChangeException.invalid(String.valueOf(e.getMessage()));
-    } catch (ArithmeticException e) {
+    } catch (ArithmeticException _) {
       throw ChangeException.invalid("the stakes must add up to at most " + Long.MAX_VALUE / 2);
     }
   }
@@ -63,7 +63,7 @@ public final class Roster {
     List<Optional<MemberAddress>> addresses;
     try {
       addresses = EthereumCommittee.addressesOf(genesis);
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       addresses = List.of();
     }
     List<Seat> seats = new ArrayList<>();

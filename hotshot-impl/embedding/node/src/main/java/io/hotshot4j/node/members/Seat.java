@@ -72,7 +72,7 @@ public record Seat(Member member, Optional<Bytes> ethereum) {
   private boolean isProven(Bytes claimed) {
     try {
       return MemberAddress.decode(claimed).belongsTo(key());
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       return false;
     }
   }

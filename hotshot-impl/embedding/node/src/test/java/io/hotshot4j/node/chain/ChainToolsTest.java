@@ -160,7 +160,7 @@ class ChainToolsTest {
     try (HotShotNode node = start(home, new Counter(), options)) {
       do {
         add(node);
-      } while (tools(home).check(repair -> {}).first() == 1);
+      } while (tools(home).check(_ -> {}).first() == 1);
       Path draftOfAKilledBackup = Files.writeString(temporary.resolve("backup.new"), "half");
       tools(home).backupWithKey(file);
       assertTrue(Files.notExists(draftOfAKilledBackup));
@@ -184,7 +184,7 @@ class ChainToolsTest {
       storage.prune(View.GENESIS, last);
       older.forEach(it -> storage.append(it, Durability.SYNCED).toCompletableFuture().join());
     }
-    assertEquals(1, tools(home).check(repair -> {}).first());
+    assertEquals(1, tools(home).check(_ -> {}).first());
     tools(home).backupWithKey(file);
     assertEquals(1, tools(empty).restore(file).chain().first());
     Counter counter = new Counter();
@@ -291,7 +291,7 @@ class ChainToolsTest {
       put(name, name);
     }
     List<String> order = new ArrayList<>();
-    HomeFileBackupPolicy.forEachCopied(home.path(), (name, path) -> order.add(name));
+    HomeFileBackupPolicy.forEachCopied(home.path(), (name, _) -> order.add(name));
     assertEquals(copied, order);
 
     tools(home).backup(file);
@@ -333,7 +333,7 @@ class ChainToolsTest {
         tools(home).backup(backup);
         ChainTools restored = tools(NodeHome.of(temporary.resolve("home" + round)));
         restored.restore(backup);
-        long last = restored.check(repair -> {}).last();
+        long last = restored.check(_ -> {}).last();
         assertTrue(last > round && last >= decided, last + " of " + decided);
       }
     }
@@ -397,7 +397,7 @@ class ChainToolsTest {
 
     NodeHome killed = NodeHome.of(temporary.resolve("killed"));
     Progress kill =
-        (step, done, total) -> {
+        (step, _, _) -> {
           if (step.equals("blocks imported")) {
             throw new IllegalStateException();
           }
@@ -422,6 +422,6 @@ class ChainToolsTest {
         () -> tools(NodeHome.of(other)).maxSnapshotBytes(1).restore(file));
     ChainReport restored = tools(empty).restore(file).chain();
     assertTrue(restored.first() > 1);
-    assertEquals(restored.last(), tools(empty).check(repair -> {}).last());
+    assertEquals(restored.last(), tools(empty).check(_ -> {}).last());
   }
 }

@@ -139,7 +139,7 @@ class ReplayTest {
         Node.builder()
             .home(home)
             .genesis(genesis())
-            .application(run -> application)
+            .application(_ -> application)
             .transport(run -> MemoryNetwork.create().endpoint(run.id()));
     try (Node node = more.apply(builder).start()) {
       while (!isDone.getAsBoolean()) {
@@ -155,7 +155,7 @@ class ReplayTest {
   }
 
   private <T extends Throwable> T refused(Class<T> type, String why, Application application) {
-    T failure = assertThrows(type, () -> Replay.of(source).run(genesis -> application));
+    T failure = assertThrows(type, () -> Replay.of(source).run(_ -> application));
     assertTrue(String.valueOf(failure.getMessage()).contains(why), failure.getMessage());
     return failure;
   }
@@ -165,7 +165,7 @@ class ReplayTest {
     Counter used = new Counter();
     decide(used, it -> it, () -> submitted == 3);
     // snippet:application
-    ChainReport replayed = Replay.of(source).run(genesis -> new Counter());
+    ChainReport replayed = Replay.of(source).run(_ -> new Counter());
     // end:application
     assertTrue(replayed.first() == 1 && replayed.last() >= latest.value());
     refused(NodeException.class, "needs a new, empty state", used);
@@ -235,7 +235,7 @@ class ReplayTest {
           }
         };
 
-    Replay.of(source).run(genesis -> screened);
+    Replay.of(source).run(_ -> screened);
 
     assertEquals(3, screened.count);
   }
@@ -246,9 +246,9 @@ class ReplayTest {
     decide(
         new Counter(),
         it -> it.with(Members.create()).options(o -> o.withSnapshotEvery(20).withRetainedBlocks(5)),
-        () -> submitted > 0 && ChainTools.of(home).check(repair -> {}).first() > 1);
+        () -> submitted > 0 && ChainTools.of(home).check(_ -> {}).first() > 1);
     Counter counter = new Counter();
-    assertTrue(Replay.of(source).members(Members.create()).run(genesis -> counter).first() > 20);
+    assertTrue(Replay.of(source).members(Members.create()).run(_ -> counter).first() > 20);
     assertEquals(submitted, counter.count);
     refused(NodeException.class, "has no snapshot that the application can restore", new Log());
   }
@@ -260,7 +260,7 @@ class ReplayTest {
         it -> it.genesis(genesis().withAvailability(Availability.committee(1))),
         () -> submitted == 3);
     Log log = new Log();
-    Replay.of(source).run(genesis -> log);
+    Replay.of(source).run(_ -> log);
     assertEquals(3, log.count);
     refused(NodeException.class, "needs a DispersedApplication", new Counter());
   }

@@ -105,7 +105,7 @@ class AnnouncedEntriesTest {
     assertRejected("(I1)", part, COPY, entry(2));
     assertRejected("(I4)", part, COPY, entry(3), entry(3));
     assertRejected("must start with the copies", part, entry(3));
-    node.effective = any -> Payload.EMPTY;
+    node.effective = _ -> Payload.EMPTY;
     assertRejected("would discard", part, COPY, entry(3));
   }
 

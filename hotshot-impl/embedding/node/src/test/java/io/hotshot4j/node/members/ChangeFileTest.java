@@ -123,16 +123,17 @@ class ChangeFileTest {
   void aProposalWarnsOfWhatItPutsAtRisk() {
     Proposal proposal = new Proposal(genesis(0, 4), roster(0, 4));
     assertEquals(List.of(), proposal.warnings(roster(1, 5)));
-    assertTrue(proposal.warnings(roster(0, 3)).get(0).contains("tolerates fewer faults: 0"));
-    assertTrue(proposal.warnings(roster(248, 252)).get(0).contains("contracts on L1"));
+    assertTrue(proposal.warnings(roster(0, 3)).getFirst().contains("tolerates fewer faults: 0"));
+    assertTrue(proposal.warnings(roster(248, 252)).getFirst().contains("contracts on L1"));
     proposal.add(seat(4));
     proposal.stake(new Member(key(4).publicKey(), 2));
-    assertTrue(proposal.warnings(proposal.roster()).get(0).contains("tolerates fewer faults: 0"));
+    assertTrue(
+        proposal.warnings(proposal.roster()).getFirst().contains("tolerates fewer faults: 0"));
 
     Proposal dispersed =
         new Proposal(genesis(0, 4).withAvailability(Availability.committee(2)), roster(0, 4));
     assertEquals(List.of(), dispersed.warnings(roster(0, 5)));
-    assertTrue(dispersed.warnings(roster(1, 5)).get(0).contains("leave the DA committee"));
+    assertTrue(dispersed.warnings(roster(1, 5)).getFirst().contains("leave the DA committee"));
     List.of(0, 1, 2).forEach(seed -> dispersed.remove(key(seed).publicKey()));
     assertEquals(
         "impossible_committee", assertThrows(ChangeException.class, dispersed::roster).code());

@@ -128,8 +128,8 @@ class L1EntryInclusionRulesTest {
 
   @Test
   void theLargestBatchFitsTheSmallestBlockThatIsAllowed() {
-    IntStream.range(0, 17).forEach(i -> inbox.send(7, Bytes.wrap(new byte[4096])));
-    follow(node, (parent, committee) -> Optional.of(inbox.signed(inbox.batch(0), committee, 4)));
+    IntStream.range(0, 17).forEach(_ -> inbox.send(7, Bytes.wrap(new byte[4096])));
+    follow(node, (_, committee) -> Optional.of(inbox.signed(inbox.batch(0), committee, 4)));
     node.pending = List.of(transaction(1, "waits"));
     node.maxPayloadBytes = ExpandedL1Entry.maxBytes(4);
     assertEquals("", node.objection(node.build(Optional.empty())));
@@ -174,11 +174,11 @@ class L1EntryInclusionRulesTest {
             "storage",
             node.storage);
     NodeRun run =
-        SampleNode.stub(NodeRun.class, (name, any) -> Objects.requireNonNull(parts.get(name)));
-    Application lenient = SampleNode.stub(Application.class, (name, any) -> Optional.empty());
+        SampleNode.stub(NodeRun.class, (name, _) -> Objects.requireNonNull(parts.get(name)));
+    Application lenient = SampleNode.stub(Application.class, (_, _) -> Optional.empty());
     for (ChainFormat format : ChainFormat.values()) {
       Application wrapped =
-          Members.create(format, any -> Optional.empty()).wrapApplication(run, lenient);
+          Members.create(format, _ -> Optional.empty()).wrapApplication(run, lenient);
       assertEquals(format == ChainFormat.BLOCK_TREE, wrapped.objectionTo(RESERVED).isPresent());
     }
   }

@@ -143,7 +143,7 @@ class MembersApplicationTest {
         approved(in, 1, new Roster(List.of(seat(0), seat(1), seat(2), bare))),
         "impossible_committee",
         "an address can change only");
-    ChangeApproval one = change.approvals().get(0);
+    ChangeApproval one = change.approvals().getFirst();
     assertRejected(
         node, carrying(node, 1, Installment.of(change, List.of(one, one, one), 0)), "distinct");
     node.time = NOW + 1_001;
@@ -222,7 +222,7 @@ class MembersApplicationTest {
   @Test
   void anExpiryMustFitInAHeader() {
     Duration forever = Duration.ofMillis(View.MAX_VALUE);
-    assertThrows(IllegalArgumentException.class, () -> node.members.propose(forever, next -> {}));
+    assertThrows(IllegalArgumentException.class, () -> node.members.propose(forever, _ -> {}));
   }
 
   @Test

@@ -137,7 +137,7 @@ class MembersStateLoaderTest {
 
   @Test
   void anUnchangedNetworkKeepsItsSnapshotsAndReadsTwoBlocksAtTheStart() {
-    IntStream.range(0, 9).forEach(each -> node.next());
+    IntStream.range(0, 9).forEach(_ -> node.next());
     assertEquals(node.treeBelow(9).encoded(), node.snapshot());
     node.restart(9);
     assertEquals(2, node.reads);

@@ -74,7 +74,7 @@ class ReplacedMemberTest {
   private Node.Builder builder(NodeHome home) {
     return Node.builder(home)
         .genesis(genesis)
-        .application(run -> new HashChain())
+        .application(_ -> new HashChain())
         .transport(run -> network.endpoint(run.id()));
   }
 

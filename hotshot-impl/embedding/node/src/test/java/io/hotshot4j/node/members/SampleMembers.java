@@ -44,8 +44,7 @@ final class SampleMembers {
   /** Returns a seat of stake 1. Addresses take long to compute, so seeds from 250 have none. */
   static Seat seat(int seed) {
     return SEATS.computeIfAbsent(
-        seed,
-        unused -> seed < 250 ? Seat.of(key(seed)) : Seat.of(new Member(key(seed).publicKey(), 1)));
+        seed, _ -> seed < 250 ? Seat.of(key(seed)) : Seat.of(new Member(key(seed).publicKey(), 1)));
   }
 
   /** Returns the seats with these seeds. */

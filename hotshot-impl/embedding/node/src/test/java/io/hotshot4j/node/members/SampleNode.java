@@ -108,7 +108,7 @@ final class SampleNode {
     HotShotNode engine =
         stub(
             HotShotNode.class,
-            (name, arguments) ->
+            (name, _) ->
                 switch (name) {
                   case "staleReason" -> staleReason.get();
                   case "requestBlock" -> requestedBlocks++;
@@ -184,7 +184,7 @@ final class SampleNode {
     @Override
     public CompletionStage<Bytes> snapshot(DecidedBlock at) {
       Bytes tree = treeBelow(at.height().value()).encoded();
-      return restore(at.block(), tree).thenApply(root -> tree);
+      return restore(at.block(), tree).thenApply(_ -> tree);
     }
 
     @Override
@@ -206,7 +206,7 @@ final class SampleNode {
         Proxy.newProxyInstance(
             type.getClassLoader(),
             new Class<?>[] {type},
-            (proxy, method, arguments) -> answer.apply(method.getName(), arguments)));
+            (_, method, arguments) -> answer.apply(method.getName(), arguments)));
   }
 
   private Optional<Block> read(long height) {
@@ -223,7 +223,7 @@ final class SampleNode {
   }
 
   Block tip() {
-    return chain.get(chain.size() - 1);
+    return chain.getLast();
   }
 
   StateRef state() {

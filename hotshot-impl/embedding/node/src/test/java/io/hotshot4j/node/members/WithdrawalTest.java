@@ -22,7 +22,7 @@ class WithdrawalTest {
   private SampleNode node = new SampleNode(genesis(0, 4));
 
   private Change withdrawal() {
-    return approved(node.members.propose(Duration.ofDays(1), next -> {}), 3);
+    return approved(node.members.propose(Duration.ofDays(1), _ -> {}), 3);
   }
 
   private Change mistake(long number) {

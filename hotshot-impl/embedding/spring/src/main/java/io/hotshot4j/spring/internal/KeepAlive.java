@@ -31,7 +31,7 @@ record KeepAlive(ReplicatedState<?> node) implements ApplicationListener<Applica
   }
 
   private void awaitEnd(ConfigurableApplicationContext application, Thread starter) {
-    if (node.ended().handle((none, failure) -> failure == null).toCompletableFuture().join()) {
+    if (node.ended().handle((_, failure) -> failure == null).toCompletableFuture().join()) {
       return;
     }
     application.close(); // The node has logged its failure.
@@ -41,7 +41,7 @@ record KeepAlive(ReplicatedState<?> node) implements ApplicationListener<Applica
       try {
         starter.join();
         System.exit(1);
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       }
     }

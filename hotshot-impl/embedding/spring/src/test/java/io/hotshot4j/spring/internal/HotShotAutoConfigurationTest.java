@@ -53,7 +53,7 @@ import org.springframework.core.env.MapPropertySource;
 
 class HotShotAutoConfigurationTest {
   private static final StateMachine<Long> COUNTER =
-      (state, tx, block) -> Outcome.done(state.add("n", 1));
+      (state, _, _) -> Outcome.done(state.add("n", 1));
 
   @TempDir private Path directory;
 
@@ -254,7 +254,7 @@ class HotShotAutoConfigurationTest {
             Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {HttpServletResponse.class},
-                (proxy, method, arguments) -> isCommitted);
+                (_, _, _) -> isCommitted);
     assertEquals(
         isCommitted ? Optional.empty() : Optional.of(500),
         Optional.ofNullable(new AsyncTimeoutHandler().describe(response))

@@ -33,7 +33,7 @@ import org.springframework.core.io.support.SpringFactoriesLoader;
 class VoterProgramTest {
   @ImportAutoConfiguration(HotShotAutoConfiguration.class)
   static final class Voter {
-    private static final StateMachine<Long> MACHINE = (state, tx, block) -> Outcome.done(0L);
+    private static final StateMachine<Long> MACHINE = (_, _, _) -> Outcome.done(0L);
 
     /** Fails its node from a daemon thread, once the JVM waits for its last other threads. */
     public static void main(String[] home) {

@@ -95,7 +95,7 @@ public final class Request {
 
   /** Returns what the state machine is given. */
   public Transaction transaction() {
-    return envelope.calls().get(0);
+    return envelope.calls().getFirst();
   }
 
   @Override

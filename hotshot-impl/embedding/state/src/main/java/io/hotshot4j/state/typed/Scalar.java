@@ -27,7 +27,7 @@ interface Scalar extends Shape {
       String text, Function<String, T> parser, Function<T, String> printer) {
     try {
       return Optional.of(parser.apply(text)).filter(it -> printer.apply(it).equals(text));
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return Optional.empty();
     }
   }
@@ -354,7 +354,7 @@ interface Scalar extends Shape {
 
     @Override
     public String schema() {
-      return cases.schema("enum", it -> "}");
+      return cases.schema("enum", _ -> "}");
     }
   }
 }

@@ -123,7 +123,7 @@ class LargeStateTransferTest {
       await(() -> log(member).contains("took the snapshot"));
       say("member " + member + " " + last(member, "(took the snapshot.*)").orElseThrow());
       assertTrue(
-          snapshots(member).get(0).length() > bytes, "it was taken after the state had grown");
+          snapshots(member).getFirst().length() > bytes, "it was taken after the state had grown");
     }
   }
 
@@ -186,7 +186,7 @@ class LargeStateTransferTest {
             .resolve("node-" + index)
             .resolve("storage")
             .toFile()
-            .listFiles((parent, name) -> name.startsWith("snapshot-"));
+            .listFiles((_, name) -> name.startsWith("snapshot-"));
     return files == null ? List.of() : List.of(files);
   }
 
@@ -244,7 +244,7 @@ class LargeStateTransferTest {
         .matcher(log(index))
         .results()
         .map(found -> found.group(1))
-        .reduce((first, second) -> second);
+        .reduce((_, second) -> second);
   }
 
   private void say(String what) {

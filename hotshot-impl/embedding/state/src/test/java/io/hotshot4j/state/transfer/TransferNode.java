@@ -60,7 +60,7 @@ final class TransferNode {
     List<PeerAddress> peers =
         ports.stream().limit(MEMBERS).map(port -> new PeerAddress("127.0.0.1", port)).toList();
     StateMachine<Long> machine =
-        (state, transaction, block) -> Outcome.done(grow(state, transaction.bytes().toLong()));
+        (state, transaction, _) -> Outcome.done(grow(state, transaction.bytes().toLong()));
     Path storage = directory.resolve("storage");
     if (index < MEMBERS && Files.notExists(storage)) {
       NextStart.of(() -> FileStorage.open(storage)).markNewKey(keys.get(index).publicKey());

@@ -41,7 +41,7 @@ public final class VoteTally<V extends ViewMessage> {
 
   /** Counts a vote, or returns the same member's earlier one in that view. */
   public Optional<V> add(V vote) {
-    Map<Integer, V> ofView = votes.computeIfAbsent(vote.view(), view -> new TreeMap<>());
+    Map<Integer, V> ofView = votes.computeIfAbsent(vote.view(), _ -> new TreeMap<>());
     return Optional.ofNullable(ofView.putIfAbsent(signer.applyAsInt(vote), vote));
   }
 

@@ -29,7 +29,7 @@ final class LatestViewsCache<T> {
     if (tooLow || find(view, alike).isPresent()) {
       return;
     }
-    List<T> ofView = byView.computeIfAbsent(view, first -> new ArrayList<>(1));
+    List<T> ofView = byView.computeIfAbsent(view, _ -> new ArrayList<>(1));
     if (ofView.size() < EACH) {
       ofView.add(one);
     }

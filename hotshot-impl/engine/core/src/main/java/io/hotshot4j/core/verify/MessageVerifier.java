@@ -237,7 +237,7 @@ public final class MessageVerifier {
         return Optional.empty();
       }
     }
-    Block last = entries.get(entries.size() - 1).block();
+    Block last = entries.getLast().block();
     Optional<CommitProof> proof = commitProofs.verified(response.proof().get());
     if (proof.isEmpty() || !proof.get().fits(last)) {
       return Optional.empty();

@@ -71,24 +71,24 @@ public final class TimeoutCollector {
   /** Returns the timeout certificate for a view, if its timeouts have enough stake. */
   public Optional<TimeoutCertificate> certificate(View view) {
     List<Timeout> quorum =
-        timeouts.reaching(thresholds.quorum(), timeouts.matching(view, any -> true));
+        timeouts.reaching(thresholds.quorum(), timeouts.matching(view, _ -> true));
     return quorum.isEmpty() ? Optional.empty() : Optional.of(assemble(quorum));
   }
 
   private TimeoutCertificate assemble(List<Timeout> quorum) {
     TreeMap<View, List<Timeout>> byHighQc = new TreeMap<>();
     for (Timeout timeout : quorum) {
-      byHighQc.computeIfAbsent(timeout.highQc().view(), key -> new ArrayList<>()).add(timeout);
+      byHighQc.computeIfAbsent(timeout.highQc().view(), _ -> new ArrayList<>()).add(timeout);
     }
     List<TimeoutCertificate.Group> groups = new ArrayList<>();
     byHighQc.values().forEach(same -> groups.add(group(same)));
-    Timeout any = quorum.get(0);
+    Timeout any = quorum.getFirst();
     return new TimeoutCertificate(
-        any.view(), any.epoch(), groups, byHighQc.lastEntry().getValue().get(0).highQc());
+        any.view(), any.epoch(), groups, byHighQc.lastEntry().getValue().getFirst().highQc());
   }
 
   private TimeoutCertificate.Group group(List<Timeout> same) {
-    Timeout any = same.get(0);
+    Timeout any = same.getFirst();
     return new TimeoutCertificate.Group(
         any.highQc().view(), timeouts.signers(same), timeouts.proof(same, any.statement(domain)));
   }

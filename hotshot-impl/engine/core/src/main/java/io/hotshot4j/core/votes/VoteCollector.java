@@ -44,7 +44,7 @@ public final class VoteCollector {
     if (counted.isEmpty()) {
       return Optional.empty();
     }
-    Vote any = counted.get(0);
+    Vote any = counted.getFirst();
     Bytes proof = votes.proof(counted, any.statement(domain));
     return Optional.of(
         new QuorumCertificate(leaf, view, any.epoch(), votes.signers(counted), proof));

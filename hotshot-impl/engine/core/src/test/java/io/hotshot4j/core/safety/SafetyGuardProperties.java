@@ -155,7 +155,7 @@ class SafetyGuardProperties {
     if (dice.nextInt(3) == 0) {
       DaChoice choice =
           next.lastDaVote()
-              .filter(recorded -> dice.nextInt(4) > 0)
+              .filter(_ -> dice.nextInt(4) > 0)
               .orElse(
                   new DaChoice(
                       view,
@@ -166,13 +166,13 @@ class SafetyGuardProperties {
     if (dice.nextBoolean()) {
       LeafChoice choice =
           next.lastVote()
-              .filter(recorded -> dice.nextInt(4) > 0)
+              .filter(_ -> dice.nextInt(4) > 0)
               .orElse(new LeafChoice(view, Fixture.hash("leaf " + dice.nextInt(2))));
       return new UnsignedVote(choice.view(), Epoch.FIRST, choice.leaf(), 0);
     }
     TimeoutChoice choice =
         next.lastTimeout()
-            .filter(recorded -> dice.nextInt(4) > 0)
+            .filter(_ -> dice.nextInt(4) > 0)
             .orElse(new TimeoutChoice(view, new View(dice.nextInt(3))));
     return new UnsignedTimeout(
         choice.view(),

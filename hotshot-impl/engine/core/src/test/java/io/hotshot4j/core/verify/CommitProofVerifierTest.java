@@ -75,7 +75,7 @@ class CommitProofVerifierTest {
             LeaderSchedule.of(fixture.genesis),
             fixture.crypto,
             certificates,
-            (header, payload) -> true);
+            (_, _) -> true);
     PeerId peer = fixture.genesis.committee().member(3).key().toPeerId();
     Verification.Passed passed = (Verification.Passed) messages.check(peer, range);
     RangeResponse checked = (RangeResponse) passed.message().message();

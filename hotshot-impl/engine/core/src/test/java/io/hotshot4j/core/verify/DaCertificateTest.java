@@ -47,7 +47,7 @@ class DaCertificateTest {
                 Membership.of(network.genesis),
                 Thresholds.of(network.genesis.committee()),
                 network.crypto),
-            (header, payload) -> payload.equals(Bytes.ofUtf8("the payload")));
+            (_, payload) -> payload.equals(Bytes.ofUtf8("the payload")));
     return verifier.check(network.genesis.committee().member(0).key().toPeerId(), message)
         instanceof Verification.Passed;
   }

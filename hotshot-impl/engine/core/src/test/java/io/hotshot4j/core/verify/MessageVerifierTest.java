@@ -60,7 +60,7 @@ class MessageVerifierTest {
             fixture.crypto,
             new CertificateVerifier(
                 Membership.of(genesis), Thresholds.of(genesis.committee()), fixture.crypto),
-            (header, payload) -> payload.isEmpty());
+            (_, payload) -> payload.isEmpty());
     return verifier.check(relay, message) instanceof Verification.Passed;
   }
 

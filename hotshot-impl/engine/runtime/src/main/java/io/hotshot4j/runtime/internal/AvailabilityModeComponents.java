@@ -48,7 +48,7 @@ record AvailabilityModeComponents(
             outbound.send(Recipients.EVERYONE, new DaProposal(view, payload.encoded())),
         RetrievalSink.NOTHING,
         Optional.empty(),
-        (guard, applied) -> StoredDataCompleteness.COMPLETE,
+        (_, _) -> StoredDataCompleteness.COMPLETE,
         () -> {});
   }
 }

@@ -301,7 +301,7 @@ final class CompositionRoot {
       readiness.require(history);
       own.epochSettings().checkpoint().ifPresent(each -> readiness.require(each.height()));
       readiness.onLatestEpoch(node.epochs().history().latest());
-      node.epochs().onEnd(end -> readiness.onLatestEpoch(node.epochs().history().latest()));
+      node.epochs().onEnd(_ -> readiness.onLatestEpoch(node.epochs().history().latest()));
     }
 
     /** Returns whether no block can be built until the application has applied this decided one. */

@@ -71,7 +71,7 @@ record DaCommitteePayloadDelivery(
                 PayloadCommitmentCheck.of(application, node.components().genesis(), assignment),
             node.scheduling(),
             this,
-            retrieves ? this::askForMissing : unused -> {},
+            retrieves ? this::askForMissing : _ -> {},
             node::fail);
     node.onClose(retrieval::close);
 
@@ -114,7 +114,7 @@ record DaCommitteePayloadDelivery(
         CompletionStages.then(
             node.components().storage().append(nothing, Durability.SYNCED),
             loop,
-            (done, failure) -> {
+            (_, failure) -> {
               if (failure != null) {
                 node.fail(failure);
               } else {

@@ -136,7 +136,7 @@ public final class DefaultHotShotNode implements HotShotNode {
    */
   public static DefaultHotShotNode start(
       NodeComponents components, Scheduling scheduling, Optional<SigningHold> hold) {
-    return start(components, scheduling, hold, step -> {});
+    return start(components, scheduling, hold, _ -> {});
   }
 
   /**
@@ -450,7 +450,7 @@ public final class DefaultHotShotNode implements HotShotNode {
     var fresh = new CompletableFuture<BlockHeight>();
     var result = snapshot.updateAndGet(last -> last.isDone() ? fresh : last);
     if (result.equals(fresh)) {
-      var unused =
+      var _ =
           lifecycle
               .halted()
               .thenRun(

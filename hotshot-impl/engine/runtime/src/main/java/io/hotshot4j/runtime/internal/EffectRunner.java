@@ -308,7 +308,7 @@ final class EffectRunner {
     // runs.
     logWriter
         .payload(effect.block())
-        .or(() -> Optional.of(Payload.EMPTY).filter(none -> memory.assignment().isDispersed()))
+        .or(() -> Optional.of(Payload.EMPTY).filter(_ -> memory.assignment().isDispersed()))
         .ifPresentOrElse(
             payload -> application.validate(effect, payload, () -> isAbandoned(effect), failed),
             () -> payloadLost(effect.block()));

@@ -87,7 +87,7 @@ final class RecentTransactionLoader {
   public void fetchUnreadable(BlockRepairRequestForwarder repair) {
     Unreadable next = unreadable.poll();
     if (next != null) {
-      var unused =
+      var _ =
           repair
               .getIfAvailable(next.height(), next.why())
               .thenAccept(block -> {

@@ -121,7 +121,7 @@ class EffectRunnerTest {
     assertEquals(List.of(), failures);
     runner.execute(new Effect.Halt("vote", new View(7), FIRST));
     assertEquals(1, failures.size());
-    String message = String.valueOf(failures.get(0).getMessage());
+    String message = String.valueOf(failures.getFirst().getMessage());
     assertTrue(message.contains("view 7") && message.contains("rolled back"), message);
   }
 }

@@ -296,7 +296,7 @@ final class BlockIndex {
       return null;
     }
     List<SegmentSummary> summaries = new ArrayList<>();
-    if (checkpoint.segments().get(0).summary().number() > oldest) {
+    if (checkpoint.segments().getFirst().summary().number() > oldest) {
       return null;
     }
     for (LogCheckpoint.Row row : checkpoint.segments()) {
@@ -371,6 +371,6 @@ final class BlockIndex {
   }
 
   private SegmentLiveRecords use(RecordLocation location) {
-    return uses.computeIfAbsent(location.segment(), number -> new SegmentLiveRecords());
+    return uses.computeIfAbsent(location.segment(), _ -> new SegmentLiveRecords());
   }
 }

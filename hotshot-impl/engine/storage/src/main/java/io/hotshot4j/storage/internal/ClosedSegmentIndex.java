@@ -204,7 +204,7 @@ final class ClosedSegmentIndex {
    */
   private int addOlder(Closed[] before, long wanted, List<long[]> leaves) {
     int covers = 1;
-    int size = leaves.get(0).length;
+    int size = leaves.getFirst().length;
     int at = before.length - 1;
     while (covers < wanted && at >= 0) {
       IndexFile file;
@@ -215,7 +215,7 @@ final class ClosedSegmentIndex {
           break;
         }
         keys = file.allLeaves();
-      } catch (IOException e) {
+      } catch (IOException _) {
         break;
       }
       for (int i = 0; i < keys.length; i++) {
@@ -230,7 +230,7 @@ final class ClosedSegmentIndex {
   }
 
   private static long[] merged(List<long[]> leaves) {
-    long[] own = leaves.get(0);
+    long[] own = leaves.getFirst();
     for (int i = 0; i < own.length; i++) {
       own[i] = IndexFile.atDistanceZero(own[i]);
     }
@@ -246,7 +246,7 @@ final class ClosedSegmentIndex {
   private <T> @Nullable T ask(Closed closed, IndexLookup<T> question) throws IOException {
     try {
       return question.ask(file(closed));
-    } catch (IOException e) {
+    } catch (IOException _) {
       return askAgain(closed, question);
     }
   }

@@ -133,7 +133,7 @@ public final class DiskStorage implements ConsensusStorage {
       List<Bytes> undecided = new ArrayList<>();
       long sequence =
           new LogRecovery(disk, index, notes, strict)
-              .recoverInto(log, 0, record -> readUndecided(undecided));
+              .recoverInto(log, 0, _ -> readUndecided(undecided));
       SafetyFile safety = SafetyFile.discarding(disk, sequence);
       try {
         return start(safety, undecided, notes);

@@ -29,7 +29,7 @@ public final class InMemoryByteLog {
           chunks.add(spare.isEmpty() ? new byte[CHUNK] : spare.pop());
         }
         int count = Math.min(CHUNK - offset, part.length() - done);
-        part.slice(done, count).copyTo(chunks.get(chunks.size() - 1), offset);
+        part.slice(done, count).copyTo(chunks.getLast(), offset);
         done += count;
         end += count;
       }
@@ -58,7 +58,7 @@ public final class InMemoryByteLog {
   /** Discards the chunks that lie entirely before a position. */
   public void forgetBefore(long position) {
     while (begin + CHUNK <= position) {
-      byte[] freed = chunks.remove(0);
+      byte[] freed = chunks.removeFirst();
       begin += CHUNK;
       // Keep about one spare chunk per four in use, so that the memory of a peak is eventually
       // released.

@@ -259,7 +259,7 @@ public final class LocalDisk implements Disk {
    */
   @Override
   public void close() throws IOException {
-    watch.removeIf(any -> true);
+    watch.removeIf(_ -> true);
     lock.close();
   }
 

@@ -142,7 +142,7 @@ final class LogRecovery {
     if (names.isEmpty()) {
       return false;
     }
-    try (StorageFile file = disk.open(names.get(names.size() - 1))) {
+    try (StorageFile file = disk.open(names.getLast())) {
       SegmentReader reader = new SegmentReader(file);
       return isUnfinished(Segment.read(reader), reader);
     }
@@ -169,7 +169,7 @@ final class LogRecovery {
       }
       LogCheckpoint checkpoint = null;
       try {
-        checkpoint = index.restore(Segment.number(names.get(0)), number);
+        checkpoint = index.restore(Segment.number(names.getFirst()), number);
       } catch (IOException e) {
         LOG.get()
             .warn(
@@ -192,9 +192,9 @@ final class LogRecovery {
   }
 
   private void requireNext(long number, String name) throws IOException {
-    if (!segments.isEmpty() && number != segments.get(segments.size() - 1) + 1) {
+    if (!segments.isEmpty() && number != segments.getLast() + 1) {
       throw new IOException(
-          disk.describe(Segment.name(segments.get(segments.size() - 1) + 1))
+          disk.describe(Segment.name(segments.getLast() + 1))
               + " is missing, although "
               + name
               + " exists"
@@ -214,7 +214,7 @@ final class LogRecovery {
 
   private void check(long durable, List<String> names) throws IOException {
     if (sequence < durable) {
-      long newest = segments.isEmpty() ? 0 : segments.get(segments.size() - 1);
+      long newest = segments.isEmpty() ? 0 : segments.getLast();
       throw new IOException(
           "the log in "
               + disk.describe("")
@@ -229,15 +229,15 @@ final class LogRecovery {
               + WAY_OUT);
     }
     boolean beginningIsGone =
-        !segments.isEmpty() && segments.get(0) > Math.max(1, index.keptFrom());
+        !segments.isEmpty() && segments.getFirst() > Math.max(1, index.keptFrom());
     if (beginningIsGone || index.lacksBlocks()) {
       throw new IOException(
           "the log in "
               + disk.describe("")
               + " begins with "
-              + names.get(0)
+              + names.getFirst()
               + ", but blocks that were never pruned are missing: "
-              + Segment.name(Math.max(1, Segment.number(names.get(0)) - 1))
+              + Segment.name(Math.max(1, Segment.number(names.getFirst()) - 1))
               + " is lost"
               + WAY_OUT);
     }

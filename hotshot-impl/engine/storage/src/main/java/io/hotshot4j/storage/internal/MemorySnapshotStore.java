@@ -36,7 +36,7 @@ public final class MemorySnapshotStore implements SnapshotStore {
     if (length(name) < position) {
       throw tooShort(name, position);
     }
-    TreeMap<Long, Bytes> file = files.computeIfAbsent(name, any -> new TreeMap<>());
+    TreeMap<Long, Bytes> file = files.computeIfAbsent(name, _ -> new TreeMap<>());
     file.tailMap(position).clear();
     Map.Entry<Long, Bytes> last = file.lastEntry();
     if (last != null) {

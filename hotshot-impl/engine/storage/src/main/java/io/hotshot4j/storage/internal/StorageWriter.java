@@ -254,7 +254,7 @@ final class StorageWriter {
    * the last decided one, and is written in the same frame as the block.
    */
   private PendingLogRecord forgetBelow(WriteBatch batch) throws IOException {
-    WriteBatch.DecidedRecord first = batch.decided().get(0);
+    WriteBatch.DecidedRecord first = batch.decided().getFirst();
     long below = first.height().value() - 1;
     long view = viewOf(batch, first.leaf());
     // Index a full segment before pruning, so that its checkpoint records where the old chain
@@ -324,7 +324,7 @@ final class StorageWriter {
     try {
       new RecordReader(disk).proof(entry);
       return false;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return true;
     }
   }

@@ -43,7 +43,7 @@ public final class WriteBatchValidator {
       return new IllegalArgumentException(
           "beginAnew needs exactly one decided block, not " + batch.decided().size());
     }
-    long height = batch.decided().get(0).height().value();
+    long height = batch.decided().getFirst().height().value();
     return height <= lastDecided
         ? new IllegalArgumentException(
             "beginAnew needs a height above " + lastDecided + ", not " + height)

@@ -58,7 +58,7 @@ final class WriterThread implements WriteExecutor {
       if (!woken) {
         try {
           lock.wait(IDLE_MILLIS);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
           // Ignore the interrupt: only close may end this thread, because all appended batches must
           // be written.
           LOG.get()

@@ -147,7 +147,8 @@ class DiskStorageDamageTest {
     try (DiskStorage storage = open(flipped(name, offset))) {
       RecoveredState state = storage.recover();
       assertEquals(Optional.of(new BlockHeight(3)), state.lastDecided());
-      assertTrue(state.notes().get(0).contains("is damaged at offset " + offset), state::toString);
+      assertTrue(
+          state.notes().getFirst().contains("is damaged at offset " + offset), state::toString);
       assertThrows(UncheckedIOException.class, () -> storage.decided(new BlockHeight(2)));
       assertTrue(storage.decided(new BlockHeight(3)).isPresent());
     }
@@ -171,7 +172,7 @@ class DiskStorageDamageTest {
       try (DiskStorage storage = open(disk)) {
         RecoveredState state = storage.recover();
         assertEquals(Optional.of(new BlockHeight(1)), state.lastDecided(), "start " + start);
-        assertTrue(state.notes().get(0).contains("is damaged at offset"), state::toString);
+        assertTrue(state.notes().getFirst().contains("is damaged at offset"), state::toString);
       }
     }
   }
@@ -487,7 +488,7 @@ class DiskStorageDamageTest {
         new PendingLogRecord.Head(PendingLogRecord.DECIDED, Batches.leaf(1), height, length, 0);
     int added = forgeFrame(head, Bytes.EMPTY);
     try (DiskStorage storage = open(disk)) {
-      String note = storage.recover().notes().get(0);
+      String note = storage.recover().notes().getFirst();
       assertTrue(
           note.startsWith("truncated " + added + " bytes after the last complete batch"), note);
     }
@@ -637,7 +638,7 @@ class DiskStorageDamageTest {
   }
 
   private String lastSegment() throws IOException {
-    return disk.list().stream().filter(Segment::isName).reduce((a, b) -> b).orElseThrow();
+    return disk.list().stream().filter(Segment::isName).reduce((_, b) -> b).orElseThrow();
   }
 
   private long lastFrame() throws IOException {

@@ -33,11 +33,11 @@ class EpochEndsFileTest {
   void aNetworkThatNeverChangesHasNoFile() throws IOException {
     SimulatedDisk disk = new SimulatedDisk();
     DiskStorage storage = DiskStorage.open(disk, 4096, () -> 7);
-    assertThrows(IOException.class, () -> storage.keepEnd(ENDS.get(0)));
+    assertThrows(IOException.class, () -> storage.keepEnd(ENDS.getFirst()));
     storage.recover();
     assertEquals(List.of(), storage.ends());
     storage.close();
-    assertThrows(IOException.class, () -> storage.keepEnd(ENDS.get(0)));
+    assertThrows(IOException.class, () -> storage.keepEnd(ENDS.getFirst()));
     assertFalse(disk.list().contains(EpochEndsFile.NAME));
   }
 
@@ -97,7 +97,7 @@ class EpochEndsFileTest {
     try {
       file.append(end);
       return true;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }
@@ -129,7 +129,7 @@ class EpochEndsFileTest {
     String message = String.valueOf(assertThrows(IOException.class, file::read).getMessage());
     assertTrue(message.contains("simulated/ends is damaged at offset"), message);
     assertTrue(message.contains("another node"), message);
-    assertThrows(IOException.class, () -> file.append(ENDS.get(0)));
+    assertThrows(IOException.class, () -> file.append(ENDS.getFirst()));
     assertEquals(0, disk.operations());
   }
 }

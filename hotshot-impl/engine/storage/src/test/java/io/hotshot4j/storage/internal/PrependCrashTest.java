@@ -71,7 +71,7 @@ class PrependCrashTest {
         append(storage, blocks(last, last));
       }
       return lowest;
-    } catch (IOException | CompletionException e) {
+    } catch (IOException | CompletionException _) {
       return lowest;
     }
   }
@@ -89,7 +89,7 @@ class PrependCrashTest {
             storage.decided(new BlockHeight(at)),
             context);
       }
-      new ClosedSegmentVerifier(disk).check(storage, done -> {});
+      new ClosedSegmentVerifier(disk).check(storage, _ -> {});
     }
   }
 

@@ -78,7 +78,7 @@ final class Script {
   }
 
   private boolean await(CompletableFuture<Void> done) {
-    failures.addAll(done.handle((ok, e) -> e == null ? List.<Throwable>of() : List.of(e)).join());
+    failures.addAll(done.handle((_, e) -> e == null ? List.<Throwable>of() : List.of(e)).join());
     return !done.isCompletedExceptionally();
   }
 

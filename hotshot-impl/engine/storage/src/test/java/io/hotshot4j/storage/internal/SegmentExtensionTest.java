@@ -57,7 +57,8 @@ class SegmentExtensionTest {
     int used = disk.content(NAME).length;
     int extra = killed.content(NAME).length - used;
     assertTrue(extra > 0 && extra <= used / 8, extra + " bytes after " + used);
-    assertTrue(recover(killed).notes().get(0).startsWith("truncated " + extra + " reserved bytes"));
+    assertTrue(
+        recover(killed).notes().getFirst().startsWith("truncated " + extra + " reserved bytes"));
     assertArrayEquals(disk.content(NAME), killed.content(NAME));
   }
 
@@ -76,7 +77,7 @@ class SegmentExtensionTest {
     byte[] content = killed.content(NAME);
     content[content.length - 1] = 0;
     killed.overwrite(NAME, content);
-    assertFalse(recover(killed.copy()).notes().get(0).contains("reserved"));
+    assertFalse(recover(killed.copy()).notes().getFirst().contains("reserved"));
     Arrays.fill(content, disk.content(NAME).length - 1_000, content.length, Segment.FILLER);
     killed.overwrite(NAME, content);
     String why =
@@ -95,7 +96,7 @@ class SegmentExtensionTest {
         faulty.failing(faulty.operations() + step, Fault.CRASH);
         while (storage
             .append(Batches.vote(voted + 1), Durability.SYNCED)
-            .handle((done, failure) -> failure == null)
+            .handle((_, failure) -> failure == null)
             .toCompletableFuture()
             .join()) {
           voted++;

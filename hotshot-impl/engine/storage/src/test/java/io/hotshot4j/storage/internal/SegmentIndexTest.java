@@ -167,7 +167,7 @@ class SegmentIndexTest {
             Optional.of(new StoredBlock(Batches.blockBytes(height), Batches.proof(height))),
             storage.decided(new BlockHeight(height)));
       }
-      new ClosedSegmentVerifier(disk).check(storage, bytes -> {});
+      new ClosedSegmentVerifier(disk).check(storage, _ -> {});
     }
   }
 
@@ -196,7 +196,7 @@ class SegmentIndexTest {
   @Tag("slow")
   void aDamagedIndexIsNoticedAndMadeAgain() throws IOException {
     List<String> names = indexes(disk);
-    for (String name : List.of(names.get(0), names.get(7), names.get(names.size() - 1))) {
+    for (String name : List.of(names.get(0), names.get(7), names.getLast())) {
       byte[] whole = disk.content(name);
       for (int i = 0; i < whole.length; i += i % IndexPages.BYTES < 100 ? 13 : 1_000) {
         byte[] damaged = whole.clone();
@@ -301,7 +301,7 @@ class SegmentIndexTest {
         append(storage, Batches.vote(number));
       }
       return false;
-    } catch (IOException | CompletionException e) {
+    } catch (IOException | CompletionException _) {
       return true;
     }
   }

@@ -62,7 +62,7 @@ class SegmentReuseTest {
   }
 
   private static String last(SimulatedDisk disk) throws IOException {
-    return disk.list().stream().filter(Segment::isName).reduce((a, b) -> b).orElseThrow();
+    return disk.list().stream().filter(Segment::isName).reduce((_, b) -> b).orElseThrow();
   }
 
   private static Optional<Bytes> safetyRecord(SimulatedDisk disk) throws IOException {
@@ -88,7 +88,7 @@ class SegmentReuseTest {
       RecoveredState state = storage.recover();
       assertEquals(Optional.of(Batches.safety(vote)), state.safetyRecord());
       assertTrue(
-          state.notes().get(0).contains("after the last complete batch"), "" + state.notes());
+          state.notes().getFirst().contains("after the last complete batch"), "" + state.notes());
       append(storage, Batches.vote(vote + 1));
     }
     assertEquals(Optional.of(Batches.safety(vote + 1)), safetyRecord(killed));

@@ -72,7 +72,7 @@ class SnapshotFileTest {
             disk.failing(operation, Fault.CRASH);
             storage.keepSnapshot(SECOND);
             kept = true;
-          } catch (IOException e) {
+          } catch (IOException _) {
             // The machine has stopped.
           }
           String context = "operation " + operation + ", loss " + loss + ", seed " + seed;

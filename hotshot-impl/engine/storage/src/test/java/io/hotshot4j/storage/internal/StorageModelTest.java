@@ -120,7 +120,7 @@ class StorageModelTest {
       if (lowest > 1 && lowest <= height && flipped == 0) {
         long first = Math.max(1, lowest - 1 - choice % 5);
         append(
-            Batches.older(first, lowest - 1, at -> decided.computeIfAbsent(at, any -> ++blocks)),
+            Batches.older(first, lowest - 1, at -> decided.computeIfAbsent(at, _ -> ++blocks)),
             choice);
         assertFalse(real.decided(new BlockHeight(first)).isEmpty());
       }

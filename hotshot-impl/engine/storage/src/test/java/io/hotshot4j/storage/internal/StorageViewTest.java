@@ -98,8 +98,8 @@ class StorageViewTest {
     try (StorageView view = StorageView.open(directory)) {
       requireBlocks(view, 1, 40);
       assertTrue(
-          view.state().notes().get(0).contains("truncated 7 bytes"), "" + view.state().notes());
-      view.checkLog(bytes -> {});
+          view.state().notes().getFirst().contains("truncated 7 bytes"), "" + view.state().notes());
+      view.checkLog(_ -> {});
     }
     assertEquals(before, files());
   }
@@ -121,7 +121,7 @@ class StorageViewTest {
     }
     try (StorageView view = StorageView.open(directory)) {
       requireBlocks(view, 15, 41);
-      view.checkLog(bytes -> {});
+      view.checkLog(_ -> {});
     }
   }
 
@@ -131,7 +131,7 @@ class StorageViewTest {
   }
 
   private String last() throws IOException {
-    return files().keySet().stream().filter(Segment::isName).reduce((a, b) -> b).orElseThrow();
+    return files().keySet().stream().filter(Segment::isName).reduce((_, b) -> b).orElseThrow();
   }
 
   @Test
@@ -151,7 +151,7 @@ class StorageViewTest {
       damaged[at] ^= 1;
       Files.write(segment, damaged);
       try (StorageView view = StorageView.open(directory)) {
-        IOException found = assertThrows(IOException.class, () -> view.checkLog(bytes -> {}));
+        IOException found = assertThrows(IOException.class, () -> view.checkLog(_ -> {}));
         assertTrue(found.toString().contains(segment + " is damaged at offset"), "" + found);
       }
     }
@@ -166,7 +166,7 @@ class StorageViewTest {
       storage.append(vote, Durability.SYNCED).toCompletableFuture().join();
       storage.append(vote, Durability.SYNCED).toCompletableFuture().join();
       assertFalse(files().containsKey(Segment.name(1)), "it is gone");
-      view.checkLog(bytes -> {});
+      view.checkLog(_ -> {});
     }
   }
 

@@ -93,7 +93,7 @@ class ErasureCodeTest {
   }
 
   private static int[] lagrange(GaloisField field, List<int[]> data, int x) {
-    int[] values = new int[data.get(0).length];
+    int[] values = new int[data.getFirst().length];
     for (int i = 0; i < data.size(); i++) {
       int weight = 1;
       for (int j = 0; j < data.size(); j++) {

@@ -19,15 +19,15 @@ public final class FollowerMetrics {
     long second = now.getEpochSecond();
     Map<String, Optional<Number>> known =
         Map.of(
-            "following", follower.map(any -> 1),
-            "active", position.map(any -> 1),
+            "following", follower.map(_ -> 1),
+            "active", position.map(_ -> 1),
             "block", position.map(at -> at.block().number()),
             "age.seconds", position.map(at -> Math.max(0, second - at.block().timeSeconds())),
             "delivered", position.map(L1Position::next),
             "undelivered", follower.map(L1Status::undelivered),
             "missing.signers", follower.map(it -> it.missingSigners().size()),
             "dropped", follower.map(L1Status::dropped),
-            "failing", follower.flatMap(L1Status::problem).map(any -> 1));
+            "failing", follower.flatMap(L1Status::problem).map(_ -> 1));
     Map<String, Double> values = new TreeMap<>();
     known.forEach((name, value) -> values.put("hotshot.l1." + name, value.orElse(0).doubleValue()));
     return values;

@@ -43,7 +43,7 @@ public record Recipients(Supplier<Optional<Bytes>> lightClient, Optional<Bytes> 
     } else {
       what =
           Optional.of("neither an address nor a valid key")
-              .filter(any -> !keys.isValidKey(new PublicKey(account)));
+              .filter(_ -> !keys.isValidKey(new PublicKey(account)));
     }
     // The account is not quoted, because it may be a private key in the wrong place.
     return what.map("funds for this account would be lost: it is "::concat);
@@ -72,6 +72,6 @@ public record Recipients(Supplier<Optional<Bytes>> lightClient, Optional<Bytes> 
     } else if (address.equals(lightClient.get())) {
       return Optional.of("the light client");
     }
-    return Optional.of("the stake table").filter(any -> address.equals(stakeTable));
+    return Optional.of("the stake table").filter(_ -> address.equals(stakeTable));
   }
 }

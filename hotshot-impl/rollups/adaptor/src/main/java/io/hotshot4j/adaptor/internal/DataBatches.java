@@ -140,7 +140,7 @@ public final class DataBatches implements Batches {
           block.addAll(below(height + 1, blocks, known.get()));
           return blocks.until() <= height;
         });
-    return block.isEmpty() ? 0 : block.get(0).parts().size();
+    return block.isEmpty() ? 0 : block.getFirst().parts().size();
   }
 
   private List<Cut> below(long height, NamespaceBlocks blocks, Format known) {

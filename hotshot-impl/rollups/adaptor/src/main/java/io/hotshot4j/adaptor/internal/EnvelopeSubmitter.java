@@ -45,7 +45,7 @@ public record EnvelopeSubmitter<E extends InFlightEnvelopes.PendingEnvelope>(
   void start() {
     try {
       sender.execute(this::submitAll);
-    } catch (RejectedExecutionException e) {
+    } catch (RejectedExecutionException _) {
       LOG.debug("shutting down; the transactions remain in the outbox");
     }
   }

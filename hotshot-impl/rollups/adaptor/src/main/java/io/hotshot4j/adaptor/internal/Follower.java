@@ -164,7 +164,7 @@ public final class Follower implements AutoCloseable {
     try (Namespace.Reader stream = namespace.read().apply(from)) {
       while (!feeder.isClosed()) {
         Optional<NamespaceBlocks> blocks = stream.poll().next(TICK);
-        blocks.ifPresent(any -> freshness.heard(time.nanoTime()));
+        blocks.ifPresent(_ -> freshness.heard(time.nanoTime()));
         sink.accept(blocks);
       }
     }

@@ -170,7 +170,7 @@ public final class InFlightEnvelopes<E extends InFlightEnvelopes.PendingEnvelope
     problem = String.valueOf(failures.values().iterator().next().getMessage());
     LOG.warn(
         "cannot submit {}, will retry: {}. If this continues, check the sequencers",
-        left.size() == 1 ? left.get(0) : left.size() + " transactions",
+        left.size() == 1 ? left.getFirst() : left.size() + " transactions",
         problem);
     pausedUntilNanos = now() + RETRY_NANOS;
   }

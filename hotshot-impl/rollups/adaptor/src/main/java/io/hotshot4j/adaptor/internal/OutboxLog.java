@@ -101,7 +101,7 @@ public final class OutboxLog<T> implements AutoCloseable {
         found.remove(codec.hash(transaction));
         found.put(codec.hash(transaction), transaction);
       }
-    } catch (EOFException e) {
+    } catch (EOFException _) {
       // The end, perhaps of a record that was cut off.
     } catch (IOException | DecodeException e) {
       LOG.warn(

@@ -147,7 +147,7 @@ public final class PostedParts implements AutoCloseable {
     Bytes words;
     try {
       words = event.field("data").bytes();
-    } catch (IOException e) {
+    } catch (IOException _) {
       words = Bytes.EMPTY;
     }
     if (words.length() < 4 * WORD || Contract.number(words, 3) > words.length() - 4 * WORD) {

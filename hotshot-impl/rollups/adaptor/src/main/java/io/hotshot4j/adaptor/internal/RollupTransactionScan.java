@@ -49,7 +49,7 @@ public final class RollupTransactionScan {
   private final Supplier<Filter> filter;
 
   /** The filter under which the cached range of blocks was found to have no rollup transaction. */
-  private Filter assumed = () -> any -> true;
+  private Filter assumed = () -> _ -> true;
 
   private Predicate<OrderedTransaction> counts = assumed.begin();
   private long emptyFrom;
@@ -105,7 +105,7 @@ public final class RollupTransactionScan {
     if (!found && emptyUntil < until) {
       try {
         source.read(emptyUntil, blocks -> extend(blocks) && emptyUntil < until);
-      } catch (Unavailable e) {
+      } catch (Unavailable _) {
         // Assume that there is a transaction. A needless commitment only costs gas, and moves the
         // contract past the pruned blocks.
         return true;

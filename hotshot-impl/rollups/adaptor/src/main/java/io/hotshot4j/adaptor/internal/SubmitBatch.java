@@ -55,7 +55,7 @@ public final class SubmitBatch<E extends InFlightEnvelopes.PendingEnvelope> {
         results.get(i).get();
       } catch (ExecutionException e) {
         failures.put(envelopes.get(i), Objects.requireNonNullElse(e.getCause(), e));
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
         failures.put(envelopes.get(i), new InterruptedException("the adaptor is shutting down"));
       }

@@ -15,11 +15,11 @@ class RollupTransactionScanTest {
     Optional<NamespaceBlocks> rest = Optional.of(new NamespaceBlocks(5, 9, List.of()));
     Namespace fromFive =
         new Namespace(
-            from -> new Namespace.Reader(most -> rest.filter(any -> from >= 5), () -> {}),
+            from -> new Namespace.Reader(_ -> rest.filter(_ -> from >= 5), () -> {}),
             () -> 8,
-            height -> {});
+            _ -> {});
     RollupTransactionScan transactionScan =
-        new RollupTransactionScan(RollupTransactionScan.of(fromFive), () -> () -> any -> true);
+        new RollupTransactionScan(RollupTransactionScan.of(fromFive), () -> () -> _ -> true);
     assertTrue(transactionScan.hasTransaction(4, 8));
     assertFalse(transactionScan.hasTransaction(5, 8));
   }

@@ -27,7 +27,7 @@ class DepositsTest {
   private static final Bytes INBOX = Bytes.ofHex("1b".repeat(20));
 
   private static L1Source endless(Genesis genesis) {
-    return (parent, committee) -> {
+    return (parent, _) -> {
       long next = parent.map(L1Position::next).orElse(0L);
       L1Batch batch =
           new L1Batch(

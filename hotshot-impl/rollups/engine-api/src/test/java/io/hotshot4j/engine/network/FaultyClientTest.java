@@ -46,8 +46,8 @@ class FaultyClientTest {
         List.of(
             Hook.status("SYNCING"),
             Hook.status("ACCEPTED"),
-            (call, client) -> Answer.error(call, -32603, "Internal error"),
-            (call, client) -> Answer.none());
+            (call, _) -> Answer.error(call, -32603, "Internal error"),
+            (_, _) -> Answer.none());
     long refused = network.invariants.decided() + 2;
     for (Member member : network.members) {
       member.timeouts.set(0);
@@ -92,7 +92,7 @@ class FaultyClientTest {
   void allMembersMayStartBeforeTheirEmptyClients() {
     network.members.forEach(Member::stop);
     for (Member member : network.members) {
-      member.hook = (call, client) -> Answer.none();
+      member.hook = (_, _) -> Answer.none();
       member.client.wipe();
       member.restart();
       network.await(member + " misses its client", () -> member.status().failedCalls() > 0);

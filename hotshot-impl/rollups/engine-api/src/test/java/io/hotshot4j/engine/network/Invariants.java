@@ -41,7 +41,7 @@ final class Invariants {
 
   private void onDecided(long number, Hash hash) {
     decidedNumbers.put(hash, number);
-    if (!decidedHashes.computeIfAbsent(number, any -> hash).equals(hash)) {
+    if (!decidedHashes.computeIfAbsent(number, _ -> hash).equals(hash)) {
       violations.add("two blocks with the number " + number + " are decided");
     }
   }

@@ -28,7 +28,7 @@ import tools.jackson.databind.JsonNode;
 
 /** A member with what outlasts its process: key, storage and execution client. */
 final class Member {
-  static final Hook USUAL = (call, client) -> client.get();
+  static final Hook USUAL = (_, client) -> client.get();
 
   final int index;
   final KeyPair key;
@@ -56,7 +56,7 @@ final class Member {
     key = Ed25519.insecureKeyPair(index);
     client = ScriptedClient.start(Setup.prague().withQuirks(quirks).subsecond());
     executed.put(client.genesisHash(), 0L);
-    client.always(call -> true, this::serve);
+    client.always(_ -> true, this::serve);
   }
 
   static Bytes address(int index) {

@@ -42,7 +42,7 @@ final class Network implements AutoCloseable {
   }
 
   Network(Settings settings, int maxBlockBytes) {
-    this(settings, maxBlockBytes, genesis -> Optional.empty());
+    this(settings, maxBlockBytes, _ -> Optional.empty());
   }
 
   Network(Settings settings, int maxBlockBytes, Function<Genesis, Optional<L1Source>> source) {
@@ -50,7 +50,7 @@ final class Network implements AutoCloseable {
     for (Set<Quirk> quirks : settings.quirks()) {
       members.add(new Member(this, members.size(), quirks));
     }
-    Hash first = members.get(0).client.genesisHash();
+    Hash first = members.getFirst().client.genesisHash();
     List<PublicKey> keys = members.stream().map(member -> member.key.publicKey()).toList();
     genesis =
         Genesis.of(Committee.ofEqualStake(keys))

@@ -50,7 +50,7 @@ final class Run {
         EngineApplication.builder(connection, network.genesis, ForkSchedule.cancun().withPrague(0))
             .blockPeriod(Settings.PERIOD)
             .buildTime(Settings.BUILD_TIME)
-            .feeRecipients((epoch, proposer) -> Member.address(proposer.index()));
+            .feeRecipients((_, proposer) -> Member.address(proposer.index()));
     network.l1.ifPresent(source -> builder.followL1(source, Ed25519.verifier()));
     application = builder.build();
     CryptoSuite suite = Ed25519.suite(member.key);

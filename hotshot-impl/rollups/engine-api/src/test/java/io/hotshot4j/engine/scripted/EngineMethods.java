@@ -63,7 +63,7 @@ final class EngineMethods {
   /** Executes a peer's chain up to the target, if that has it. */
   void download(List<ToyBlock> blocks) {
     int last = blocks.stream().map(ToyBlock::hash).toList().indexOf(syncTarget);
-    if (last > 0 && blocks.get(0).hash().equals(chain.genesis.hash())) {
+    if (last > 0 && blocks.getFirst().hash().equals(chain.genesis.hash())) {
       blocks.subList(1, last + 1).forEach(this::execute);
       if (chain.executed.containsKey(syncTarget)) {
         chain.moveHead(blocks.get(last));

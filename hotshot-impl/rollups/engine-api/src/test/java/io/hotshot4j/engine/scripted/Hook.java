@@ -14,12 +14,12 @@ public interface Hook {
 
   /** Answers with a status, and does not carry out the call. */
   static Hook status(String status) {
-    return (call, client) -> Answer.status(call, status);
+    return (call, _) -> Answer.status(call, status);
   }
 
   /** Acts before the call is carried out. */
   static Hook before(Runnable action) {
-    return (call, client) -> {
+    return (_, client) -> {
       action.run();
       return client.get();
     };
@@ -27,7 +27,7 @@ public interface Hook {
 
   /** Acts after the call is carried out, and before it is answered. */
   static Hook after(Runnable action) {
-    return (call, client) -> {
+    return (_, client) -> {
       Answer answer = client.get();
       action.run();
       return answer;

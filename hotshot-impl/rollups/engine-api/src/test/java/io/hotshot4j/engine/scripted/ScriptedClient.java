@@ -40,8 +40,7 @@ public final class ScriptedClient implements AutoCloseable {
         return thread;
       });
   private final Port enginePort = new Port(threads, this::unauthorized, call -> serve(call, true));
-  private final Port ethPort =
-      new Port(threads, any -> Optional.empty(), call -> serve(call, false));
+  private final Port ethPort = new Port(threads, _ -> Optional.empty(), call -> serve(call, false));
   private final List<Rule> rules = new CopyOnWriteArrayList<>();
   private final List<Exchange> log = new ArrayList<>();
   private final AtomicInteger payloadsInFlight = new AtomicInteger();
@@ -275,7 +274,7 @@ public final class ScriptedClient implements AutoCloseable {
     threads.shutdownNow();
     try {
       threads.awaitTermination(10, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
@@ -321,7 +320,7 @@ public final class ScriptedClient implements AutoCloseable {
         log.add(new Exchange(call, answer));
       }
       return answer;
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       return Answer.none();
     } finally {
       if (payload) {

@@ -39,7 +39,7 @@ final class Tokens {
       return issued.isNumber() && Math.abs(issued.asLong() - nowSeconds) <= TOLERANCE_SECONDS
           ? Optional.empty()
           : Optional.of("stale token");
-    } catch (IOException | IllegalArgumentException | GeneralSecurityException e) {
+    } catch (IOException | IllegalArgumentException | GeneralSecurityException _) {
       return Optional.of("token is malformed");
     }
   }

@@ -94,7 +94,7 @@ public final class Transactions {
   private static ObjectNode describe(Bytes raw) {
     int type = Math.max(0, raw.get(0));
     List<Rlp> values =
-        Rlp.decode(raw.toByteArray(), type == 0 ? 0 : 1, raw.length()).get(0).items();
+        Rlp.decode(raw.toByteArray(), type == 0 ? 0 : 1, raw.length()).getFirst().items();
     String[] names = FIELDS.get(type).split(" ");
     if (values.size() != names.length) {
       throw new IllegalArgumentException(values.size() + " fields in type " + type);

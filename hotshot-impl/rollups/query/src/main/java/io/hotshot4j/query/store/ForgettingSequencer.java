@@ -64,7 +64,7 @@ public final class ForgettingSequencer extends SequencerApplication implements S
     boolean isTrue =
         tree.size() == at.height().value() && tree.root().equals(at.header().stateCommitment());
     return isTrue
-        ? archive.begin(at, tree).thenApply(begun -> rootAfter(tree))
+        ? archive.begin(at, tree).thenApply(_ -> rootAfter(tree))
         : CompletableFuture.failedStage(
             new IllegalArgumentException("the snapshot does not match its block"));
   }

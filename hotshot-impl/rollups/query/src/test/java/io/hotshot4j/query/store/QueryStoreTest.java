@@ -50,7 +50,7 @@ class QueryStoreTest {
   @Test
   void theLogKeepsThePayloadsThatAreReadFromIt() {
     SampleChain chain = new SampleChain();
-    try (QueryStore store = QueryStore.inDirectory(directory, (height, leaf) -> Optional.empty())) {
+    try (QueryStore store = QueryStore.inDirectory(directory, (_, _) -> Optional.empty())) {
       store.bind(GENESIS);
       store.application().onStart(BlockHeight.GENESIS);
       for (int i = 0; i < 3; i++) {

@@ -106,9 +106,9 @@ public final class BankCluster implements AutoCloseable {
   /** Kills the last JVM with SIGKILL. */
   public void killLast() throws InterruptedException {
     for (int i = 0; i < membersPerJvm; i++) {
-      members.remove(members.size() - 1).close();
+      members.removeLast().close();
     }
-    try (Child last = jvms.remove(jvms.size() - 1)) {
+    try (Child last = jvms.removeLast()) {
       last.kill();
     }
   }

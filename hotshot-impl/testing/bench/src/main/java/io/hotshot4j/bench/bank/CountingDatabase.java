@@ -29,7 +29,7 @@ final class CountingDatabase {
   DataSource source() {
     return proxy(
         DataSource.class,
-        (self, method, arguments) ->
+        (_, method, arguments) ->
             method.getName().equals("getConnection") ? borrow() : call(this, method, arguments));
   }
 
@@ -38,7 +38,7 @@ final class CountingDatabase {
     Connection real = kept != null ? kept : DriverManager.getConnection(url);
     return proxy(
         Connection.class,
-        (self, method, arguments) -> {
+        (_, method, arguments) -> {
           if (method.getName().equals("close")) {
             idle.push(real);
             return null;
@@ -53,7 +53,7 @@ final class CountingDatabase {
   private Object counting(Class<?> type, Statement statement, String prepared) {
     return proxy(
         type,
-        (self, method, arguments) -> {
+        (_, method, arguments) -> {
           Object result = call(statement, method, arguments);
           if (method.getName().startsWith("execute")) {
             count(sql(arguments, prepared), statement, result);

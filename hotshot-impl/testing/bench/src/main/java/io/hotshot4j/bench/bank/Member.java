@@ -47,7 +47,7 @@ final class Member implements Loaded {
     }
     try (LoadServer server = new LoadServer()) {
       server.serve(this, outbox, length);
-    } catch (SocketException e) {
+    } catch (SocketException _) {
       // The generator has hung up with answers unread.
     }
   }
@@ -58,9 +58,8 @@ final class Member implements Loaded {
       long id = ByteBuffer.wrap(packed).getLong(at);
       Bytes request = Bytes.wrap(Arrays.copyOfRange(packed, at + Long.BYTES, at + length));
       try {
-        var unused =
-            node.execute(Request.decode(request))
-                .whenComplete((applied, failure) -> answer(id, failure));
+        var _ =
+            node.execute(Request.decode(request)).whenComplete((_, failure) -> answer(id, failure));
       } catch (DecodeException e) {
         throw new IllegalArgumentException(e);
       }
@@ -80,7 +79,7 @@ final class Member implements Loaded {
   /** Takes it from the refusal of a read, because reading past heights would add to the load. */
   private long oldestHeight() {
     try {
-      return node.read(Consistency.at(BlockHeight.GENESIS), state -> 0L).join();
+      return node.read(Consistency.at(BlockHeight.GENESIS), _ -> 0L).join();
     } catch (CompletionException e) {
       Matcher oldest = OLDEST.matcher(e.toString());
       if (!oldest.find()) {

@@ -68,7 +68,7 @@ final class Postgres implements AutoCloseable {
   public void close() throws IOException {
     try (server) {
       Child.output(directory, command("pg_ctl", "stop", "--mode=immediate"));
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -40,7 +40,7 @@ public final class Wallets {
       Instant start =
           done == 0 ? begin.plusSeconds(seconds) : begin.plus(each.multipliedBy(seconds));
       Instant due = start.plusSeconds(seconds - done);
-      bySecond.add(0, IntStream.range(0, perSecond).parallel().mapToObj(i -> sign(due)).toList());
+      bySecond.add(0, IntStream.range(0, perSecond).parallel().mapToObj(_ -> sign(due)).toList());
     }
     bySecond.forEach(signed::addAll);
   }

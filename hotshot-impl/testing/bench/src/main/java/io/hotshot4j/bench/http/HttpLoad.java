@@ -161,7 +161,7 @@ public final class HttpLoad implements AutoCloseable {
           key = opened.register(selector, SelectionKey.OP_READ, this);
         }
         write(key);
-      } catch (IOException e) {
+      } catch (IOException _) {
         onBroken();
       }
     }
@@ -185,7 +185,7 @@ public final class HttpLoad implements AutoCloseable {
           Optional<Response> response = Response.parse(received);
           response.ifPresent(this::onResponse);
         }
-      } catch (IOException e) {
+      } catch (IOException _) {
         onBroken();
       }
     }

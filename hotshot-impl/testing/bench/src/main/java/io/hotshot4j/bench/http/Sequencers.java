@@ -139,7 +139,7 @@ public final class Sequencers implements AutoCloseable {
 
   /** A file that is deleted meanwhile counts as empty. */
   private static long length(File file) {
-    File[] children = file.listFiles((directory, name) -> !name.equals(".warm-up"));
+    File[] children = file.listFiles((_, name) -> !name.equals(".warm-up"));
     return children == null
         ? file.length()
         : Stream.of(children).mapToLong(Sequencers::length).sum();
@@ -178,7 +178,7 @@ public final class Sequencers implements AutoCloseable {
   /** Returns the nanoseconds that member 0 takes to serve a decided transaction. */
   public long lookUp(String hash) throws IOException {
     long start = System.nanoTime();
-    if (apis.get(0).get(BY_HASH + hash).isEmpty()) {
+    if (apis.getFirst().get(BY_HASH + hash).isEmpty()) {
       throw new IOException("transaction " + hash + " is no longer served");
     }
     return System.nanoTime() - start;
@@ -196,7 +196,7 @@ public final class Sequencers implements AutoCloseable {
 
   /** Returns the executable and the arguments of a member's JVM, as its launcher chose them. */
   public ProcessHandle.Info jvm() {
-    return processes.get(0).handle().info();
+    return processes.getFirst().handle().info();
   }
 
   /** Returns the CPU time of all processes. */

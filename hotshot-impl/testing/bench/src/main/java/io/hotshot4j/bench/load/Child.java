@@ -159,7 +159,7 @@ public final class Child implements AutoCloseable {
       if (!process.waitFor(END_SECONDS, TimeUnit.SECONDS)) {
         process.destroyForcibly().waitFor(END_SECONDS, TimeUnit.SECONDS);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       process.destroyForcibly();
       Thread.currentThread().interrupt();
     }
@@ -178,9 +178,9 @@ public final class Child implements AutoCloseable {
       if (process.waitFor(END_SECONDS, TimeUnit.SECONDS)) {
         return;
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // It has ended, or is about to.
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
     end();

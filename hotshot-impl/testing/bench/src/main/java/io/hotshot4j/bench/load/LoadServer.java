@@ -47,7 +47,7 @@ public final class LoadServer implements AutoCloseable {
           default -> throw new IOException("unknown request from the load generator");
         }
       }
-    } catch (EOFException e) {
+    } catch (EOFException _) {
       // The generator is done.
     }
   }

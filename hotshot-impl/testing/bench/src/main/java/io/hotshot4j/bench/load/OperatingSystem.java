@@ -56,7 +56,7 @@ public final class OperatingSystem {
   private static String readUnlessEnded(Path path) {
     try {
       return Files.readString(path);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return "";
     }
   }

@@ -45,9 +45,9 @@ public final class Outbox implements Outcomes {
         wire.flush();
         batch.clear();
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The generator is gone, and with it whoever wanted to know.
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

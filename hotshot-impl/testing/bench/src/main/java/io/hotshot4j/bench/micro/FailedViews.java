@@ -112,7 +112,7 @@ final class FailedViews {
 
   /** Bytes of a timeout of the second view. */
   int frameBytes() {
-    return second.get(0).length();
+    return second.getFirst().length();
   }
 
   /** A member that has taken the timeouts of the first view. */
@@ -131,10 +131,10 @@ final class FailedViews {
     private View view = FIRST;
 
     private Member() {
-      CryptoSuite crypto = Ed25519.suite(members.keys.get(0));
+      CryptoSuite crypto = Ed25519.suite(members.keys.getFirst());
       Application none = new NoApplication();
       PayloadAssignment assignment =
-          PayloadAssignment.of(members.genesis, members.keys.get(0).publicKey());
+          PayloadAssignment.of(members.genesis, members.keys.getFirst().publicKey());
       reader =
           new FrameVerifier(
               new FrameVerifier.Shared(
@@ -156,7 +156,7 @@ final class FailedViews {
                           view, CERTIFIED, View.GENESIS, BlockHeight.GENESIS),
                   new NoRequests(),
                   new EpochChangeMessageSink() {}),
-              max -> List.of());
+              _ -> List.of());
     }
 
     /** Takes the timeouts of the second view; says how many there were. */

@@ -40,8 +40,8 @@ public class PoolBenchmark extends Microbenchmark {
             TransactionPool.rememberedFor(LIMITS),
             members.genesis,
             members.keys.stream().map(key -> key.publicKey().toPeerId()).toList(),
-            transaction -> 0,
-            any -> Optional.empty(),
+            _ -> 0,
+            _ -> Optional.empty(),
             true,
             true,
             () -> 0);

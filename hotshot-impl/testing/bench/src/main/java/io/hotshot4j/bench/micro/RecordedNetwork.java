@@ -66,7 +66,7 @@ final class RecordedNetwork {
             LeaderSchedule.of(members.genesis),
             crypto,
             certificates,
-            (header, payload) -> true);
+            (_, _) -> true);
     for (int i = 0; i < size; i++) {
       seats.add(seat(i, members.keys.get(i), true, Optional.empty()));
     }

@@ -31,7 +31,7 @@ public class SignatureBenchmark extends Microbenchmark {
   public void prepare() {
     Members members = new Members(batch);
     Block block = members.block(members.genesis.block().leaf(), 1, 1_000);
-    signer = Ed25519.signer(members.keys.get(0));
+    signer = Ed25519.signer(members.keys.getFirst());
     statement = members.voteStatement(block);
     claims = new Unseen<>(view -> claims(members, view));
   }
@@ -52,7 +52,7 @@ public class SignatureBenchmark extends Microbenchmark {
   /** Verifies one vote. */
   @Benchmark
   public boolean verify() {
-    Claim claim = claims.next().get(0);
+    Claim claim = claims.next().getFirst();
     return verifier.verify(claim.key(), claim.statement(), claim.signature());
   }
 

@@ -54,7 +54,7 @@ public class StorageBenchmark extends Microbenchmark {
         SafetyRecord.initial(members.genesis.quorumCertificate())
             .withVote(voted.view(), voted.commitment());
     return new StoredSafety(
-            members.genesis.hash(), members.keys.get(0).publicKey(), Optional.of(record))
+            members.genesis.hash(), members.keys.getFirst().publicKey(), Optional.of(record))
         .encoded();
   }
 
@@ -73,7 +73,7 @@ public class StorageBenchmark extends Microbenchmark {
     Block block = members.block(parent.leaf(), parent.view().value() + 1, 0);
     BlockRecord stored =
         new BlockRecord(block, Optional.of(members.genesis.quorumCertificate()), payloadBytes);
-    var unused =
+    var _ =
         storage.append(
             WriteBatch.ofBlock(
                 new WriteBatch.BlockRecord(block.commitment(), block.view(), stored.parts())),

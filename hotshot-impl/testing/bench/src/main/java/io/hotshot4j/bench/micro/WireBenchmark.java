@@ -54,7 +54,7 @@ public class WireBenchmark extends Microbenchmark {
             LeaderSchedule.of(members.genesis),
             Ed25519.verifier(),
             certificates,
-            (header, payload) -> true);
+            (_, _) -> true);
     peer = members.keys.get(1).publicKey().toPeerId();
     Block parent = members.block(members.genesis.block().leaf(), 1, 1_000);
     proposal =

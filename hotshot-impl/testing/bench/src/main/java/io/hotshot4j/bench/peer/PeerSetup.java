@@ -68,7 +68,7 @@ public record PeerSetup(
     try {
       new DatagramSocket(port, InetAddress.getLoopbackAddress()).close();
       return true;
-    } catch (BindException e) {
+    } catch (BindException _) {
       return false;
     } catch (IOException e) {
       throw new UncheckedIOException(e);

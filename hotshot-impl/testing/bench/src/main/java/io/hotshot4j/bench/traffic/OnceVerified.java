@@ -31,7 +31,7 @@ public final class OnceVerified implements Verifier, QuorumScheme {
   public boolean verify(PublicKey key, Statement statement, Signature signature) {
     room();
     return answers.computeIfAbsent(
-        new Claim(key, statement, signature), claim -> verifier.verify(key, statement, signature));
+        new Claim(key, statement, signature), _ -> verifier.verify(key, statement, signature));
   }
 
   @Override
@@ -50,7 +50,7 @@ public final class OnceVerified implements Verifier, QuorumScheme {
     room();
     return answers.computeIfAbsent(
         new Certificate(statement, signers, proof),
-        certificate -> quorums.verify(committee, statement, signers, proof));
+        _ -> quorums.verify(committee, statement, signers, proof));
   }
 
   @Override

@@ -83,9 +83,9 @@ record TrafficRow(
   }
 
   private static int certificateBytes(VirtualNetwork network) {
-    BlockHeight height = network.nodes().get(0).status().decidedHeight();
+    BlockHeight height = network.nodes().getFirst().status().decidedHeight();
     QuorumCertificate certificate =
-        network.nodes().get(0).decided(height).orElseThrow().proof().childQc();
+        network.nodes().getFirst().decided(height).orElseThrow().proof().childQc();
     return certificate.write(new CanonicalWriter(1024)).toBytes().length();
   }
 

@@ -77,7 +77,7 @@ public final class VirtualNetwork {
    * @param transactionBytes bytes of each, at least 12
    */
   public VirtualNetwork(int size, int transactions, int transactionBytes, Probe probe) {
-    nodes = new VirtualNodes(size, probe::genesis, (from, to) -> LATENCY.toNanos(), Dice.of(SEED));
+    nodes = new VirtualNodes(size, probe::genesis, (_, _) -> LATENCY.toNanos(), Dice.of(SEED));
     heights = new long[size];
     for (int i = 0; i < size; i++) {
       int node = i;
@@ -107,9 +107,8 @@ public final class VirtualNetwork {
       nodes.wire.endpoint((i + 1) % size).send(nodes.peers.get(i), waiting.toFrame());
     }
     HotShotNode first = nodes().get(LeaderSchedule.of(nodes.genesis).leader(new View(1)));
-    var unused =
-        first.submit(
-            new FixedBlocks(transactions, transactionBytes, height -> {}).transaction(0, 0));
+    var _ =
+        first.submit(new FixedBlocks(transactions, transactionBytes, _ -> {}).transaction(0, 0));
   }
 
   /** Lets every node ask a third of the others for blocks, which nobody has. */

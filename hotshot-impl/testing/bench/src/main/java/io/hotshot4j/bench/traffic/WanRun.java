@@ -145,7 +145,7 @@ final class WanRun {
       Submission submission = new Submission(nodes.nowNanos());
       submissions.put(transaction.hash(), submission);
       submitted.add(submission);
-      var unused = members.get(member).submit(transaction); // A rejected one stays undecided.
+      var _ = members.get(member).submit(transaction); // A rejected one stays undecided.
     }
     nodes.runFor(end - nodes.nowNanos());
     return submitted;

@@ -36,7 +36,7 @@ class RollupTargetTest implements Outcomes {
     try (var cluster =
             LocalCluster.<String>start(
                 1,
-                (state, call, block) ->
+                (_, call, _) ->
                     call.utf8().equals("yes") ? Outcome.done("") : Outcome.never("no"));
         var api = RollupApi.of(cluster.node(0)).start(settings);
         var target =

@@ -75,7 +75,7 @@ class ForwardGuardTest {
   }
 
   private static List<Transaction> transactions() {
-    FixedBlocks blocks = new FixedBlocks(1, TRANSACTION_BYTES, height -> {});
+    FixedBlocks blocks = new FixedBlocks(1, TRANSACTION_BYTES, _ -> {});
     return IntStream.range(0, TRANSACTIONS).mapToObj(i -> blocks.transaction(-1, i)).toList();
   }
 
@@ -90,7 +90,7 @@ class ForwardGuardTest {
     long bytes = other.sentBytes();
     List<Transaction> transactions = transactions();
     for (Transaction each : transactions) {
-      var unused = network.nodes().get(node).submit(each);
+      var _ = network.nodes().get(node).submit(each);
     }
     network.runToHeight(FIRST + 4 * NODES);
     decided.transactions.removeIf(each -> !transactions.contains(each));

@@ -51,7 +51,7 @@ final class BridgeAudit {
     checkPayments();
     checkBlocks(run.chain(), 1);
     for (List<Block> fork : run.forks()) {
-      int common = (int) (fork.get(0).number() - run.chain().get(0).number());
+      int common = (int) (fork.getFirst().number() - run.chain().getFirst().number());
       List<Block> branch = new ArrayList<>(run.chain().subList(0, common));
       branch.addAll(fork);
       checkBlocks(branch, common);
@@ -139,7 +139,7 @@ final class BridgeAudit {
       sent.addAll(block.effects().deposits());
       block.effects().payments().forEach(payment -> paid.add(payment.index()));
       if (i >= first) {
-        long finalized = Math.max(0, block.finalized() - branch.get(0).number());
+        long finalized = Math.max(0, block.finalized() - branch.getFirst().number());
         check(
             block.machine().delivered() <= branch.get((int) finalized).count(),
             "L1 block %d: a deposit was delivered before it was finalized",

@@ -73,7 +73,7 @@ public final class BridgeDrill {
       background.repeat(
           "mine",
           BLOCK_MILLIS,
-          unused -> {
+          _ -> {
             if (!isL1Slow || ticks.incrementAndGet() % SLOW_FACTOR == 0) {
               l1.mine();
             }
@@ -209,7 +209,7 @@ public final class BridgeDrill {
         text.append("\n" + node + ": " + network.ask(node, "problem"));
       } catch (IOException e) {
         text.append("\n" + node + ": " + e);
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       }
     }

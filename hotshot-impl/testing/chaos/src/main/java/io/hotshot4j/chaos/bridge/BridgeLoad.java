@@ -101,7 +101,7 @@ final class BridgeLoad implements AutoCloseable {
     for (L1Wallet wallet : wallets.subList(DEPOSITORS, wallets.size())) {
       workers.repeat("claim", 150, random -> claim(wallet, random));
     }
-    String outsider = rpc.call("eth_accounts").items().get(0).text();
+    String outsider = rpc.call("eth_accounts").items().getFirst().text();
     workers.repeat("repeat a claim", 1000, random -> repeat(outsider, random));
   }
 
@@ -204,7 +204,7 @@ final class BridgeLoad implements AutoCloseable {
   private void repeat(String from, Random random) throws IOException {
     List<Claim> known = List.copyOf(claims.values());
     if (!known.isEmpty()) {
-      Claim newest = known.get(known.size() - 1);
+      Claim newest = known.getLast();
       for (Claim claim : List.of(newest, newest, known.get(random.nextInt(known.size())))) {
         rpc.call(
             "eth_sendTransaction",

@@ -37,8 +37,7 @@ record DrillNode(Path directory, Rollup<String> rollup) {
   /** Takes {@code DIRECTORY NAME HTTP_PORT MESH_PORT PEERS BRIDGE PROVIDER [PAYER]}. */
   public static void main(String[] args) throws Exception {
     // Nodes must not outlive a drill that is killed.
-    var unused =
-        ProcessHandle.current().parent().orElseThrow().onExit().thenRun(() -> System.exit(1));
+    var _ = ProcessHandle.current().parent().orElseThrow().onExit().thenRun(() -> System.exit(1));
     Path directory = Path.of(args[0]);
     StateBuilder<String> node =
         ReplicatedState.builder(new Coins(), Backend.memory())
@@ -59,7 +58,7 @@ record DrillNode(Path directory, Rollup<String> rollup) {
     http.createContext("/", new DrillNode(directory, rollup)::serve);
     http.setExecutor(Executors.newCachedThreadPool());
     http.start();
-    var ended = rollup.state().ended().handle((done, failure) -> "the node has ended: " + failure);
+    var ended = rollup.state().ended().handle((_, failure) -> "the node has ended: " + failure);
     System.err.println(ended.toCompletableFuture().join());
     System.exit(1);
   }

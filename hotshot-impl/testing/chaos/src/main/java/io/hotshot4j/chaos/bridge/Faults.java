@@ -69,8 +69,7 @@ record Faults(BridgeDrill drill, L1Chain l1, Network network, Random random) {
             fork.addAll(
                 l1.reorganize(
                     Faults::hasEverything,
-                    from ->
-                        someReturn && returns.computeIfAbsent(from, it -> coin.nextBoolean()))));
+                    from -> someReturn && returns.computeIfAbsent(from, _ -> coin.nextBoolean()))));
     drill.slowL1(false);
 
     awaitConfirm();
@@ -177,7 +176,7 @@ record Faults(BridgeDrill drill, L1Chain l1, Network network, Random random) {
     long sent = last(l1.blocks()).count();
     drill.await("the other three deliver a deposit", () -> network.newest().delivered() > sent);
     return "killed %s; the others delivered deposits, and it was back after %d blocks"
-        .formatted(victim.get(0), restart(victim));
+        .formatted(victim.getFirst(), restart(victim));
   }
 
   private String killAll() {
@@ -211,7 +210,7 @@ record Faults(BridgeDrill drill, L1Chain l1, Network network, Random random) {
   }
 
   static Block last(List<Block> blocks) {
-    return blocks.get(blocks.size() - 1);
+    return blocks.getLast();
   }
 
   /** Runs an action once, when L1 has taken a transaction and the client does not know that yet. */

@@ -146,7 +146,7 @@ final class L1Chain implements AutoCloseable, ProxyProvider.Backend {
       rpc.call("anvil_rollback", fork.size());
       chain.removeAll(fork);
       forks.add(fork);
-      Block common = chain.get(chain.size() - 1);
+      Block common = chain.getLast();
       Block now = readLatest();
       if (now.number() != finalized
           || !now.hash().equals(common.hash())

@@ -100,7 +100,7 @@ final class Network implements AutoCloseable {
   }
 
   Node writer() {
-    return nodes.get(0);
+    return nodes.getFirst();
   }
 
   Node joiner() {

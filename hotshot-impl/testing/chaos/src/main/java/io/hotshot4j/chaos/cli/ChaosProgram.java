@@ -35,8 +35,8 @@ abstract class ChaosProgram implements Callable<Integer> {
     CommandLine line = new CommandLine(this);
     line.getCommandSpec().usageMessage().footer(footer.toArray(String[]::new));
     return line.setParameterExceptionHandler(
-            (error, arguments) -> fail(line, error.getMessage() + "; see --help", 2))
-        .setExecutionExceptionHandler((failure, command, parsed) -> {
+            (error, _) -> fail(line, error.getMessage() + "; see --help", 2))
+        .setExecutionExceptionHandler((failure, _, _) -> {
           int status = failure instanceof IllegalArgumentException ? 2 : 1;
           fail(line, String.valueOf(failure.getMessage()), status);
           if (status == 1

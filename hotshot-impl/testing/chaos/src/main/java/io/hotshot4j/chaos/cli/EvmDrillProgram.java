@@ -153,7 +153,7 @@ public final class EvmDrillProgram extends Program {
     require(fork == null || own == null, "--evm-genesis sets the fork, so omit --fork");
     return DemoSteps.run(
         program(),
-        (unused, bin, state) -> {
+        (_, bin, state) -> {
           try {
             runIn(bin, state, Optional.ofNullable(own).map(this::check));
           } catch (IOException e) {

@@ -88,10 +88,7 @@ public final class CallRecorder implements AutoCloseable {
         Socket server = new Socket(target.getHost(), target.getPort())) {
       AtomicReference<Exchange> current = new AtomicReference<>(begin(client));
       spawn(() ->
-          copy(
-              server,
-              member,
-              (bytes, length) -> Objects.requireNonNull(current.get()).end = Call.now()));
+          copy(server, member, (_, _) -> Objects.requireNonNull(current.get()).end = Call.now()));
       copy(
           member,
           server,
@@ -132,7 +129,7 @@ public final class CallRecorder implements AutoCloseable {
         () -> {
           try {
             task.run();
-          } catch (IOException e) {
+          } catch (IOException _) {
             // A socket was closed. The member reports it if that breaks a call.
           }
         });

@@ -121,7 +121,7 @@ public final class Measurement {
         }
       }
     }
-    long seconds = blocks.get(blocks.size() - 1).timestamp() - blocks.get(0).timestamp() + 1;
+    long seconds = blocks.getLast().timestamp() - blocks.getFirst().timestamp() + 1;
     chain.say(
         "%s blocks in %s s, with %s transactions".formatted(blocks.size(), seconds, sent.size()));
     Table table = new Table(chain::say);

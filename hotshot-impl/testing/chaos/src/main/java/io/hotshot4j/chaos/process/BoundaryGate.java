@@ -77,7 +77,7 @@ final class BoundaryGate {
             || !(EpochChangeMessageCodec.decode(frame) instanceof EpochChangeMessage.Ready);
       }
       return passes(hold.get(), node, codec.decode(frame));
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       return true; // A message of the application.
     }
   }

@@ -251,7 +251,7 @@ final class BoundaryKills {
   private long mark(int node) {
     try (InputStream in = Files.newInputStream(ends(node))) {
       return ByteBuffer.wrap(in.readNBytes(HEADER_BYTES)).getLong(MARK_AT);
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return HEADER_BYTES;
     } catch (IOException e) {
       throw new UncheckedIOException(e);

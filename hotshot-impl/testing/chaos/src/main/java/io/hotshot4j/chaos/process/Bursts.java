@@ -59,8 +59,8 @@ final class Bursts {
         network.await(
             LIMIT,
             () -> {
-              while (!waiting.isEmpty() && waiting.get(0).isDecided(api)) {
-                waiting.remove(0);
+              while (!waiting.isEmpty() && waiting.getFirst().isDecided(api)) {
+                waiting.removeFirst();
               }
               return waiting.isEmpty();
             },

@@ -49,7 +49,8 @@ final class ChangeParts {
     Duration took = Duration.ofNanos(System.nanoTime() - begin);
     network.retire(removed);
     // A member that is not voting would show as a pause in one of these rounds.
-    network.processes.awaitHeight(added.get(0), network.height() + 2L * network.members().size());
+    network.processes.awaitHeight(
+        added.getFirst(), network.height() + 2L * network.members().size());
     report.time(
         what,
         "longest pause",
@@ -59,7 +60,7 @@ final class ChangeParts {
             .formatted(
                 Row.seconds(joining),
                 Row.seconds(took),
-                network.epoch(added.get(0)),
+                network.epoch(added.getFirst()),
                 network.members()));
   }
 
@@ -70,8 +71,8 @@ final class ChangeParts {
    * @return the heights of the blocks that ended those epochs
    */
   List<Long> outlastAMember(int epochs) {
-    int offline = network.members().get(0);
-    int spare = network.join(1).get(0);
+    int offline = network.members().getFirst();
+    int spare = network.join(1).getFirst();
     network.awaitDecision(offline);
     network.kill(List.of(offline));
     List<Long> ends = new ArrayList<>();
@@ -99,7 +100,7 @@ final class ChangeParts {
   /** Starts a node with nothing but the genesis. */
   int joinFromGenesis() {
     long begin = System.nanoTime();
-    int node = network.join(1).get(0);
+    int node = network.join(1).getFirst();
     if (!network.hasAllBlocks(node)) {
       throw new ScenarioException("node " + node + " lacks block 1");
     }
@@ -111,10 +112,10 @@ final class ChangeParts {
   int joinFromSnapshot(long firstEnd) {
     long snapshot = (firstEnd / SNAPSHOT_EVERY + 1) * SNAPSHOT_EVERY;
     for (long height = network.height(); height < snapshot + 10; height += 10) {
-      network.processes.awaitHeight(network.members().get(0), height + 10);
+      network.processes.awaitHeight(network.members().getFirst(), height + 10);
     }
     long begin = System.nanoTime();
-    int node = network.join(1, RETAIN).get(0);
+    int node = network.join(1, RETAIN).getFirst();
     Program program = network.processes.sequencer(node);
     Matcher start = Pattern.compile("from the snapshot at block (\\d+)").matcher(program.log());
     if (!start.find() || Long.parseLong(start.group(1)) < snapshot) {
@@ -145,7 +146,7 @@ final class ChangeParts {
   private void caughtUp(int node, String how, long begin) {
     Duration took = Duration.ofNanos(System.nanoTime() - begin);
     boolean isRemoved = network.wasRemoved(node);
-    network.awaitDecision(isRemoved ? network.members().get(0) : node, node);
+    network.awaitDecision(isRemoved ? network.members().getFirst() : node, node);
     report.line(
         "node %s %s, and was ready in epoch %s after %s"
             .formatted(node, how, network.epoch(node), Row.seconds(took)));

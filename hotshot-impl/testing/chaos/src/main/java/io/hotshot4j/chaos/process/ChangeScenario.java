@@ -84,7 +84,7 @@ public enum ChangeScenario implements Choice {
     Followers followers = new Followers(network);
     // Neither --retain nor the client supports a DA committee.
     if (network.daCommittee == 0) {
-      newcomers.add(parts.joinFromSnapshot(ends.get(ends.size() - 1)));
+      newcomers.add(parts.joinFromSnapshot(ends.getLast()));
     }
     network.change(newcomers, network.members().subList(0, newcomers.size()));
     newcomers.forEach(parts::requireVoteOf);

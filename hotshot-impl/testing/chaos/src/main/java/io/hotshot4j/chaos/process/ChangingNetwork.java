@@ -125,7 +125,10 @@ final class ChangingNetwork extends Trial {
   Change approve(List<Integer> added, List<Integer> removed) {
     List<Integer> online = members.stream().filter(running()::contains).toList();
     int taker =
-        online.stream().filter(node -> !removed.contains(node)).findFirst().orElse(online.get(0));
+        online.stream()
+            .filter(node -> !removed.contains(node))
+            .findFirst()
+            .orElse(online.getFirst());
     long epoch = epoch(taker);
     List<String> propose = new ArrayList<>(List.of("members", "propose", url(taker)));
 

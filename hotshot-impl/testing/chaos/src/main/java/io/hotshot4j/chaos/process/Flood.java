@@ -126,7 +126,7 @@ final class Flood {
     stages.report.time(
         "    refused",
         "at the latest after",
-        times.get(times.size() - 1),
+        times.getLast(),
         limit,
         "median %s ms; node 1 counted %s; at most %s"
             .formatted(times.get(times.size() / 2).toMillis(), refused() - refusedBefore, peak));

@@ -124,9 +124,9 @@ final class Intruders {
           throw stillOpen(1);
         }
       }
-    } catch (SocketTimeoutException e) {
+    } catch (SocketTimeoutException _) {
       throw stillOpen(1);
-    } catch (IOException e) {
+    } catch (IOException _) {
       // A reset is a refusal, too.
     }
     return Duration.ofNanos(System.nanoTime() - begin);
@@ -137,7 +137,7 @@ final class Intruders {
       if (((SocketChannel) key.channel()).read(ByteBuffer.allocate(256)) >= 0) {
         return;
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // A reset is a refusal, too.
     }
     key.cancel();

@@ -137,7 +137,7 @@ final class LivenessProbe {
               Locale.ROOT, "%s (%.1f s)", answers.get(i).text, (end - answers.get(i).begin) / 1e9));
     }
     if (!answers.isEmpty()) {
-      Answer last = answers.get(answers.size() - 1);
+      Answer last = answers.getLast();
       answers.clear();
       answers.add(new Answer(last.text, last.form, now));
     }
@@ -207,7 +207,7 @@ final class LivenessProbe {
     idle.look(now);
     String text = ready ? "ready" : answer.map(LivenessProbe::reason).orElse("no response");
     String form = text.replaceAll("[0-9]+", "0");
-    if (answers.isEmpty() || !answers.get(answers.size() - 1).form.equals(form)) {
+    if (answers.isEmpty() || !answers.getLast().form.equals(form)) {
       answers.add(new Answer(text, form, told));
     }
   }

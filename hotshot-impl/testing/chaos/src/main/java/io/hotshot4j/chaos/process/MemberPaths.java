@@ -35,7 +35,7 @@ final class MemberPaths {
       Metrics metrics = Metrics.of(network.api(from));
       for (int to : members) {
         if (to != from) {
-          pairs.computeIfAbsent(path(metrics, to), path -> new ArrayList<>()).add(from + ">" + to);
+          pairs.computeIfAbsent(path(metrics, to), _ -> new ArrayList<>()).add(from + ">" + to);
         }
       }
     }

@@ -269,6 +269,6 @@ final class Namespaces implements Hosts, AutoCloseable {
 
   private Program start(String command, Object... values) {
     List<String> words = new ArrayList<>(List.of(command.formatted(values).split(" ")));
-    return commands.start(Sandbox.tool(words.remove(0)), words);
+    return commands.start(Sandbox.tool(words.removeFirst()), words);
   }
 }

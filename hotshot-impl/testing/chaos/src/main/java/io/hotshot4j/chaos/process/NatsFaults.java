@@ -42,7 +42,7 @@ final class NatsFaults {
 
   private NatsFaults(Path program, ProcessNetwork network) {
     List<String> routes =
-        IntStream.range(0, SERVERS).mapToObj(i -> url(ProcessNetwork.freePort())).toList();
+        IntStream.range(0, SERVERS).mapToObj(_ -> url(ProcessNetwork.freePort())).toList();
     for (int i = 1; i <= SERVERS; i++) {
       String name = "nats-server-" + i;
       int port = ProcessNetwork.freePort();

@@ -38,7 +38,7 @@ final class NonMember implements InboundHandler {
             .withPeers(List.of(new PeerAddress("127.0.0.1", port)));
     try (MeshTransport mesh = MeshTransport.open(options)) {
       mesh.reportTo(problem ->
-          problem.filter(why -> why.contains(REFUSAL)).ifPresent(why -> peer.wasRefused = true));
+          problem.filter(why -> why.contains(REFUSAL)).ifPresent(_ -> peer.wasRefused = true));
       mesh.start(Set.of(OutboundSender.TOPIC), peer).toCompletableFuture().join();
       Duration refusal =
           Stages.timed(() ->

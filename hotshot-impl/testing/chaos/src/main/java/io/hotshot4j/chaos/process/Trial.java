@@ -265,7 +265,7 @@ class Trial implements AutoCloseable {
     watchers.finish();
     List<Integer> complete =
         running.stream().filter(node -> retries || hasAllBlocks(node)).toList();
-    load.accepted().forEach((each, by) -> awaitTransaction(complete.get(0), each, by));
+    load.accepted().forEach((each, by) -> awaitTransaction(complete.getFirst(), each, by));
     long height = height();
     for (int node : running) {
       awaitPayloads(node, height);

@@ -38,15 +38,15 @@ final class VersionSwitch {
     network.kill(one);
     requireCommitVotes("after kill -9 of one");
     network.bringBack(one);
-    new ChangeParts(network).requireVoteOf(one.get(0));
+    new ChangeParts(network).requireVoteOf(one.getFirst());
     network.kill(members);
     long killedAt = network.height();
     network.bringBack(members);
     requireCommitVotes("after kill -9 of all");
     Followers followers = new Followers(network);
-    followers.verify(one.get(0), List.of(first - 1, first, killedAt, killedAt + 1));
+    followers.verify(one.getFirst(), List.of(first - 1, first, killedAt, killedAt + 1));
     if (network.daCommittee == 0) {
-      followers.client(one.get(0));
+      followers.client(one.getFirst());
     }
   }
 
@@ -76,7 +76,7 @@ final class VersionSwitch {
   long awaitVersion2() {
     network.awaitStatus(
         "runs version 2", status -> status.path("protocol_version").intValue(0) == 2);
-    int node = network.members().get(0);
+    int node = network.members().getFirst();
     long first = network.status(node).path("first_height").longValue(0);
     network.awaitDecision(node);
     report.line(

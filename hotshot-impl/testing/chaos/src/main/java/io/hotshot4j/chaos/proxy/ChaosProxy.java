@@ -141,7 +141,7 @@ public final class ChaosProxy implements AutoCloseable {
     }
     try {
       listener.close();
-    } catch (IOException e) {
+    } catch (IOException _) {
       // As closed as it can be.
     }
     timer.shutdownNow();
@@ -153,7 +153,7 @@ public final class ChaosProxy implements AutoCloseable {
       try {
         Socket client = listener.accept();
         DaemonThreads.start("chaos-proxy-connect", () -> connect(client));
-      } catch (IOException e) {
+      } catch (IOException _) {
         synchronized (this) {
           if (closed) {
             return;
@@ -193,7 +193,7 @@ public final class ChaosProxy implements AutoCloseable {
       }
       connection.start();
       life.ifPresent(time -> endAfter(time, connection, reset));
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The server is not there; the client learns it as it would without a proxy.
       ProxiedConnection.close(server, true);
       ProxiedConnection.close(client, true);
@@ -203,7 +203,7 @@ public final class ChaosProxy implements AutoCloseable {
   private void endAfter(Duration time, ProxiedConnection connection, boolean reset) {
     try {
       timer.schedule(() -> connection.cut(reset), time.toNanos(), TimeUnit.NANOSECONDS);
-    } catch (RejectedExecutionException e) {
+    } catch (RejectedExecutionException _) {
       // The proxy was closed just now.
       connection.cut(reset);
     }

@@ -89,9 +89,9 @@ final class Pipe {
       for (int n = in.read(buffer); n >= 0 && !isClosed(); n = in.read(buffer)) {
         offer(Arrays.copyOf(buffer, n));
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       inOrder = false;
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       return;
     }
     ended(inOrder);
@@ -104,10 +104,10 @@ final class Pipe {
         out.write(piece.bytes(), piece.from(), piece.length());
         out.flush();
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The reader of the other direction sees the same end of this socket and tells it.
       close();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       close();
     }
   }
@@ -222,7 +222,7 @@ final class Pipe {
         while (!closed && (conditions.swallowed() || inOrder && !broken && isPending())) {
           wait();
         }
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         closed = true;
       }
       tell = !closed;

@@ -106,12 +106,12 @@ public final class ProxiedConnection {
       if (reset) {
         socket.setSoLinger(true, 0);
       }
-    } catch (SocketException e) {
+    } catch (SocketException _) {
       // Closed by the other side already.
     }
     try {
       socket.close();
-    } catch (IOException e) {
+    } catch (IOException _) {
       // As closed as it can be.
     }
   }

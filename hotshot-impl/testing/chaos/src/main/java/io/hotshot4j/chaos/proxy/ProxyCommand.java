@@ -117,9 +117,7 @@ public final class ProxyCommand {
         yield proxy -> proxy.shortLives(longest, reset);
       }
       case "heal" ->
-          target.connection().isPresent()
-              ? target.change(now -> Conditions.NONE)
-              : ChaosProxy::heal;
+          target.connection().isPresent() ? target.change(_ -> Conditions.NONE) : ChaosProxy::heal;
       default -> throw wrong(line, "unknown command '" + words.get(0) + "'");
     };
   }
@@ -140,7 +138,7 @@ public final class ProxyCommand {
       if (value >= 0 && value <= 1L << 40) {
         return value;
       }
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       // Falls through to the same answer.
     }
     throw wrong(line, "'" + words.get(1) + "' is not a number from 0 to 2^40");

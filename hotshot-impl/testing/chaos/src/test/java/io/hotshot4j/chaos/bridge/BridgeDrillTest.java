@@ -53,16 +53,16 @@ class BridgeDrillTest {
             .filter(it -> !run.credits().contains(it))
             .findFirst()
             .orElseThrow();
-    Entry first = run.withdrawals().get(0);
-    assertNoticed(run, "credited twice", it -> it.credits().add(it.credits().get(0)));
-    assertNoticed(run, "never credited", it -> it.credits().remove(0));
+    Entry first = run.withdrawals().getFirst();
+    assertNoticed(run, "credited twice", it -> it.credits().add(it.credits().getFirst()));
+    assertNoticed(run, "never credited", it -> it.credits().removeFirst());
     assertNoticed(run, "not a canonical deposit", it -> it.credits().add(removed));
     assertNoticed(run, "its handler failed", it -> it.credits().add(failed));
     assertNoticed(run, "executed twice", it -> it.withdrawals().add(first));
     assertNoticed(run, "contradicts the answer", it -> it.answers().put(first.id(), false));
     assertNoticed(run, "no removed L1 blocks", it -> it.forks().clear());
 
-    Payment payment = Evidence.all(run.chain(), Effects::payments).get(0);
+    Payment payment = Evidence.all(run.chain(), Effects::payments).getFirst();
     Payment larger = new Payment(payment.index(), payment.to(), payment.gwei() + 1);
     assertNoticedInBlock(run, "paid twice", it -> it.effects().payments().add(payment));
     assertNoticedInBlock(run, "never paid", it -> it.effects().payments().clear());

@@ -143,7 +143,7 @@ class AlertsTest {
         network.api(1).submit(1, ("transaction " + i).getBytes(StandardCharsets.UTF_8));
         Eventually.pause(50);
       }
-    } catch (ScenarioException e) {
+    } catch (ScenarioException _) {
       // Interrupted by end.
     }
   }
@@ -174,9 +174,9 @@ class AlertsTest {
     l1.finalizeAll();
     l1.send(1, "never finalized".getBytes(StandardCharsets.UTF_8));
     l1.mine();
-    await("HotShotL1Stale", alert -> true);
+    await("HotShotL1Stale", _ -> true);
     // The alerts for this and for the message take long, so the next faults are made meanwhile.
-    providers.get(0).behave(FakeL1Provider.Behavior.MALFORMED);
+    providers.getFirst().behave(FakeL1Provider.Behavior.MALFORMED);
   }
 
   @Test
@@ -200,15 +200,15 @@ class AlertsTest {
   void aMemberIsKilled() {
     network.sequencer(4).kill();
     await("HotShotProcessDown", isAbout("instance", "127.0.0.1:" + network.api(4).port()));
-    await("HotShotMemberGone", alert -> true);
-    await("HotShotLeaderFails", alert -> true);
+    await("HotShotMemberGone", _ -> true);
+    await("HotShotLeaderFails", _ -> true);
   }
 
   @Test
   @Order(5)
   void theQuorumIsLost() {
     network.sequencer(3).kill();
-    await("HotShotNothingDecided", alert -> true);
+    await("HotShotNothingDecided", _ -> true);
     await("HotShotNodeNotReady", isAbout("instance", "127.0.0.1:" + network.api(1).port()));
     // The change that this starts must be pending for long, so the next faults are made meanwhile.
     restartWithNextVersion(3);
@@ -255,7 +255,7 @@ class AlertsTest {
   @Order(9)
   void aChangeWaitsForAMember() {
     line.conditions(Conditions.NONE);
-    await("HotShotChangePending", alert -> true);
+    await("HotShotChangePending", _ -> true);
   }
 
   @Test
@@ -263,8 +263,8 @@ class AlertsTest {
   void aProviderIsBrokenAndAMessageWaits() {
     await("HotShotL1FollowerFails", isAbout("instance", "127.0.0.1:" + network.api(1).port()));
     await("HotShotL1AnswersDropped", isAbout("instance", "127.0.0.1:" + network.api(1).port()));
-    await("HotShotL1SignerMissing", alert -> true);
-    await("HotShotL1MessagesWait", alert -> true);
+    await("HotShotL1SignerMissing", _ -> true);
+    await("HotShotL1MessagesWait", _ -> true);
   }
 
   /** The observer runs without the version that exists only in tests. */

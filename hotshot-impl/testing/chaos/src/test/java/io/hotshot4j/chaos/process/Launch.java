@@ -35,7 +35,7 @@ final class Launch {
   }
 
   void start(Path directory, int size, boolean withProxies) {
-    Setup setup = new Setup(directory, seed, 50, true, LONGEST_PAUSE, new Figures(line -> {}));
+    Setup setup = new Setup(directory, seed, 50, true, LONGEST_PAUSE, new Figures(_ -> {}));
     trial = Optional.of(new Trial(setup, size, Hosts.LOOPBACK, true));
     if (withProxies) {
       trial().useProxies();

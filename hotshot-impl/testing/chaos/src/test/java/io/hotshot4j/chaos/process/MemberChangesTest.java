@@ -41,7 +41,7 @@ class MemberChangesTest {
       VersionSwitch version = new VersionSwitch(network);
       long first = version.awaitVersion2();
       version.requireCommitVotes("after the switch");
-      new Followers(network).verify(network.members().get(0), List.of(first));
+      new Followers(network).verify(network.members().getFirst(), List.of(first));
       network.conclude();
     }
     assertEquals(List.of(), figures.faults());

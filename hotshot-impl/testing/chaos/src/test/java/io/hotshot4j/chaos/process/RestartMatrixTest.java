@@ -132,7 +132,7 @@ class RestartMatrixTest {
   @Test
   @Order(10)
   void c13_aSecondProcessOnAStateDirectoryIsRefused() {
-    launch.step(attacks -> {
+    launch.step(_ -> {
       ProcessNetwork network = launch.trial().processes;
       try (Program second = network.other("second", network.state(2)).program()) {
         second.start();

@@ -31,9 +31,9 @@ final class SmallDisk {
                   .start()
                   .waitFor()
               == 0;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return false;
     }

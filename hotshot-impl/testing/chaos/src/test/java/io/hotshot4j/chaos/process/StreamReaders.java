@@ -110,7 +110,7 @@ final class StreamReaders implements AutoCloseable {
       http.newWebSocketBuilder()
           .connectTimeout(CONNECT)
           .buildAsync(uri, begun)
-          .whenComplete((socket, failure) -> {
+          .whenComplete((_, failure) -> {
             if (failure != null) {
               // The node does not run at the moment; some other does.
               ended(begun);

@@ -87,7 +87,7 @@ class StreamReadersTest {
           List<IdleReader> idle = new ArrayList<>();
           for (int j = 0; j < IDLE; j++) {
             // From the beginning: the system takes some megabytes for somebody who does not read.
-            idle.add(new IdleReader(one.get(0), 0));
+            idle.add(new IdleReader(one.getFirst(), 0));
           }
           readers.resume();
           with.add(measure(WINDOW));

@@ -111,7 +111,7 @@ class ChaosProxyTest {
     client.getInputStream().readNBytes(HELLO.length);
     proxy.conditions(Conditions.NONE.withSwallow(true));
     send(client, HELLO);
-    ProxiedConnection connection = proxy.connections().get(0);
+    ProxiedConnection connection = proxy.connections().getFirst();
     await(() -> connection.swallowed(Direction.TO_SERVER) == HELLO.length);
     client.close();
     Socket other = connect();
@@ -127,7 +127,7 @@ class ChaosProxyTest {
     Socket client = connect();
     proxy.conditions(Direction.TO_CLIENT, Conditions.NONE.withSwallow(true));
     send(client, HELLO);
-    ProxiedConnection connection = proxy.connections().get(0);
+    ProxiedConnection connection = proxy.connections().getFirst();
     await(() -> connection.swallowed(Direction.TO_CLIENT) == HELLO.length);
     assertEquals(HELLO.length, connection.passed(Direction.TO_SERVER));
     proxy.heal();
@@ -157,7 +157,7 @@ class ChaosProxyTest {
       Socket client = new Socket(InetAddress.getLoopbackAddress(), own.port());
       send(client, new byte[10_000]);
       byte[] back = client.getInputStream().readNBytes(10_000);
-      long counted = own.connections().get(0).corrupted(Direction.TO_SERVER);
+      long counted = own.connections().getFirst().corrupted(Direction.TO_SERVER);
       long changed = 0;
       for (byte b : back) {
         changed += b == 0 ? 0 : 1;
@@ -236,7 +236,7 @@ class ChaosProxyTest {
   private boolean isOpen() {
     try (Socket socket = connected()) {
       return socket.isConnected();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

@@ -42,7 +42,7 @@ final class EchoServer implements AutoCloseable {
         sockets.add(socket);
         daemon(() -> echo(socket));
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // Closed.
     }
   }
@@ -51,7 +51,7 @@ final class EchoServer implements AutoCloseable {
     try (socket) {
       socket.getInputStream().transferTo(socket.getOutputStream());
       ends.incrementAndGet();
-    } catch (IOException e) {
+    } catch (IOException _) {
       resets.incrementAndGet();
     }
   }
@@ -69,7 +69,7 @@ final class EchoServer implements AutoCloseable {
     // The port accepts connections until the blocked call has returned.
     try {
       acceptor.join();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
     for (Socket socket : sockets) {

@@ -73,7 +73,7 @@ public final class ChangesFuzz {
       Laws.canonical(
           data,
           200,
-          input -> HeaderPart.Ending.of(ChainFormat.BLOCK_TREE, block.header().ending(NEXT)),
+          _ -> HeaderPart.Ending.of(ChainFormat.BLOCK_TREE, block.header().ending(NEXT)),
           HeaderPart::encoded);
     }
   }

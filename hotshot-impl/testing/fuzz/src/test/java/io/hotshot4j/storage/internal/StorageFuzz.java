@@ -68,7 +68,7 @@ public final class StorageFuzz {
       for (int i = 0; edits.remaining() > 0 && i < 32; i++) {
         forged |= edit(files, edits);
       }
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       // The list ends here.
     }
     check(files, forged);

@@ -33,7 +33,7 @@ public final class Defects {
   /** Fails if anything was logged as an error since. */
   public static void requireNone() {
     if (!ERRORS.list.isEmpty()) {
-      ILoggingEvent event = ERRORS.list.get(0);
+      ILoggingEvent event = ERRORS.list.getFirst();
       throw new AssertionError(
           event.getFormattedMessage()
               + (event.getThrowableProxy() == null

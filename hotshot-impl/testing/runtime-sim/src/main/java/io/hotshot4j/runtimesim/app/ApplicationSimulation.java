@@ -66,7 +66,7 @@ public final class ApplicationSimulation<A extends Application> {
   Optional<LongFunction<L1Message>> l1Messages = Optional.empty();
   Optional<IntFunction<PublicKey>> clients = Optional.empty();
   Hash initialState = Hash.ZERO;
-  BiConsumer<A, HotShotNode> attach = (own, engine) -> {};
+  BiConsumer<A, HotShotNode> attach = (_, _) -> {};
   Optional<BiConsumer<A, Transaction>> ownPool = Optional.empty();
   Optional<Function<Transaction, Duration>> transactionCost = Optional.empty();
   Optional<IntFunction<CryptoSuite>> crypto = Optional.empty();
@@ -111,7 +111,7 @@ public final class ApplicationSimulation<A extends Application> {
    */
   public static <A extends Application> ApplicationSimulation<A> of(Supplier<A> application) {
     Objects.requireNonNull(application, "application");
-    return new ApplicationSimulation<>(Optional.of(crypto -> application.get()), Optional.empty());
+    return new ApplicationSimulation<>(Optional.of(_ -> application.get()), Optional.empty());
   }
 
   /**
@@ -338,7 +338,7 @@ public final class ApplicationSimulation<A extends Application> {
   /** Runs the first seed, and returns a line for each new outcome and state, in their order. */
   List<String> observeFirstSeed() {
     Run<A> run = new Run<>(this, seeds.toRun().findFirst().orElseThrow());
-    var unused = run.play();
+    var _ = run.play();
     return run.history.observed;
   }
 }

@@ -80,7 +80,7 @@ class CheckedApplication extends ForwardingApplication implements DurableApplica
             .filter(kind -> kind.isInstance(this) && kind.isInstance(application))
             .toArray(Class<?>[]::new);
     InvocationHandler forward =
-        (proxy, method, arguments) -> {
+        (_, method, arguments) -> {
           try {
             return method.invoke(this, arguments);
           } catch (InvocationTargetException e) {
@@ -282,7 +282,7 @@ class CheckedApplication extends ForwardingApplication implements DurableApplica
   public CompletionStage<Void> onDecide(DecidedBlock block) {
     long height = block.height().value();
     beforeBlock(block.block().leaf().parent(), block.view());
-    result("onDecide", height, () -> application.onDecide(block).thenApply(done -> true));
+    result("onDecide", height, () -> application.onDecide(block).thenApply(_ -> true));
     compareState(nextBlock, "onDecide", height);
     nextBlock = Rule.SAME_STATE;
     for (Transaction transaction : block.transactions()) {

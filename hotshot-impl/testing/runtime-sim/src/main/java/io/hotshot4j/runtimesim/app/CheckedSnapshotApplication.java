@@ -36,7 +36,7 @@ final class CheckedSnapshotApplication extends CheckedApplication implements Sna
     result(
         "checkSnapshot",
         at.height().value(),
-        () -> application.checkSnapshot(at, snapshot).thenApply(done -> true));
+        () -> application.checkSnapshot(at, snapshot).thenApply(_ -> true));
     return CompletableFuture.allOf();
   }
 

@@ -187,7 +187,7 @@ final class CheckedStateMachine<R> implements StateMachine<R> {
       var accessor = component.getAccessor();
       try {
         found.add(accessor.trySetAccessible() ? accessor.invoke(value) : "?");
-      } catch (ReflectiveOperationException e) {
+      } catch (ReflectiveOperationException _) {
         found.add("?");
       }
     }

@@ -64,7 +64,7 @@ class CheckedStreamingApplication extends CheckedApplication
       return CompletableFuture.failedStage(e);
     }
     SnapshotChunks copy = () -> Optional.ofNullable(all.poll());
-    result("restore", height, () -> application.restore(at, copy).thenApply(done -> true));
+    result("restore", height, () -> application.restore(at, copy).thenApply(_ -> true));
     onRestored(height);
     return CompletableFuture.completedStage(null);
   }

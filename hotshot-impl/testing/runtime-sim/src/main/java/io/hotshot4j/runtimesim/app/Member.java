@@ -110,7 +110,7 @@ final class Member<A extends Application> {
     var versions = next.decided().versions();
     versions.writeBehind(BackendBatchSettings.of(4_000L * index), versions::writeFlush);
     next.initialize();
-    run.settings.l1Messages.ifPresent(any -> next.l1().follow(run.inbox));
+    run.settings.l1Messages.ifPresent(_ -> next.l1().follow(run.inbox));
     machine = next;
     return checked.checking(next);
   }
@@ -258,7 +258,7 @@ final class Member<A extends Application> {
     if (running != null && nanos > 0) {
       running.scheduling.occupy(nanos);
     }
-    return after(nanos).thenApply(any -> result);
+    return after(nanos).thenApply(_ -> result);
   }
 
   /** Returns a stage that completes once the application has committed a block. */

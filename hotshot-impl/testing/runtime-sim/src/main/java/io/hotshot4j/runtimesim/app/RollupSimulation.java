@@ -39,8 +39,8 @@ public final class RollupSimulation {
   private Function<Wallet, Bytes> deposits = wallet -> wallet.key().encoded();
   private Optional<BiFunction<Wallet, Integer, Transaction>> calls = Optional.empty();
   private @Nullable BiFunction<Wallet, StateView, Optional<Transaction>> withdrawals;
-  private ToLongFunction<StateView> remainder = state -> 0;
-  private Consumer<String> log = line -> {};
+  private ToLongFunction<StateView> remainder = _ -> 0;
+  private Consumer<String> log = _ -> {};
   private Seeds seeds = Seeds.DEFAULT;
 
   /**

@@ -85,12 +85,12 @@ final class Run<A extends Application> {
       catchUp("the last fault");
       wipeOne();
       catchUp("a disk was wiped");
-      if (members.get(0).hasDatabase()) {
+      if (members.getFirst().hasDatabase()) {
         loseOneLog();
         catchUp("a log was lost");
       }
       requireTransactions();
-      settings.l1Messages.ifPresent(any -> requireMessages());
+      settings.l1Messages.ifPresent(_ -> requireMessages());
     } catch (RuntimeException e) {
       // Failure policy: whatever ends a run is reported with its seed.
       fail("The run of seed " + seed + " ended with " + e + "\n", e);
@@ -151,7 +151,7 @@ final class Run<A extends Application> {
   private void submit() {
     open.removeIf(history.decided::contains);
     if (!open.isEmpty()) {
-      submit(dice.chance(0.5) ? open.get(0) : dice.pick(open));
+      submit(dice.chance(0.5) ? open.getFirst() : dice.pick(open));
     }
     if (!paused && open.size() < MAX_OPEN_TRANSACTIONS) {
       Transaction next = settings.transactions.apply(submitted++);
@@ -222,7 +222,7 @@ final class Run<A extends Application> {
 
   private void requireMessages() {
     paused = true;
-    Member<A> first = members.get(0);
+    Member<A> first = members.getFirst();
     runUntil(() -> first.delivered() == sent, CATCH_UP_SECONDS * SECOND);
     if (first.delivered() < sent) {
       String cause = members.stream().flatMap(it -> it.l1Problem().stream()).findFirst().orElse("");
@@ -243,7 +243,7 @@ final class Run<A extends Application> {
     String details =
         "none of %d transactions was %s; supply valid ones with transactions(...)\n%s"
             .formatted(submitted, what, hint);
-    members.get(0).broke(Rule.PROGRESS, history.height, details);
+    members.getFirst().broke(Rule.PROGRESS, history.height, details);
   }
 
   private void runUntil(BooleanSupplier done, long mostNanos) {

@@ -37,7 +37,7 @@ public final class RepeatWatch {
         Payload payload = Payload.decode(forward.transactions(), frame.remaining());
         payload.transactions().forEach(each -> onResubmitted(each.hash()));
       }
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       // The receiver rejects it too.
     }
   }

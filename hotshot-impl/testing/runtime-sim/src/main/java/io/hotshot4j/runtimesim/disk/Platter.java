@@ -71,7 +71,7 @@ public final class Platter {
   public Platter durableCopy() {
     Platter copy = new Platter();
     copy.names = new TreeMap<>(durableNames);
-    copy.names.replaceAll((name, inode) -> inode.durableCopy());
+    copy.names.replaceAll((_, inode) -> inode.durableCopy());
     copy.syncNames();
     return copy;
   }

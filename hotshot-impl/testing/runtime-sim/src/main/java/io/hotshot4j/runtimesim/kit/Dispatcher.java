@@ -139,7 +139,7 @@ final class Dispatcher {
   private void attempt(String name, Runnable code) {
     try {
       code.run();
-    } catch (Fibers.Killed e) {
+    } catch (Fibers.Killed _) {
       // It was meant to end.
     } catch (Throwable e) {
       // Failure policy: it is a finding.

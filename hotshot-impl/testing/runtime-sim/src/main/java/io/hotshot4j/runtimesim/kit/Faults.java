@@ -30,7 +30,7 @@ public final class Faults {
 
   /** These are on, mildly enough for blocks to be decided meanwhile, and all others are off. */
   public void only(Collection<Fault> kinds, Dice dice) {
-    intensities.replaceAll((kind, before) -> kinds.contains(kind) ? 0.1 + 0.4 * dice.unit() : 0);
+    intensities.replaceAll((kind, _) -> kinds.contains(kind) ? 0.1 + 0.4 * dice.unit() : 0);
   }
 
   /** Multiplies all intensities by this factor, in place of the previous one. */

@@ -48,7 +48,7 @@ public final class Fibers {
       turn.acquireUninterruptibly();
       try {
         body.run();
-      } catch (Killed e) {
+      } catch (Killed _) {
         // It was meant to end.
       } catch (Throwable e) {
         // Failure policy: handed to whoever resumed it, who reports it as a finding.
@@ -127,8 +127,8 @@ public final class Fibers {
       if (fiber.killed) {
         throw new Killed();
       }
-      CompletableFuture<?> unused =
-          future.whenComplete((value, failure) -> time.after(MAX_RESUME_NANOS, fiber::resume));
+      CompletableFuture<?> _ =
+          future.whenComplete((_, _) -> time.after(MAX_RESUME_NANOS, fiber::resume));
       fiber.park();
     }
     if (fiber.killed) {

@@ -239,7 +239,7 @@ public final class SimScheduler implements Scheduler {
         requireNoInterrupt();
         isBetweenRounds = true;
         schedule(delay, () -> repeat(round));
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         ended.complete(true);
       }
     }
@@ -285,7 +285,7 @@ public final class SimScheduler implements Scheduler {
     }
 
     Wait until(CompletableFuture<?> result) {
-      var unused = result.whenComplete((value, failure) -> until(0));
+      var _ = result.whenComplete((_, _) -> until(0));
       return this;
     }
 

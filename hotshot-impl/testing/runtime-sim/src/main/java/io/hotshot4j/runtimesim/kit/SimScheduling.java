@@ -163,7 +163,7 @@ public final class SimScheduling implements Scheduling {
     loops.stream()
         .filter(loop -> loop.started && !loop.closed)
         .forEach(loop -> left.add("loop " + loop.name));
-    fibers.stream().filter(fiber -> !fiber.hasEnded()).forEach(fiber -> left.add("a thread"));
+    fibers.stream().filter(fiber -> !fiber.hasEnded()).forEach(_ -> left.add("a thread"));
     return left;
   }
 
@@ -247,7 +247,7 @@ public final class SimScheduling implements Scheduling {
       long next;
       try {
         next = turn.run();
-      } catch (Fibers.Killed e) {
+      } catch (Fibers.Killed _) {
         return;
       } catch (Throwable e) {
         // Failure policy: as a real loop, which hands over whatever comes out of a turn.

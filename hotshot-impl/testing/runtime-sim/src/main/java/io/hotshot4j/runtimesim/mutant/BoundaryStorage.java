@@ -44,7 +44,7 @@ final class BoundaryStorage extends ForwardingStorage {
         mutant == RuntimeMutant.ENDING_BLOCK_NOT_DURABLE
             && batch.decided().stream().anyMatch(each -> endingBlocks.contains(each.leaf()));
     if (hasty) {
-      var unused = super.append(batch, Durability.BUFFERED);
+      var _ = super.append(batch, Durability.BUFFERED);
       return CompletableFuture.completedStage(null);
     }
     if (mutant == RuntimeMutant.OLD_RECORD_KEPT && hasNewEnd && batch.safetyRecord().isPresent()) {

@@ -34,7 +34,7 @@ final class BrokenStorage extends ForwardingStorage {
       return super.append(batch, Durability.BUFFERED);
     }
     if (mutant == RuntimeMutant.ACK_BEFORE_DURABLE) {
-      var unused = super.append(batch, durability);
+      var _ = super.append(batch, durability);
       return CompletableFuture.completedStage(null);
     }
     if (!batch.blocks().isEmpty()) {
@@ -54,7 +54,7 @@ final class BrokenStorage extends ForwardingStorage {
     if (!late.isEmpty()) {
       List<WriteBatch.BlockRecord> blocks = new ArrayList<>(late.values());
       late.clear();
-      var unused =
+      var _ =
           super.append(new WriteBatch(Optional.empty(), blocks, List.of()), Durability.BUFFERED);
     }
   }

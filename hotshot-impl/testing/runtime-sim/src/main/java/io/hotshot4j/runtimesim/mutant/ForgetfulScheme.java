@@ -31,7 +31,7 @@ final class ForgetfulScheme implements QuorumScheme {
 
   @Override
   public boolean verify(Committee committee, Statement statement, SignerSet signers, Bytes proof) {
-    Set<View> known = verified.computeIfAbsent(statement.type(), type -> new HashSet<>());
+    Set<View> known = verified.computeIfAbsent(statement.type(), _ -> new HashSet<>());
     if (known.contains(statement.view())) {
       return true;
     }

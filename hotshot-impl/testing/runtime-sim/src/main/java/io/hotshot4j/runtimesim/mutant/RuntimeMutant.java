@@ -78,7 +78,7 @@ public enum RuntimeMutant {
       return this == SILENT_END
           && EpochChangeMessageCodec.holdsOne(Bytes.wrap(frame))
           && EpochChangeMessageCodec.decode(Bytes.wrap(frame)) instanceof EpochChangeMessage.Ends;
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       return false;
     }
   }

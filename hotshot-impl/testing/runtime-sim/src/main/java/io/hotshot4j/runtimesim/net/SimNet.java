@@ -25,10 +25,10 @@ public final class SimNet {
   public final Map<Integer, String> membershipProblems = new HashMap<>();
 
   /** Sees each frame before the random faults do. */
-  public Tap tap = (from, to, frame) -> Optional.of(frame);
+  public Tap tap = (_, _, frame) -> Optional.of(frame);
 
   /** Sees each frame that a fault has altered. */
-  public Consumer<ByteBuffer> onAltered = frame -> {};
+  public Consumer<ByteBuffer> onAltered = _ -> {};
 
   private final Universe universe;
   private final Dice dice;

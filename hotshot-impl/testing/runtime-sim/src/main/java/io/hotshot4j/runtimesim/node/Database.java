@@ -31,7 +31,7 @@ final class Database {
   }
 
   Hash last() {
-    return states.get(states.size() - 1);
+    return states.getLast();
   }
 
   void add(Hash state) {
@@ -49,7 +49,7 @@ final class Database {
   /** The last changes are lost. */
   void forget(int blocks) {
     for (int i = 0; i < blocks && states.size() > 1; i++) {
-      states.remove(states.size() - 1);
+      states.removeLast();
     }
   }
 }

@@ -67,7 +67,7 @@ final class FaultyStorage extends ForwardingStorage {
     if (waiting > MAX_WAITING) {
       universe.found("bounds", waiting + " batches are waiting for the disk", null);
     }
-    return super.append(batch, durability).whenComplete((done, failure) -> waiting--);
+    return super.append(batch, durability).whenComplete((_, _) -> waiting--);
   }
 
   @Override

@@ -146,7 +146,7 @@ public final class Incarnation
               .subscribe(new Warnings(text -> universe.time.after(0, () -> onWarning(text))));
         }
         startedAt = started.status().decidedHeight();
-        var unused = started.termination().thenAccept(this::onTermination);
+        var _ = started.termination().thenAccept(this::onTermination);
         started.addStepListener(
             new StepListener() {
               @Override
@@ -373,7 +373,7 @@ public final class Incarnation
 
   @Override
   public void onDecided(DecidedBlock block) {
-    block.proof().commitCertificate().ifPresent(any -> universe.note(BY_COMMIT_VOTES));
+    block.proof().commitCertificate().ifPresent(_ -> universe.note(BY_COMMIT_VOTES));
     onDecided(block.block(), () -> world.watch().onDecided(host.index, block, host.platter()));
   }
 
@@ -459,7 +459,7 @@ public final class Incarnation
       if (!node().isPending(blamed)) {
         world.watch().repeats().onResubmitted(blamed);
       }
-      var unused =
+      var _ =
           node()
               .submitForReceipt(transaction)
               .whenComplete((receipt, failure) -> {
@@ -480,7 +480,7 @@ public final class Incarnation
     HotShotNode up = node();
     world.watch().delivery().onCreated(transaction);
     submitted.put(transaction.hash(), transaction);
-    var unused =
+    var _ =
         up.submit(transaction)
             .thenAccept(result -> {
               if (result == SubmitResult.ACCEPTED && !killed) {

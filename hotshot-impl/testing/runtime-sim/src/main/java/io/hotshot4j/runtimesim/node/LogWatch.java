@@ -63,7 +63,7 @@ final class LogWatch extends ForwardingStorage {
 
   @Override
   public CompletionStage<Void> beginAnew(WriteBatch batch) {
-    long first = batch.decided().get(0).height().value();
+    long first = batch.decided().getFirst().height().value();
     long top = hasRestored ? host.world.watch().height() : first;
     check("restarts its log at height " + first, held(), first, top);
     last = first;

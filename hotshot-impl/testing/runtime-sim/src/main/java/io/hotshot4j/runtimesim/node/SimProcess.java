@@ -134,7 +134,7 @@ public final class SimProcess {
       Application application,
       NodeOptions options,
       int allowedVersion) {
-    return startWithStorage(genesis, crypto, storage -> application, options, allowedVersion);
+    return startWithStorage(genesis, crypto, _ -> application, options, allowedVersion);
   }
 
   /** The same, for an application that reads the node's storage. */

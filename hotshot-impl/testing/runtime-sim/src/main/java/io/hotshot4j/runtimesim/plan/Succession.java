@@ -103,7 +103,7 @@ public final class Succession {
     steps.add(new Step(Kind.GENESIS, genesis, firstVersion));
     isFounderNeeded = !tolerates(genesis);
     for (int changes = 2 + dice.below(3); steps.size() <= changes; ) {
-      Step last = steps.get(steps.size() - 1);
+      Step last = steps.getLast();
       Kind kind = Kind.values()[1 + dice.below(Kind.values().length - 1)];
       Committee next = tolerating(change(kind, last.committee()));
       if (kind == Kind.VERSION || !next.equals(last.committee())) {
@@ -132,7 +132,7 @@ public final class Succession {
     } else if (kind == Kind.REMOVE && members.size() > 1) {
       members.remove(one);
     } else if (kind == Kind.REPLACE_ONE && !others.isEmpty()) {
-      members.set(one, new Member(others.get(0).key(), members.get(one).stake()));
+      members.set(one, new Member(others.getFirst().key(), members.get(one).stake()));
     } else if (kind == Kind.REPLACE_ALL && !others.isEmpty()) {
       return others;
     } else if (kind == Kind.STAKES) {

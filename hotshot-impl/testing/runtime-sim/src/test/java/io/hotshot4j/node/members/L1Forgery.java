@@ -41,7 +41,7 @@ public enum L1Forgery {
     Bytes prefix = position.headerPrefix();
     Transaction other = new NamespacedTransaction(7, Bytes.ofUtf8("forged")).toTransaction();
     switch (this) {
-      case OMIT_ENTRY -> all.remove(0);
+      case OMIT_ENTRY -> all.removeFirst();
       case HIDE_POSITION -> prefix = Bytes.EMPTY;
       case ADVANCE_POSITION ->
           prefix = new L1Position(batch.inbox(), batch.block(), position.next() + 1).headerPrefix();
@@ -68,7 +68,7 @@ public enum L1Forgery {
         return with(draft, new L1Entry(altered, entry.signatures()));
       }
       case SECOND_ENTRY -> all.add(entry.toTransaction());
-      case OMIT_COPY -> all.remove(all.size() - 1);
+      case OMIT_COPY -> all.removeLast();
       case ALTER_COPY -> all.set(all.size() - 1, other);
       case REORDER_COPIES -> Collections.reverse(all);
       case PRECEDE_COPIES -> all.add(0, other);

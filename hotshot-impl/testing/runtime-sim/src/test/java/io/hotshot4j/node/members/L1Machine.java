@@ -54,7 +54,7 @@ final class L1Machine implements BlockArchive {
         new SimProcess(
             world.universe, world.dice.split(), world.net, index, clock, platter, this::kill);
     process = parts;
-    members = new Members(ChainFormat.BLOCK_TREE, height -> Optional.empty(), world::now);
+    members = new Members(ChainFormat.BLOCK_TREE, _ -> Optional.empty(), world::now);
     if (index != L1Simulation.OBSERVER) {
       members.followL1(world.inbox);
     }
@@ -71,7 +71,7 @@ final class L1Machine implements BlockArchive {
             1);
     node = started;
     members.use(started);
-    var unused =
+    var _ =
         started
             .termination()
             .thenAccept(end ->
@@ -91,7 +91,7 @@ final class L1Machine implements BlockArchive {
         Proxy.newProxyInstance(
             getClass().getClassLoader(),
             new Class<?>[] {SnapshotApplication.class},
-            (proxy, method, arguments) -> {
+            (_, method, arguments) -> {
               Object result = method.invoke(real, arguments);
               return method.getName().equals("build")
                   ? ((CompletionStage<?>) result)

@@ -165,8 +165,8 @@ final class L1Simulation implements AutoCloseable {
         chain.values().stream().noneMatch(it -> it.block().header().end().isPresent());
         i++) {
       assertTrue(i < 200, "the epoch does not end");
-      Members holder = machines.get(0).members;
-      if (machines.get(0).node != null
+      Members holder = machines.getFirst().members;
+      if (machines.getFirst().node != null
           && holder.committee().equals(Optional.of(first.committee()))) {
         holder.submit(change);
       }
@@ -181,7 +181,7 @@ final class L1Simulation implements AutoCloseable {
       HotShotNode node =
           (namespace == L1Entry.NAMESPACE ? machines.get(OBSERVER) : dice.pick(machines)).node;
       if (node != null) {
-        var unused =
+        var _ =
             node.submit(
                 new NamespacedTransaction(namespace, SimulatedInbox.data(dice)).toTransaction());
       }

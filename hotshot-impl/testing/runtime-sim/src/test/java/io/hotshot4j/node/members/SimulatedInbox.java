@@ -90,6 +90,6 @@ public final class SimulatedInbox implements L1Source {
     }
     issued.add(
         signed(batch(parent.map(L1Position::next).orElse(0L)), committee, committee.quorum()));
-    return Optional.of(issued.get(issued.size() - 1));
+    return Optional.of(issued.getLast());
   }
 }

@@ -66,15 +66,16 @@ class ApplicationSimulationTest {
   @Test
   @Tag("slow")
   void anApplicationWithCostsGetsFewerBlocks() {
-    Result instant = durable(Defect.NONE).seed(1).run().get(0);
+    Result instant = durable(Defect.NONE).seed(1).run().getFirst();
     Result executing =
-        durable(Defect.NONE).transactionCost(any -> Duration.ofMillis(60)).seed(1).run().get(0);
-    Result committing = durable(Defect.NONE).commitTime(Duration.ofSeconds(1)).seed(1).run().get(0);
+        durable(Defect.NONE).transactionCost(_ -> Duration.ofMillis(60)).seed(1).run().getFirst();
+    Result committing =
+        durable(Defect.NONE).commitTime(Duration.ofSeconds(1)).seed(1).run().getFirst();
 
     System.out.println(List.of(instant, executing, committing));
     assertNotEquals(
         executing.trace(),
-        durable(Defect.NONE).transactionCost(any -> Duration.ZERO).seed(1).run().get(0).trace());
+        durable(Defect.NONE).transactionCost(_ -> Duration.ZERO).seed(1).run().getFirst().trace());
     assertTrue(
         committing.transactions() * instant.blocks()
             > 2 * instant.transactions() * committing.blocks());
@@ -98,7 +99,7 @@ class ApplicationSimulationTest {
               @Override
               public Optional<Committee> committee(StateRef after) {
                 var members =
-                    new ArrayList<>(histories.get(0).latest().genesis().committee().members());
+                    new ArrayList<>(histories.getFirst().latest().genesis().committee().members());
                 Collections.reverse(members);
                 return Optional.of(Committee.of(members));
               }
@@ -106,7 +107,7 @@ class ApplicationSimulationTest {
 
     counting(reversing).seed(1).run();
 
-    assertEquals(new Epoch(2), histories.get(histories.size() - 1).latest().epoch());
+    assertEquals(new Epoch(2), histories.getLast().latest().epoch());
   }
 
   @Test

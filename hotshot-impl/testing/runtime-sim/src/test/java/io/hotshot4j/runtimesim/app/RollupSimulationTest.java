@@ -11,12 +11,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RollupSimulationTest {
-  private static final StateMachine<Long> MACHINE = (state, call, block) -> Outcome.done(0L);
+  private static final StateMachine<Long> MACHINE = (_, _, _) -> Outcome.done(0L);
 
   private static void assertRefused(String why, Consumer<RollupSimulation> use) {
     String message =
-        assertThrows(
-                RuntimeException.class, () -> use.accept(RollupSimulation.of(version -> MACHINE)))
+        assertThrows(RuntimeException.class, () -> use.accept(RollupSimulation.of(_ -> MACHINE)))
             .toString();
     assertTrue(message.contains(why), message);
   }
@@ -24,8 +23,7 @@ class RollupSimulationTest {
   @Test
   @Tag("slow")
   void aMachineThatRefusesEveryDepositDoesNotPass() {
-    assertRefused(
-        "only refunds", it -> it.seed(19).withdrawals((wallet, state) -> Optional.empty()).run());
+    assertRefused("only refunds", it -> it.seed(19).withdrawals((_, _) -> Optional.empty()).run());
   }
 
   @Test
@@ -37,6 +35,6 @@ class RollupSimulationTest {
     assertRefused("set withdrawals", RollupSimulation::run);
     assertRefused(
         "version 2 has machineVersion() 1",
-        it -> it.versions(2).withdrawals((wallet, state) -> Optional.empty()).run());
+        it -> it.versions(2).withdrawals((_, _) -> Optional.empty()).run());
   }
 }

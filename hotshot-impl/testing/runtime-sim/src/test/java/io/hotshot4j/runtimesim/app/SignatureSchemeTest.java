@@ -71,7 +71,8 @@ class SignatureSchemeTest {
             .crypto(member -> Secp256k1.suite(key(member)))
             .seed(1)
             .run();
-    assertTrue(results.get(0).restarts() > 0 && results.get(0).lostMessages() > 0, "" + results);
+    assertTrue(
+        results.getFirst().restarts() > 0 && results.getFirst().lostMessages() > 0, "" + results);
   }
 
   /** The members sign its requests and its messages from L1. */

@@ -94,7 +94,7 @@ class StateMachineSimulationTest {
     assertBreaks(
         Rule.PROGRESS,
         "",
-        ApplicationSimulation.ofStateMachine((state, transaction, block) -> {
+        ApplicationSimulation.ofStateMachine((state, _, _) -> {
           state.charge(WorkLimits.DEFAULT.perCall());
           return Outcome.done(0L);
         }));
@@ -118,7 +118,7 @@ class StateMachineSimulationTest {
     assertBreaks(
         Rule.DETERMINISM,
         "the block with state",
-        ApplicationSimulation.ofStateMachine((state, transaction, block) -> {
+        ApplicationSimulation.ofStateMachine((state, _, _) -> {
           state.putLong("id", dice.number());
           return Outcome.done("ok");
         }));
@@ -130,8 +130,8 @@ class StateMachineSimulationTest {
     assertBreaks(
         Rule.DETERMINISM,
         "Reply[00, text, [",
-        ApplicationSimulation.ofStateMachine((state, transaction, block) ->
-            Outcome.done(new Reply(new byte[1], "text", Optional.of(dice.number())))));
+        ApplicationSimulation.ofStateMachine(
+            (_, _, _) -> Outcome.done(new Reply(new byte[1], "text", Optional.of(dice.number())))));
   }
 
   @Test
@@ -158,8 +158,8 @@ class StateMachineSimulationTest {
     assertBreaks(
         Rule.PROGRESS,
         "NumberFormatException",
-        ApplicationSimulation.ofStateMachine((state, transaction, block) ->
-            Outcome.done(Long.parseLong(transaction.bytes().utf8()))));
+        ApplicationSimulation.ofStateMachine(
+            (_, transaction, _) -> Outcome.done(Long.parseLong(transaction.bytes().utf8()))));
   }
 
   @Test
@@ -167,7 +167,7 @@ class StateMachineSimulationTest {
     assertBreaks(
         Rule.NO_FAILURE,
         "StackOverflowError",
-        ApplicationSimulation.ofStateMachine((state, transaction, block) -> {
+        ApplicationSimulation.ofStateMachine((_, _, _) -> {
           throw new StackOverflowError();
         }));
   }
@@ -198,7 +198,7 @@ class StateMachineSimulationTest {
     PublicKey account = new PublicKey(Bytes.wrap(new byte[20]));
     Set<PublicKey> seen = new HashSet<>();
     StateMachine<Long> machine =
-        (state, call, block) -> {
+        (_, call, block) -> {
           assertEquals(call.utf8().equals("mint") ? admin : account, block.client());
           seen.add(block.client());
           return Outcome.done(0L);
@@ -226,7 +226,7 @@ class StateMachineSimulationTest {
   static class FirstOfAMap implements Supplier<ApplicationSimulation<?>> {
     @Override
     public ApplicationSimulation<?> get() {
-      return ApplicationSimulation.ofStateMachine((state, call, block) ->
+      return ApplicationSimulation.ofStateMachine((state, _, _) ->
           Outcome.done(state.add(Map.of("a", 1, "b", 2).keySet().iterator().next(), 1)));
     }
   }
@@ -235,7 +235,7 @@ class StateMachineSimulationTest {
     @Override
     public ApplicationSimulation<?> get() {
       return ApplicationSimulation.ofStateMachine(
-          (state, call, block) -> Outcome.done("title".toUpperCase(Locale.getDefault())));
+          (_, _, _) -> Outcome.done("title".toUpperCase(Locale.getDefault())));
     }
   }
 
@@ -304,9 +304,9 @@ class StateMachineSimulationTest {
   void aHandlerOfMessagesMustExistBeDeterministicAndHaveAnOutcome() {
     long[] count = {0};
     assertReported(new Votes(), "has no onL1Message");
-    assertReported(new Handling(index -> ++count[0]), "Determinism");
+    assertReported(new Handling(_ -> ++count[0]), "Determinism");
     LongUnaryOperator failing =
-        index -> {
+        _ -> {
           throw new AssertionError("as asked");
         };
     assertReported(new Handling(failing), "AssertionError: as asked for L1 message 0");

@@ -20,7 +20,7 @@ interface Alteration {
 
   static <T> T of(Class<T> type, Object real, Alteration alteration, Class<?>... more) {
     InvocationHandler handler =
-        (proxy, method, arguments) -> {
+        (_, method, arguments) -> {
           Object result = alteration.apply(method.getName(), arguments);
           try {
             return result != null ? result : method.invoke(real, arguments);

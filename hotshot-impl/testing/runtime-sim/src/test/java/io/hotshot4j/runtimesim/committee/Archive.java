@@ -67,7 +67,7 @@ final class Archive implements BlockArchive {
   @Override
   public CompletionStage<Void> add(DecidedBlock block) {
     return addHeader(block.block(), block.proof())
-        .thenCompose(done -> addPayload(block.height().value(), block.payload()));
+        .thenCompose(_ -> addPayload(block.height().value(), block.payload()));
   }
 
   @Override

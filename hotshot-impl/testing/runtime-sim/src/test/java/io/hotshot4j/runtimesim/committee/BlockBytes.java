@@ -122,7 +122,7 @@ public final class BlockBytes {
     }
     BooleanSupplier isBuilt =
         () -> {
-          nodes.get(0).engine().requestBlock();
+          nodes.getFirst().engine().requestBlock();
           return full.size() == MEASURED;
         };
     assertTrue(time.until(isBuilt, POLL, Duration.ofMinutes(5)), "the blocks are built");
@@ -152,7 +152,7 @@ public final class BlockBytes {
         .genesis(genesis)
         .storage(() ->
             PreparedStorage.marked(MemoryStorage.create(), genesis, keys.get(index).publicKey()))
-        .application(run -> new FullBlocks(index))
+        .application(_ -> new FullBlocks(index))
         .with(
             new NodeExtension() {
               @Override
@@ -169,7 +169,7 @@ public final class BlockBytes {
     private final int index;
 
     FullBlocks(int index) {
-      super(new Archive(block -> {}, (height, payload) -> {}));
+      super(new Archive(_ -> {}, (_, _) -> {}));
       this.index = index;
     }
 
@@ -257,7 +257,7 @@ public final class BlockBytes {
   private Round round(View view) {
     return rounds.computeIfAbsent(
         view,
-        any ->
+        _ ->
             new Round(
                 Membership.of(genesis).leader(view).index(),
                 new ByteCounts(peers),

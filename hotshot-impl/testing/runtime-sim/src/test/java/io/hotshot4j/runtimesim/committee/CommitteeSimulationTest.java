@@ -26,7 +26,7 @@ class CommitteeSimulationTest {
   void theFirstSeedsPassAndHaveEveryEvent() {
     Set<String> missing = new TreeSet<>(CommitteeSoak.events());
     for (long seed = 1; seed <= MAX_SEEDS && !missing.isEmpty(); seed++) {
-      missing.removeAll(CommitteeSoak.play(seed, Mutant.NONE, line -> {}).keySet());
+      missing.removeAll(CommitteeSoak.play(seed, Mutant.NONE, _ -> {}).keySet());
       System.out.println("After seed " + seed + ", these have not occurred: " + missing);
     }
     assertEquals(Set.of(), missing);
@@ -37,7 +37,7 @@ class CommitteeSimulationTest {
    */
   @Test
   void aSlowChainIsPruned() {
-    CommitteeSoak.play(7_100_097, Mutant.NONE, line -> {});
+    CommitteeSoak.play(7_100_097, Mutant.NONE, _ -> {});
   }
 
   @ParameterizedTest
@@ -59,7 +59,7 @@ class CommitteeSimulationTest {
             AssertionError.class,
             () ->
                 LongStream.rangeClosed(1, MAX_SEEDS)
-                    .forEach(seed -> CommitteeSoak.play(seed, mutant, line -> {})));
+                    .forEach(seed -> CommitteeSoak.play(seed, mutant, _ -> {})));
     System.out.println(mutant + ": " + failure.getMessage());
     assertEquals(mutant.property, assertInstanceOf(Violation.class, failure.getCause()).checker());
   }

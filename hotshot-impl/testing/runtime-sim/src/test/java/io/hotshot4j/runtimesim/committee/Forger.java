@@ -66,11 +66,11 @@ final class Forger {
   Optional<Forged> replace(Proposal original) {
     return byOriginal.computeIfAbsent(
         original.block().commitment(),
-        any ->
+        _ ->
             world
                 .oracle
                 .membership(original.block().leaf().epoch())
-                .filter(it -> world.isForging && !original.block().header().isClosing())
+                .filter(_ -> world.isForging && !original.block().header().isClosing())
                 .filter(it -> faulty(it).containsKey(it.leader(original.view()).index()))
                 .map(it -> forge(original, it)));
   }

@@ -33,7 +33,7 @@ final class Frames {
   static @Nullable Message message(ByteBuffer frame) {
     try {
       return settlementKind(frame) > 0 ? null : CODEC.decode(bytes(frame));
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       return null;
     }
   }

@@ -52,7 +52,7 @@ final class Liar extends Tap {
     int kind = Frames.settlementKind(frame);
     if (kind > 0) {
       boolean isRequest = kind == Frames.SIGN || kind == Frames.STUCK;
-      return Optional.of(frame).filter(any -> isRequest || !world.isSigningFalsely);
+      return Optional.of(frame).filter(_ -> isRequest || !world.isSigningFalsely);
     }
     Message message = Frames.message(frame);
     return message == null ? Optional.of(frame) : distort(message).map(Frames::of);
@@ -63,7 +63,7 @@ final class Liar extends Tap {
       Optional<Forger.Forged> forged = world.forger.replace(proposal);
       forged.ifPresent(it -> world.forger.send(it, proposal, site));
       return Optional.of(message)
-          .filter(any -> forged.isEmpty() && !world.spoiler.withholds(proposal.block()));
+          .filter(_ -> forged.isEmpty() && !world.spoiler.withholds(proposal.block()));
     }
     if (message instanceof SnapshotResponse
         || message instanceof Vote vote && world.forger.voteInstead(vote, site)) {
@@ -75,7 +75,7 @@ final class Liar extends Tap {
     if (message instanceof BlockResponse it && !it.payload().isEmpty()) {
       world.count(Event.PAYLOAD_WITHHELD);
       return Optional.<Message>of(new BlockResponse(it.block(), it.justify(), Bytes.EMPTY))
-          .filter(any -> dice.chance(0.5));
+          .filter(_ -> dice.chance(0.5));
     }
     return Optional.of(message)
         .filter(it -> !(it instanceof VidShare || it instanceof RangeResponse));

@@ -43,9 +43,7 @@ final class Oracle {
   boolean onDecided(Block block) {
     Optional<Block> known = block(block.height().value());
     Violation.unless(
-        known
-            .map(block::equals)
-            .orElseGet(() -> block.leaf().isChildOf(chain.get(chain.size() - 1).leaf())),
+        known.map(block::equals).orElseGet(() -> block.leaf().isChildOf(chain.getLast().leaf())),
         "fork",
         () -> block + " is not in the chain");
     if (known.isEmpty()) {
@@ -73,7 +71,7 @@ final class Oracle {
   }
 
   Membership latest() {
-    return epochs.get(epochs.size() - 1);
+    return epochs.getLast();
   }
 
   Optional<Membership> membership(Epoch epoch) {

@@ -78,7 +78,7 @@ final class Site implements NodeExtension {
     node = host.start(this::assemble);
     node.orElseThrow()
         .ended()
-        .whenComplete((nothing, failure) -> {
+        .whenComplete((_, failure) -> {
           if (failure != null && host.isUp()) {
             world.universe.found("failed node", this + ": " + failure, failure);
           }
@@ -86,7 +86,7 @@ final class Site implements NodeExtension {
   }
 
   private Node assemble(SimHost.Boot boot) {
-    members = Members.create(ChainFormat.BLOCK_TREE, height -> Optional.empty());
+    members = Members.create(ChainFormat.BLOCK_TREE, _ -> Optional.empty());
     if (!isFaulty) {
       members.followL1(world.inbox);
     }
@@ -95,7 +95,7 @@ final class Site implements NodeExtension {
         boot.node()
             .key(host.key())
             .genesis(world.genesis)
-            .application(run -> new ForgettingSequencer(archive).ignoreHeaderData())
+            .application(_ -> new ForgettingSequencer(archive).ignoreHeaderData())
             .options(it ->
                 it.withTiming(world.timing)
                     .withSnapshotEvery(world.snapshotEvery)
@@ -162,7 +162,7 @@ final class Site implements NodeExtension {
 
   EthereumSignature sign(FinalizedState state) {
     return signatures.computeIfAbsent(
-        state, any -> ethereum.sign(state.signingHash(world.genesis.hash())));
+        state, _ -> ethereum.sign(state.signingHash(world.genesis.hash())));
   }
 
   PublicKey key() {

@@ -99,7 +99,7 @@ final class Story {
 
   private void partition() throws Exception {
     BitSet side = new BitSet();
-    IntStream.range(0, 2).forEach(any -> side.set(world.sites.indexOf(dice.pick(world.honest()))));
+    IntStream.range(0, 2).forEach(_ -> side.set(world.sites.indexOf(dice.pick(world.honest()))));
     world.log("partition of " + side);
     for (int i = dice.below(8); i >= 0; i--) {
       world.hosts.net().partition(side);
@@ -144,7 +144,7 @@ final class Story {
     for (Site site : world.founders()) {
       change = change.approvedBy(Ed25519.signer(site.host.key()));
     }
-    Site holder = world.faulty().get(0);
+    Site holder = world.faulty().getFirst();
     await("the faulty leader", () -> holder.archive.height() >= now.root().height().value());
     world.awaitsVoidEnd = dice.chance(0.6);
     holder.members.submit(change);
@@ -248,7 +248,7 @@ final class Story {
   private void submit() {
     List<Site> open = world.honest().stream().filter(it -> !it.isStarved).toList();
     if (!open.isEmpty()) {
-      var unused =
+      var _ =
           dice.pick(open)
               .engine()
               .submit(

@@ -162,7 +162,7 @@ final class World {
   /** Deploys a light client that starts in the current epoch. */
   void deploy() throws IOException, InterruptedException {
     Epoch epoch = oracle.latest().epoch();
-    try (L1Contracts contracts = L1Contracts.connect(provider.connect(time), PAYER, notice -> {})) {
+    try (L1Contracts contracts = L1Contracts.connect(provider.connect(time), PAYER, _ -> {})) {
       lightClient =
           Optional.of(
               contracts.deploy(

@@ -41,7 +41,7 @@ class SimSchedulerTest {
     try {
       time.sleep(ofSeconds(seconds));
       seen.add("woke at " + time.nanoTime() / 1_000_000_000);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       seen.add("interrupted");
     }
   }
@@ -110,11 +110,11 @@ class SimSchedulerTest {
 
   @Test
   void defectsAreFindings() {
-    assertEquals("exception", finding(time -> time.start("task", () -> seen.remove(0))));
+    assertEquals("exception", finding(time -> time.start("task", () -> seen.removeFirst())));
     assertEquals(
         "exception",
         finding(time ->
-            new RepeatingTaskThread(time, "worker", () -> Duration.parse("?"), any -> ofSeconds(1))
+            new RepeatingTaskThread(time, "worker", () -> Duration.parse("?"), _ -> ofSeconds(1))
                 .start()));
     assertEquals(
         "thread",
@@ -135,7 +135,7 @@ class SimSchedulerTest {
                     new Universe(Dice.of(1), null),
                     Dice.of(1),
                     Duration.ofMillis(20),
-                    time -> real.join()));
+                    _ -> real.join()));
     real.complete(true);
     assertEquals("deadlock", found.checker());
     assertTrue(

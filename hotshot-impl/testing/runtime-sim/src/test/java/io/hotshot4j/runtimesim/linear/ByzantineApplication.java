@@ -67,13 +67,13 @@ final class ByzantineApplication extends ForwardingApplication {
     }
     Event tactic = dice.pick(TACTICS);
     Optional<Transaction> bad = badRequest(tactic, stamp.timestampMillis());
-    boolean censors = tactic == Event.CENSORSHIP && pending.removeIf(any -> dice.chance(0.8));
+    boolean censors = tactic == Event.CENSORSHIP && pending.removeIf(_ -> dice.chance(0.8));
     if (bad.isEmpty() && !censors && tactic != Event.FALSE_STATE) {
       return build(context, stamp, pending);
     }
     // If the library lacked a check, it would take the request and compute a state that passes.
     return build(context, stamp, with(pending, bad))
-        .exceptionallyCompose(refused -> build(context, stamp, pending))
+        .exceptionallyCompose(_ -> build(context, stamp, pending))
         .thenApply(draft -> {
           Payload payload = Payload.of(with(draft.payload().transactions(), bad));
           Hash state =

@@ -48,7 +48,7 @@ class FailingBlocksTest extends TimedNetwork {
 
   private void timedCall(int node, String text) {
     long start = universe.time.nowNanos();
-    waits.add(call(node, text).thenApply(done -> (universe.time.nowNanos() - start) / MILLI));
+    waits.add(call(node, text).thenApply(_ -> (universe.time.nowNanos() - start) / MILLI));
   }
 
   private void requireServedWithin(long millis) {
@@ -58,7 +58,7 @@ class FailingBlocksTest extends TimedNetwork {
       pass(100);
     }
     List<Long> taken =
-        waits.stream().map(each -> each.exceptionally(failure -> null).getNow(null)).toList();
+        waits.stream().map(each -> each.exceptionally(_ -> null).getNow(null)).toList();
     assertTrue(
         taken.stream().allMatch(each -> each != null && each <= millis),
         "seed " + seed + ", waits in ms: " + taken);
@@ -83,7 +83,7 @@ class FailingBlocksTest extends TimedNetwork {
   @CsvSource({"1, split 590", "2, split 590", "1, split 590;split 1780", "1, compute 2500"})
   void norDoesOneWhoseSlowBlockGetsOnlyTwoVotes(int protocol, String calls) {
     start(protocol, 2);
-    nodes.get(0).isVoting = false;
+    nodes.getFirst().isVoting = false;
     requireServedBesideALeaderThatAdds(List.of(calls.split(";", -1)));
   }
 
@@ -94,7 +94,7 @@ class FailingBlocksTest extends TimedNetwork {
   @ValueSource(ints = {1, 2})
   void noCallTimesOutIfItAlsoKeepsTheHonestLeadersBusy(int protocol) {
     start(protocol, 2);
-    nodes.get(0).isVoting = false;
+    nodes.getFirst().isVoting = false;
     for (int i = 0; i < 8; i++) {
       universe.time.after(i * 4_000 * MILLI, () -> callAsWallet(3, "heavy"));
     }
@@ -111,7 +111,7 @@ class FailingBlocksTest extends TimedNetwork {
 
   private void addToTheBlocksOfMember0(List<String> calls) {
     List<Transaction> batch = calls.stream().map(Transaction::ofUtf8).toList();
-    nodes.get(0).additions =
+    nodes.getFirst().additions =
         () ->
             List.of(
                 SignedRequest.sign(genesis.domain(), wallet, sequence++, expiry(), batch)
@@ -124,8 +124,8 @@ class FailingBlocksTest extends TimedNetwork {
   @CsvSource({"4000, 0", "0, 1000"})
   void aBacklogOfOneClientsSlowCallsDelaysNoOther(int batched, int single) {
     start(1, 1);
-    IntStream.range(0, batched).forEach(i -> call(0, "costly"));
-    IntStream.range(0, single).forEach(i -> callAsWallet(0, "costly"));
+    IntStream.range(0, batched).forEach(_ -> call(0, "costly"));
+    IntStream.range(0, single).forEach(_ -> callAsWallet(0, "costly"));
     ordinaryCallsFor(8);
     requireServedWithin(boundMillis());
   }
@@ -163,7 +163,7 @@ class FailingBlocksTest extends TimedNetwork {
     pass(35_000);
     disputed.forEach(each ->
         assertTrue(
-            each.handle((none, failure) -> failure.getMessage())
+            each.handle((_, failure) -> failure.getMessage())
                 .getNow("")
                 .contains("not deterministic")));
   }

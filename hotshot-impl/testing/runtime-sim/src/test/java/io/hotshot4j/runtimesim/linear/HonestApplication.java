@@ -66,7 +66,7 @@ final class HonestApplication extends ForwardingApplication {
     if (members.leader(leaf.view()).key().equals(cluster.byzantineKey)) {
       Set<Hash> blocks =
           cluster.attacks.proposals.computeIfAbsent(
-              List.of(leaf.epoch(), leaf.view()), first -> new HashSet<>());
+              List.of(leaf.epoch(), leaf.view()), _ -> new HashSet<>());
       if (blocks.add(proposed.block().commitment())) {
         Optional.ofNullable(cluster.attacks.drafts.get(Attacks.Draft.of(proposed)))
             .ifPresent(cluster::count);
@@ -92,7 +92,7 @@ final class HonestApplication extends ForwardingApplication {
       }
       block.transactions().stream()
           .filter(each -> open(each).calls().size() > 1)
-          .forEach(each -> cluster.count(Event.BATCH));
+          .forEach(_ -> cluster.count(Event.BATCH));
       if (block.block().header().end().isPresent() && !cluster.universe.faults.isHealed()) {
         cluster.count(Event.EPOCH_CHANGED_UNDER_FAULTS);
       }
@@ -100,7 +100,7 @@ final class HonestApplication extends ForwardingApplication {
       cluster.universe.found("agreement", server + " has another block at " + block.height(), null);
     }
     // An outdated node applies the block that switches, and then fails.
-    return real.onDecide(block).whenComplete((done, failure) -> reportRegime(block.height()));
+    return real.onDecide(block).whenComplete((_, _) -> reportRegime(block.height()));
   }
 
   private void reportRegime(BlockHeight height) {

@@ -30,9 +30,9 @@ class OverloadTest extends TimedNetwork {
   private void offer(int seconds, int perSecond, int entries, String clients) {
     for (int i = 0; i < seconds * perSecond; i++) {
       wallet = clients.equals("wallets") ? newWallet(5 + (int) sequence) : wallet;
-      var unused =
+      var _ =
           (clients.equals("nodes") ? call(i % entries, CALL) : callAsWallet(i % entries, CALL))
-              .whenComplete((done, failure) ->
+              .whenComplete((_, failure) ->
                   answers.merge(
                       failure == null ? "done" : ((RequestException) failure).reason().name(),
                       1,
@@ -62,12 +62,12 @@ class OverloadTest extends TimedNetwork {
     startWith(entry);
     var calls =
         IntStream.range(0, 55 * CAPACITY)
-            .mapToObj(i -> isSignedByCaller ? callAsWallet(entry, CALL) : call(entry, CALL))
+            .mapToObj(_ -> isSignedByCaller ? callAsWallet(entry, CALL) : call(entry, CALL))
             .toList();
     pass(45_000);
     for (var each : calls) {
       String answer =
-          each.handle((done, failure) -> (RequestException) failure)
+          each.handle((_, failure) -> (RequestException) failure)
               .thenApply(it -> it == null ? "done" : it.reason() + ", in doubt: " + it.isInDoubt())
               .getNow("none");
       answers.merge(answer, 1, Integer::sum);
@@ -100,7 +100,7 @@ class OverloadTest extends TimedNetwork {
   private void floodWithUrgentCalls(int seconds) {
     for (int i = 0; i < seconds * 2 * CAPACITY; i++) {
       wallet = newWallet(6 + (int) sequence);
-      var unused = callAsWallet(i % 4, CALL + " urgent");
+      var _ = callAsWallet(i % 4, CALL + " urgent");
       pass(500 / CAPACITY);
     }
   }

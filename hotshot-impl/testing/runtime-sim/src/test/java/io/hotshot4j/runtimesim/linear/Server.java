@@ -246,7 +246,7 @@ final class Server {
     CompletableFuture<T> answer = call.apply(frontend).copy();
     open.add(answer);
     universe.time.after(ANSWER_NANOS, () -> requireAnswer(answer));
-    return answer.whenComplete((value, failure) -> open.remove(answer));
+    return answer.whenComplete((_, _) -> open.remove(answer));
   }
 
   /** Approves the switch after a regime, if this member has that regime and the code. */

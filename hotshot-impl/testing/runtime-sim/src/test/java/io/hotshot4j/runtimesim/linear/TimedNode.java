@@ -208,7 +208,7 @@ final class TimedNode implements StateMachine<Long>, InvocationHandler {
     if (result instanceof CompletionStage<?> stage && busyUntilNanos > time.nowNanos()) {
       CompletableFuture<Void> free = new CompletableFuture<>();
       time.at(busyUntilNanos, () -> free.complete(null));
-      return free.thenCompose(now -> stage);
+      return free.thenCompose(_ -> stage);
     }
     return result;
   }
@@ -219,6 +219,6 @@ final class TimedNode implements StateMachine<Long>, InvocationHandler {
     }
     CompletableFuture<Void> later = new CompletableFuture<>();
     time.after(10 * VirtualTime.MILLI, () -> later.complete(null));
-    return later.thenCompose(now -> failOnce(isOver));
+    return later.thenCompose(_ -> failOnce(isOver));
   }
 }

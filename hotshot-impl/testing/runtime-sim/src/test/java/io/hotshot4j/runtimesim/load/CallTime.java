@@ -51,6 +51,6 @@ final class CallTime {
     }
     CompletableFuture<Boolean> over = new CompletableFuture<>();
     time.after(nanos, () -> over.complete(true));
-    return over.thenCompose(any -> stage);
+    return over.thenCompose(_ -> stage);
   }
 }

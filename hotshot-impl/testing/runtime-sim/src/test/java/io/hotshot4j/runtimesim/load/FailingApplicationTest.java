@@ -144,7 +144,7 @@ class FailingApplicationTest extends LoadScenario {
   @EnumSource(names = {"DEFAULT_BUILD", "STATELESS", "OWN_POOL"})
   void aRunOfBadTransactionsHoldsUpTheNextOneOnlyBriefly(Kind kind) {
     start(kind, Failure.THROWS);
-    IntStream.range(0, 1_000).forEach(any -> network().submit(0, "bad", 0));
+    IntStream.range(0, 1_000).forEach(_ -> network().submit(0, "bad", 0));
     network().submit(0, "good", 0);
 
     requireDecidedWithin(10_000);
@@ -184,7 +184,7 @@ class FailingApplicationTest extends LoadScenario {
     start(Kind.CARELESS_BUILD, Failure.THROWS);
     network().submit(0, "bad", 0);
     steadyLoad(50, 100);
-    LoadNode first = network().nodes.get(0);
+    LoadNode first = network().nodes.getFirst();
     network().submit(0, "good", 0);
     network().pass(500);
     long extra = first.validations - first.engine().status().view().value();
@@ -270,7 +270,7 @@ class FailingApplicationTest extends LoadScenario {
 
   private void submitNonce(int nonce) {
     Transaction transaction = network().create("good", 0, Nonces.suffix(0, nonce));
-    var unused = network().nodes.get(0).engine().submit(transaction);
+    var _ = network().nodes.getFirst().engine().submit(transaction);
   }
 
   @ParameterizedTest
@@ -305,7 +305,7 @@ class FailingApplicationTest extends LoadScenario {
     requireDecidedWithin(millis);
     System.out.printf("%s: at most %d ms%n", workload, percentile(100));
     steadyLoad(50, 1_000);
-    boolean isDecided = !network().nodes.get(0).counter.pool.contains(bad);
+    boolean isDecided = !network().nodes.getFirst().counter.pool.contains(bad);
     assertEquals(isDecided ? List.of() : List.of(bad.hash()), skipped.stream().distinct().toList());
   }
 

@@ -194,7 +194,7 @@ final class LoadNetwork implements AutoCloseable {
 
   /** Stops the last member for good. */
   void killOne() {
-    nodes.remove(nodes.size() - 1).process.kill();
+    nodes.removeLast().process.kill();
   }
 
   @Override

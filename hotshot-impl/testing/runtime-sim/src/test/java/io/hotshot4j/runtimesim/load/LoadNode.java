@@ -78,8 +78,7 @@ final class LoadNode implements InvocationHandler {
     process.setBlockSpacing(Duration.ofMillis(workload.spacingMillis));
     process.setSegmentBytes(workload.segmentBytes);
     time =
-        new CallTime(
-            network.universe.time, workload.blocks ? process.scheduling::occupy : nanos -> {});
+        new CallTime(network.universe.time, workload.blocks ? process.scheduling::occupy : _ -> {});
     counter = new Counter(network, time);
     if (killed != null) {
       syncMillis = killed.syncMillis;

@@ -69,7 +69,7 @@ public final class LoadRun {
 
   private void play() {
     int fault = dice.below(6);
-    LoadNode last = network.nodes.get(network.nodes.size() - 1);
+    LoadNode last = network.nodes.getLast();
     if (fault == 0) {
       network.killOne();
     } else if (fault == 1) {

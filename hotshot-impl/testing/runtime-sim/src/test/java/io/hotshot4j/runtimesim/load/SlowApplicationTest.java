@@ -39,7 +39,7 @@ class SlowApplicationTest extends LoadScenario {
     }
     long began = network().millis();
     long height = network().height;
-    IntStream.range(0, 6_000).forEach(any -> network().submit(0, "good", 10));
+    IntStream.range(0, 6_000).forEach(_ -> network().submit(0, "good", 10));
 
     requireDecidedWithin(240_000);
 
@@ -62,7 +62,7 @@ class SlowApplicationTest extends LoadScenario {
       requireDecidedWithin(60_000);
     }
     long height = network().height;
-    IntStream.range(0, 5_000).forEach(any -> network().submit(0, "good", 0));
+    IntStream.range(0, 5_000).forEach(_ -> network().submit(0, "good", 0));
 
     requireDecidedWithin(30 * millis);
     assertTrue(network().height - height <= 8, network().height - height + " blocks");
@@ -72,10 +72,10 @@ class SlowApplicationTest extends LoadScenario {
   void offersAreCompleteAgainOnceTransactionsAreCheap() {
     workload.kind = Kind.OWN_POOL;
     start();
-    IntStream.range(0, 400).forEach(any -> network().submit(0, "good", 20));
+    IntStream.range(0, 400).forEach(_ -> network().submit(0, "good", 20));
     requireDecidedWithin(40_000);
     long height = network().height;
-    IntStream.range(0, 5_000).forEach(any -> network().submit(0, "good", 0));
+    IntStream.range(0, 5_000).forEach(_ -> network().submit(0, "good", 0));
 
     requireDecidedWithin(2_000);
     assertTrue(network().height - height <= 8, network().height - height + " blocks");
@@ -129,7 +129,7 @@ class SlowApplicationTest extends LoadScenario {
               workload.kind = kind;
               start();
               IntStream.range(0, 4).forEach(i -> network().net.setBandwidth(i, 1_250_000));
-              IntStream.range(0, 800).forEach(any -> network().submit(0, "good", 0, 10_000));
+              IntStream.range(0, 800).forEach(_ -> network().submit(0, "good", 0, 10_000));
               requireDecidedWithin(300_000);
               return IntStream.range(0, 4).mapToLong(network().net::sentBytes).sum();
             })
@@ -143,7 +143,7 @@ class SlowApplicationTest extends LoadScenario {
   void transactionsThatAnOwnPoolsBuilderLeavesOutHideNoOthersAndCauseNoBlocks() {
     workload.kind = Kind.OWN_POOL;
     start();
-    IntStream.range(0, 500).forEach(any -> network().submit(0, "waiting", 0, 10_000));
+    IntStream.range(0, 500).forEach(_ -> network().submit(0, "waiting", 0, 10_000));
     network().submit(0, "good", 0);
 
     requireDecidedWithin(2_000);
@@ -174,7 +174,7 @@ class SlowApplicationTest extends LoadScenario {
     if (hasDeadMember) {
       network().killOne();
     }
-    IntStream.range(0, 4_000).forEach(any -> network().submit(0, "good", 5));
+    IntStream.range(0, 4_000).forEach(_ -> network().submit(0, "good", 5));
     network().pass(12_000);
     Transaction best = network().submit(0, "good", 5);
     network().pass(6_000);
@@ -205,7 +205,7 @@ class SlowApplicationTest extends LoadScenario {
   @Test
   void noBacklogBuildsUpWithABlockPeriod() {
     startWithPeriod(2_000, 0);
-    IntStream.range(0, 500).forEach(any -> network().submit(0, "good", 10));
+    IntStream.range(0, 500).forEach(_ -> network().submit(0, "good", 10));
     long height = 0;
     for (int i = 0; i < 3_000; i++) {
       height = i == 2_250 ? network().height : height;

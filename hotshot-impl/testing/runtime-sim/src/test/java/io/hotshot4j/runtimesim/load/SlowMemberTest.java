@@ -166,7 +166,7 @@ class SlowMemberTest extends LoadScenario {
 
   private void requestBlocksAtFirstMember(int count) {
     for (int i = 0; i < count; i++) {
-      network().nodes.get(0).engine().requestBlock();
+      network().nodes.getFirst().engine().requestBlock();
       network().pass(100);
     }
   }
@@ -234,10 +234,10 @@ class SlowMemberTest extends LoadScenario {
     steadyLoad(40, 50);
     assertEquals(0, blocksOfLastIn(40));
     network().net.tap =
-        (from, to, frame) -> {
+        (from, _, frame) -> {
           String text = StandardCharsets.ISO_8859_1.decode(frame.duplicate()).toString();
           boolean isForward = from == 3 && text.contains("good 0 ") && last().standsBack();
-          return Optional.of(frame).filter(any -> !isForward);
+          return Optional.of(frame).filter(_ -> !isForward);
         };
 
     network().submit(3, "good", 0);

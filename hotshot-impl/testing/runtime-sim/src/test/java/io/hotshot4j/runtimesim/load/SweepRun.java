@@ -36,7 +36,7 @@ final class SweepRun {
     long link = scenario.workload.latencyMillis * MILLI;
     network.net.setMostLatencyNanos(link / 5);
     network.net.tap =
-        (from, to, frame) -> {
+        (_, _, frame) -> {
           long paused = Math.max(0, pauseEndMillis - network.millis()) * MILLI;
           network.net.setAddedLatencyNanos(paused + link * 9 / 10);
           return Optional.of(frame);
@@ -147,8 +147,7 @@ final class SweepRun {
     List<Long> waits = new ArrayList<>(network.waits);
     network.open.values().forEach(each -> waits.add(network.healthyMillis() - each.millis()));
     waits.sort(null);
-    boolean isInTime =
-        network.open.isEmpty() && waits.get(waits.size() - 1) <= scenario.boundMillis();
+    boolean isInTime = network.open.isEmpty() && waits.getLast() <= scenario.boundMillis();
     return new SweepResult(
         scenario.seed,
         isInTime && endsReady,

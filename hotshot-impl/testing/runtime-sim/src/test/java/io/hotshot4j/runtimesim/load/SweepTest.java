@@ -38,7 +38,7 @@ class SweepTest {
     List<SweepResult> results = new ArrayList<>();
     List<SweepResult> withBad = new ArrayList<>();
     List<SweepResult> withoutBad = new ArrayList<>();
-    System.out.println("Seeds from " + scenarios.get(0).seed);
+    System.out.println("Seeds from " + scenarios.getFirst().seed);
     for (SweepScenario scenario : scenarios) {
       SweepResult result = SweepRun.run(scenario);
       System.out.println(result);

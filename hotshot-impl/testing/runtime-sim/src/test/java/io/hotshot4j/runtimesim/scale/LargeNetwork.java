@@ -146,7 +146,7 @@ final class LargeNetwork implements AutoCloseable {
   void awaitReadiness(long mostMillis) {
     for (long end = millis() + mostMillis; !unready().isEmpty(); pass(250)) {
       Violation.unless(
-          millis() < end, "readiness", () -> unready().size() + " like " + unready().get(0));
+          millis() < end, "readiness", () -> unready().size() + " like " + unready().getFirst());
     }
   }
 

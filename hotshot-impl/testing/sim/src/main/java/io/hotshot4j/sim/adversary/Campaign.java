@@ -216,7 +216,7 @@ final class Campaign extends Attacker {
       if (isOther.test(offer)) {
         offer
             .payload()
-            .filter(part -> world.dispersed())
+            .filter(_ -> world.dispersed())
             .ifPresent(part -> later(leader, victim, part, 0.3));
         later(leader, victim, offer.proposal(), 0.3);
       }
@@ -328,7 +328,7 @@ final class Campaign extends Attacker {
   private void offer(SimNode member, Forger.Offer offer, double share) {
     Proposal proposal = offer.proposal();
     knowledge.learn(proposal);
-    offers.computeIfAbsent(proposal.view().value(), view -> new ArrayList<>()).add(offer);
+    offers.computeIfAbsent(proposal.view().value(), _ -> new ArrayList<>()).add(offer);
     served.put(proposal.block().commitment(), offer.response());
     voteFor(proposal);
     boolean late = strikes(FaultKind.SLOW_LEADER, 0.6);

@@ -157,7 +157,7 @@ final class CommitAttacks extends Attacker {
 
   private void collect(CommitVote vote) {
     SortedMap<Integer, Signature> same =
-        signatures.computeIfAbsent(vote.leaf(), leaf -> new TreeMap<>());
+        signatures.computeIfAbsent(vote.leaf(), _ -> new TreeMap<>());
     same.put(vote.signer(), vote.signature());
     SignerSet signers = Knowledge.signers(same);
     Committee committee = membership.committee();
@@ -205,7 +205,7 @@ final class CommitAttacks extends Attacker {
       Block block = at.get().block();
       entries.add(0, new RangeResponse.Entry(block, at.get().payload().encoded()));
       if (block.height().value() == from) {
-        Leaf top = entries.get(entries.size() - 1).block().leaf();
+        Leaf top = entries.getLast().block().leaf();
         CommitProof proof = new CommitProof(List.of(top), certified.orElseThrow(), certificate);
         return Optional.of(new RangeResponse(top.height(), entries, Optional.of(proof)));
       }

@@ -153,7 +153,7 @@ final class Counterfeiter extends Attacker {
   private Message lyingTc(SimNode member, View view) {
     List<TimeoutCertificate.Group> groups = new ArrayList<>();
     List<QuorumCertificate> known = knowledge.qcsBelow(view.value());
-    QuorumCertificate highest = known.get(known.size() - 1);
+    QuorumCertificate highest = known.getLast();
     long first = Math.max(0, highest.view().value() - membership.committee().size());
     for (long at = first; at <= highest.view().value(); at++) {
       groups.add(group(member, view, new View(at)));

@@ -62,8 +62,8 @@ final class Dispersal extends Attacker {
   private Optional<DaCertificate> collect(DaVote vote) {
     SortedMap<Integer, Signature> same =
         votes
-            .computeIfAbsent(vote.view(), view -> new TreeMap<>())
-            .computeIfAbsent(vote.payload() + " " + vote.vid(), key -> new TreeMap<>());
+            .computeIfAbsent(vote.view(), _ -> new TreeMap<>())
+            .computeIfAbsent(vote.payload() + " " + vote.vid(), _ -> new TreeMap<>());
     long before = committee.weightOf(Knowledge.signers(same));
     same.putIfAbsent(vote.signer(), vote.signature());
     SignerSet signers = Knowledge.signers(same);
@@ -79,7 +79,7 @@ final class Dispersal extends Attacker {
   }
 
   private void remember(DaCertificate certificate) {
-    certificates.computeIfAbsent(certificate.view(), view -> new ArrayList<>()).add(certificate);
+    certificates.computeIfAbsent(certificate.view(), _ -> new ArrayList<>()).add(certificate);
     while (certificates.size() > VIEWS_KEPT) {
       certificates.pollFirstEntry();
     }

@@ -101,7 +101,7 @@ final class Forger extends Attacker {
     }
     List<NextEpoch> changes = world.changesAfter(membership);
     return !changes.isEmpty() && strikes(FaultKind.RIVAL_ENDING_BLOCK, 0.7)
-        ? header.ending(changes.get(0))
+        ? header.ending(changes.getFirst())
         : header;
   }
 

@@ -73,7 +73,7 @@ final class Knowledge {
       case Vote vote -> learn(vote);
       case Timeout timeout -> {
         timeouts
-            .computeIfAbsent(timeout.view().value(), view -> new TreeMap<>())
+            .computeIfAbsent(timeout.view().value(), _ -> new TreeMap<>())
             .put(timeout.signer(), timeout);
         learn(timeout.highQc());
         timeout.timeoutCertificate().ifPresent(this::learn);
@@ -114,8 +114,8 @@ final class Knowledge {
   private void learn(Vote vote) {
     SortedMap<Integer, Signature> same =
         votes
-            .computeIfAbsent(vote.view().value(), view -> new TreeMap<>())
-            .computeIfAbsent(vote.leaf(), leaf -> new TreeMap<>());
+            .computeIfAbsent(vote.view().value(), _ -> new TreeMap<>())
+            .computeIfAbsent(vote.leaf(), _ -> new TreeMap<>());
     Committee committee = membership.committee();
     if (same.putIfAbsent(vote.signer(), vote.signature()) == null
         && committee.weightOf(signers(same)) >= committee.quorum()) {
@@ -198,7 +198,7 @@ final class Knowledge {
     TreeMap<View, SortedMap<Integer, Signature>> groups = new TreeMap<>();
     for (Timeout timeout : ascending) {
       groups
-          .computeIfAbsent(timeout.highQc().view(), key -> new TreeMap<>())
+          .computeIfAbsent(timeout.highQc().view(), _ -> new TreeMap<>())
           .put(timeout.signer(), timeout.signature());
     }
     List<TimeoutCertificate.Group> proven = new ArrayList<>();
@@ -209,10 +209,9 @@ final class Knowledge {
                 signers(signatures),
                 world.crypto.assemble(
                     membership.committee(),
-                    ascending.get(0).statement(membership.domain()),
+                    ascending.getFirst().statement(membership.domain()),
                     signatures))));
-    return new TimeoutCertificate(
-        view, membership.epoch(), proven, ascending.get(ascending.size() - 1).highQc());
+    return new TimeoutCertificate(view, membership.epoch(), proven, ascending.getLast().highQc());
   }
 
   /** Forgets what no longer matters; secrets come out. */

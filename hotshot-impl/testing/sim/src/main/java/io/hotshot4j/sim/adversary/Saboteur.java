@@ -61,7 +61,7 @@ final class Saboteur extends Attacker {
       return;
     }
     List<QuorumCertificate> known = knowledge.qcsBelow(Long.MAX_VALUE);
-    QuorumCertificate highest = known.get(known.size() - 1);
+    QuorumCertificate highest = known.getLast();
     List<Block> chain = knowledge.fromEndingBlock(highest.leaf());
     if (chain.isEmpty()) {
       return;
@@ -82,7 +82,7 @@ final class Saboteur extends Attacker {
    * member invents a closing block and certifies it alone.
    */
   private EpochEnd end(SimNode member, List<Block> chain, QuorumCertificate highest) {
-    Block ending = chain.get(0);
+    Block ending = chain.getFirst();
     if (chain.size() > 1) {
       return new EpochEnd(ending, chain.stream().skip(1).map(Block::leaf).toList(), highest);
     }

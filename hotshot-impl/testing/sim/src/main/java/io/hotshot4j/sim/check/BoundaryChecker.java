@@ -34,7 +34,7 @@ final class BoundaryChecker {
   }
 
   void onEnd(int node, EpochEnd end) {
-    Block known = ends.computeIfAbsent(end.epoch(), epoch -> end.block());
+    Block known = ends.computeIfAbsent(end.epoch(), _ -> end.block());
     Violation.unless(
         known.equals(end.block()),
         NAME,

@@ -79,7 +79,7 @@ public final class CommittedChecker {
     if (byzantine.get(member)) {
       return false;
     }
-    BitSet voters = cast.computeIfAbsent(vote, any -> new BitSet());
+    BitSet voters = cast.computeIfAbsent(vote, _ -> new BitSet());
     long before = weight(voters);
     voters.set(member);
     return before < committee.quorum() && weight(voters) >= committee.quorum();

@@ -135,7 +135,7 @@ public final class SignatureChecker {
             NAME,
             () -> what.get() + "hides the lock of its commit vote in view " + commit);
       }
-      timedOut.computeIfAbsent(view, key -> new BitSet()).set(member);
+      timedOut.computeIfAbsent(view, _ -> new BitSet()).set(member);
       lastTimeout[member] = view;
     } else if (statement.type() == StatementType.COMMIT) {
       Violation.unless(
@@ -149,7 +149,7 @@ public final class SignatureChecker {
   }
 
   private NavigableSet<View> commits(int member) {
-    return commits.computeIfAbsent(member, key -> new TreeSet<>());
+    return commits.computeIfAbsent(member, _ -> new TreeSet<>());
   }
 
   /**

@@ -224,8 +224,8 @@ public final class SimDisk implements DurableState {
             blocks.put(block.leaf(), before);
           }
         }
-        case DecidedWrite _ -> decided.remove(decided.size() - 1);
-        case EndWrite _ -> ends.remove(ends.size() - 1);
+        case DecidedWrite _ -> decided.removeLast();
+        case EndWrite _ -> ends.removeLast();
         case RecordWrite _ -> {}
       }
     }

@@ -228,7 +228,7 @@ public enum Mutant {
       case VOTE_AFTER_TIMEOUT -> onlyAbove(sound, SafetyRecord::lastVotedView, "V2: already voted");
       case VOTE_TWICE -> onlyAbove(sound, SafetyRecord::lastTimeoutView, "V2: given up");
       case JUSTIFICATION_UNCHECKED ->
-          withVoting(sound, VoteRule.V4_SAFE_JUSTIFICATION, ballot -> Optional.empty());
+          withVoting(sound, VoteRule.V4_SAFE_JUSTIFICATION, _ -> Optional.empty());
       case TIMEOUTS_NEVER_JUSTIFY ->
           withVoting(sound, VoteRule.V4_SAFE_JUSTIFICATION, Mutant::followsItsJustification);
       case HEIGHT_UNCHECKED -> withVoting(sound, VoteRule.V3_WELL_FORMED, Mutant::sitsAtAnyHeight);
@@ -260,7 +260,7 @@ public enum Mutant {
               sound.availability(),
               sound.restart(),
               sound.thresholds(),
-              (said, current) -> false,
+              (_, _) -> false,
               sound.viewWindow());
       case VOUCH_WITHOUT_PAYLOAD ->
           withAvailability(

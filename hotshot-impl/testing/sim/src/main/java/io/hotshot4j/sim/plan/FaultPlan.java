@@ -35,7 +35,7 @@ public final class FaultPlan {
     }
     if (!changes.isEmpty()) {
       intensities.put(FaultKind.EPOCH_END, 1.0);
-      struck.put(FaultKind.EPOCH_END, changes.get(changes.size() - 1));
+      struck.put(FaultKind.EPOCH_END, changes.getLast());
     }
   }
 

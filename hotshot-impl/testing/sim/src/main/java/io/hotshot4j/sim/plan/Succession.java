@@ -63,7 +63,7 @@ final class Succession {
       roles.add(Role.HONEST);
     }
     for (long change : changes) {
-      terms.add(after(terms.get(terms.size() - 1), Dice.of(config.seed() * 64 + change ^ SALT)));
+      terms.add(after(terms.getLast(), Dice.of(config.seed() * 64 + change ^ SALT)));
     }
   }
 
@@ -93,7 +93,7 @@ final class Succession {
       List<Integer> nodes = new ArrayList<>(last.nodes());
       List<Long> stakes = new ArrayList<>(last.stakes());
       if (total) {
-        nodes.replaceAll(node -> NEW);
+        nodes.replaceAll(_ -> NEW);
         drawStakes(stakes, dice);
       } else {
         do {

@@ -54,11 +54,7 @@ public final class RoundRun {
         new CertificateVerifier(Membership.of(genesis), rules.thresholds(), members.crypto());
     verifier =
         new MessageVerifier(
-            Membership.of(genesis),
-            leaders,
-            members.crypto(),
-            certificates,
-            (header, payload) -> true);
+            Membership.of(genesis), leaders, members.crypto(), certificates, (_, _) -> true);
     int size = genesis.committee().size();
     for (int i = 0; i < size + twins; i++) {
       int member = i < size ? i : i - size;
@@ -94,11 +90,11 @@ public final class RoundRun {
     script.at(this, round, Phase.BEGIN);
     Round what = post.round();
     fire(TimerKind.VIEW, seat -> what.hurries(seat.index()) && isIn(seat, round));
-    fire(TimerKind.CATCH_UP, seat -> true);
+    fire(TimerKind.CATCH_UP, _ -> true);
     fire(TimerKind.RESEND, seat -> seat.status().view().value() < round);
     post.deliver();
     for (int i = 0; i < FETCHES_PER_ROUND; i++) {
-      fire(TimerKind.FETCH, seat -> true);
+      fire(TimerKind.FETCH, _ -> true);
       post.deliver();
     }
     script.at(this, round, Phase.QUIET);

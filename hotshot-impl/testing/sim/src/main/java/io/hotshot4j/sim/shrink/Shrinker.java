@@ -164,7 +164,7 @@ public final class Shrinker {
       }
     }
     for (Strike strike : strikes) {
-      kept.computeIfAbsent(strike.kind(), kind -> new TreeSet<>()).add(strike.ordinal());
+      kept.computeIfAbsent(strike.kind(), _ -> new TreeSet<>()).add(strike.ordinal());
     }
     return new Restriction(best.config().restriction().off(), kept);
   }

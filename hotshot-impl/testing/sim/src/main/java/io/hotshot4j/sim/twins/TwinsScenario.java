@@ -26,7 +26,7 @@ public record TwinsScenario(int members, int twins, List<Turn> turns) {
   /** Parses the format of {@link #toString}. */
   public static TwinsScenario parse(String text) {
     List<String> lines = text.lines().filter(line -> !line.isBlank()).toList();
-    String[] sizes = lines.isEmpty() ? new String[0] : lines.get(0).trim().split("[ =]", -1);
+    String[] sizes = lines.isEmpty() ? new String[0] : lines.getFirst().trim().split("[ =]", -1);
     if (sizes.length != 4 || !sizes[0].equals("members") || !sizes[2].equals("twins")) {
       throw new IllegalArgumentException("a scenario must begin with members=N twins=N");
     }

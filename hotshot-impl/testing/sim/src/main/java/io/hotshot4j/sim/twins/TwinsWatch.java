@@ -52,7 +52,7 @@ final class TwinsWatch extends Onlooker {
         }
       }
       case UnsignedVote vote -> {
-        Map<Hash, Long> leaves = voters.computeIfAbsent(vote.view(), view -> new HashMap<>());
+        Map<Hash, Long> leaves = voters.computeIfAbsent(vote.view(), _ -> new HashMap<>());
         long sum = leaves.merge(vote.leaf(), 1L << seat.member(), (a, b) -> a | b);
         if (Long.bitCount(sum) == 2
             && leaves.values().stream().filter(set -> Long.bitCount(set) >= 2).count() == 2) {

@@ -255,7 +255,7 @@ final class Handover {
       if (order > 0) {
         onOtherEpoch(from, end.epoch());
       } else if (order == 0 && incarnation.isAlive()) {
-        Optional<String> objection = epochs.objectionTo(end).filter(why -> !isOverlooked(end));
+        Optional<String> objection = epochs.objectionTo(end).filter(_ -> !isOverlooked(end));
         Violation.unless(
             objection.isEmpty() || world.byzantine.get(from.index),
             "I-19 accounting",

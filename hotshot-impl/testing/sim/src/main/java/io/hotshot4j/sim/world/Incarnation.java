@@ -491,7 +491,7 @@ public final class Incarnation {
   }
 
   private void report(Effect.Decide effect) {
-    Block last = effect.blocks().get(effect.blocks().size() - 1).block();
+    Block last = effect.blocks().getLast().block();
     if (!byzantine) {
       for (Effect.Decided decided : effect.blocks()) {
         Block block = decided.block();

@@ -76,7 +76,7 @@ final class Reception {
             LeaderSchedule.of(membership),
             crypto,
             new MutantCertificates(mutant, membership, handover.rules().thresholds(), crypto),
-            mutant == Mutant.PAYLOAD_UNCHECKED ? (header, payload) -> true : this::matches);
+            mutant == Mutant.PAYLOAD_UNCHECKED ? (_, _) -> true : this::matches);
   }
 
   private boolean matches(BlockHeader header, Bytes encoded) {
@@ -90,7 +90,7 @@ final class Reception {
   private static Optional<Payload> decode(Bytes encoded) {
     try {
       return Optional.of(Payload.decode(encoded, 1_000));
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       return Optional.empty();
     }
   }

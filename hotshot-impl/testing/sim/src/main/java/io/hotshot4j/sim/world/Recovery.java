@@ -25,7 +25,7 @@ public final class Recovery {
     Block decided = genesis.block();
     Optional<CommitProof> proof = Optional.empty();
     if (!disk.decided().isEmpty()) {
-      SimDisk.Final last = disk.decided().get(disk.decided().size() - 1);
+      SimDisk.Final last = disk.decided().getLast();
       proof = Optional.of(last.proof());
       decided =
           disk.block(last.leaf())

@@ -61,7 +61,7 @@ public final class SimApplication {
   public static boolean matchesEncoded(BlockHeader header, Bytes encoded) {
     try {
       return matches(header, Payload.decode(encoded, 1_000));
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       return false;
     }
   }

@@ -38,7 +38,7 @@ import java.util.function.Supplier;
 
 /** The state that the components of a simulation share. */
 public final class World {
-  public static final Consumer<String> NO_LOG = line -> {};
+  public static final Consumer<String> NO_LOG = _ -> {};
 
   public final SimConfig config;
   public final Scenario scenario;
@@ -72,7 +72,7 @@ public final class World {
   private final List<Membership> memberships = new ArrayList<>();
 
   private final List<List<SimNode>> members = new ArrayList<>();
-  private Consumer<Membership> onEpoch = membership -> {};
+  private Consumer<Membership> onEpoch = _ -> {};
   private final Map<PeerId, Integer> indices = new HashMap<>();
 
   public World(
@@ -145,7 +145,7 @@ public final class World {
 
   /** Returns the latest epoch that any node knows of. */
   public Membership latest() {
-    return memberships.get(memberships.size() - 1);
+    return memberships.getLast();
   }
 
   /** Returns the changes that are to follow an epoch, in order. */
@@ -158,7 +158,7 @@ public final class World {
     long blocks = height.value() - membership.root().height().value() - 1;
     return changesAfter(membership).stream()
         .findFirst()
-        .filter(next -> blocks >= scenario.blocksUntilChange(membership.epoch()));
+        .filter(_ -> blocks >= scenario.blocksUntilChange(membership.epoch()));
   }
 
   /** Returns the members of an epoch that has begun, in the order of its committee. */
@@ -219,7 +219,7 @@ public final class World {
 
   /** Returns whether a node stores complete payloads in the first epoch. */
   public boolean storesPayloads(int node) {
-    return memberships.get(0).daCommittee().contains(node);
+    return memberships.getFirst().daCommittee().contains(node);
   }
 
   /** Returns the payload that any node obtains when it retrieves the block with this header. */
@@ -250,7 +250,7 @@ public final class World {
 
   /** Returns the view of the most advanced honest node. */
   public long highestView() {
-    return highestView(running -> true);
+    return highestView(_ -> true);
   }
 
   /**

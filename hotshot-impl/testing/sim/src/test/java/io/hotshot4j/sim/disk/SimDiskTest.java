@@ -66,7 +66,7 @@ class SimDiskTest {
   @Test
   void syncsCompleteInOrderHoweverSlowTheFirst() {
     List<Integer> done = new ArrayList<>();
-    append(disk, chain(1).get(0));
+    append(disk, chain(1).getFirst());
     disk.sync(1_000, () -> done.add(1));
     disk.sync(0, () -> done.add(2));
     while (time.runNext()) {

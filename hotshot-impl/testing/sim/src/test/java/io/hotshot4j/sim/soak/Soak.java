@@ -57,7 +57,7 @@ public final class Soak {
     } else {
       double minutes = Double.parseDouble(arguments[1]);
       long deadline = System.nanoTime() + (long) (minutes * 60e9);
-      soak = new Soak(first, seed -> System.nanoTime() < deadline, Soak::mixed, failures);
+      soak = new Soak(first, _ -> System.nanoTime() < deadline, Soak::mixed, failures);
       System.out.printf(
           "soaking for %.1f minutes in %d threads, starting at seed %d%n", minutes, threads, first);
     }

@@ -134,7 +134,7 @@ class TwinsForkTest {
       status
           .record()
           .highTc()
-          .ifPresent(tc -> timeouts.computeIfAbsent(seat.index(), any -> new HashSet<>()).add(tc));
+          .ifPresent(tc -> timeouts.computeIfAbsent(seat.index(), _ -> new HashSet<>()).add(tc));
     }
 
     @Override

@@ -62,7 +62,7 @@ class TwinsMutantTest {
     try {
       twins.play(scenario, new Decisions());
       return false;
-    } catch (Violation e) {
+    } catch (Violation _) {
       return true;
     }
   }

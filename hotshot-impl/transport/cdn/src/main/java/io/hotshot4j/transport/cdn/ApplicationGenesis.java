@@ -8,7 +8,7 @@ import java.util.List;
 @FunctionalInterface
 public interface ApplicationGenesis {
   /** Leaves the application's part empty. */
-  ApplicationGenesis NONE = (committee, memberData) -> Bytes.EMPTY;
+  ApplicationGenesis NONE = (_, _) -> Bytes.EMPTY;
 
   /**
    * Returns the application's part. Called once, on a server thread; it must not throw.

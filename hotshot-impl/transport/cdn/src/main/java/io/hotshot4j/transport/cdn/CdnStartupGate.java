@@ -84,10 +84,10 @@ final class CdnStartupGate implements CdnClientListener {
     // With direct peer connections (a mesh), the start signal is not enough: also wait for the
     // server's check that no other process uses this key. A server may let a non-member start
     // before it reports such a duplicate.
-    (startup.hasMesh() ? signal.thenCompose(network -> cleared.thenApply(any -> network)) : signal)
+    (startup.hasMesh() ? signal.thenCompose(network -> cleared.thenApply(_ -> network)) : signal)
         .thenAccept(network -> start.complete(Optional.of(network)))
         .whenComplete(
-            (any, failure) -> Optional.ofNullable(failure).ifPresent(start::completeExceptionally));
+            (_, failure) -> Optional.ofNullable(failure).ifPresent(start::completeExceptionally));
     Optional<Timing> stored = node.storedTiming();
     // A new node always waits: the server starts a new network only when all members are there.
     boolean hasRun = options.hasRun() && options.genesis().isPresent();
@@ -128,7 +128,7 @@ final class CdnStartupGate implements CdnClientListener {
    * the operator forces to rejoin; both wait for the transport's start.
    */
   private Transport startingAfter(CompletionStage<?> signal, Transport transport) {
-    signal.whenComplete((any, failure) -> {
+    signal.whenComplete((_, failure) -> {
       if (failure == null) {
         answered.complete(null);
       } else {
@@ -142,8 +142,8 @@ final class CdnStartupGate implements CdnClientListener {
         // Wait for both stages, but fail as soon as either fails, even if the other is still
         // pending.
         return CompletableFuture.anyOf(started.toCompletableFuture(), answered)
-            .thenCompose(any -> answered)
-            .thenCompose(any -> started);
+            .thenCompose(_ -> answered)
+            .thenCompose(_ -> started);
       }
     };
   }
@@ -152,7 +152,7 @@ final class CdnStartupGate implements CdnClientListener {
       throws ExecutionException, InterruptedException {
     try {
       event.get(time.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       // Ignore the timeout: the node's startup continues without the awaited event.
     }
   }

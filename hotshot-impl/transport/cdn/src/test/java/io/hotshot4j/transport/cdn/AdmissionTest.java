@@ -55,7 +55,7 @@ class AdmissionTest extends CdnTestBase {
     node.network();
     node.client.transport().onFormerMembers(peers(leavers));
     chain.all.forEach(node::learn);
-    var unused = node.client.transport().start(Set.of(Node.TOPIC), node.inbox);
+    var _ = node.client.transport().start(Set.of(Node.TOPIC), node.inbox);
     return node;
   }
 

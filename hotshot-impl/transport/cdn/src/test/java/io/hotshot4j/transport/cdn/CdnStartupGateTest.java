@@ -233,6 +233,6 @@ class CdnStartupGateTest {
         Proxy.newProxyInstance(
             Transport.class.getClassLoader(),
             new Class<?>[] {Transport.class},
-            (proxy, method, arguments) -> CompletableFuture.completedFuture(null));
+            (_, _, _) -> CompletableFuture.completedFuture(null));
   }
 }

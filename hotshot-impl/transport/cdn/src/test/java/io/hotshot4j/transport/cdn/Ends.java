@@ -49,7 +49,7 @@ public final class Ends {
   }
 
   public EpochEnd last() {
-    return all.get(all.size() - 1);
+    return all.getLast();
   }
 
   /** Ends the latest epoch; the keys with these seeds are the next members. */

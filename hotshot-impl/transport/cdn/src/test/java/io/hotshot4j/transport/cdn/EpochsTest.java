@@ -78,7 +78,7 @@ class EpochsTest extends CdnTestBase {
   @Test
   void rolesChangeWithoutAReconnectOrALostFrame() {
     CdnServer server = server(2);
-    Node leaver = network(server, 2).get(0);
+    Node leaver = network(server, 2).getFirst();
     Node newcomer = node(2, server).start();
     Node second = node(3, server).start();
     assertEquals(OptionalInt.empty(), newcomer.network().index());

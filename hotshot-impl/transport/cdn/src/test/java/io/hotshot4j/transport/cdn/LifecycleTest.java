@@ -61,7 +61,7 @@ class LifecycleTest extends CdnTestBase {
 
   @Test
   void transportStartsOnce() {
-    Node node = network(server(1), 1).get(0);
+    Node node = network(server(1), 1).getFirst();
     Transport transport = node.client.transport();
     Throwable second = Await.failure(transport.start(Set.of(), node.inbox));
     assertInstanceOf(TransportException.class, second);

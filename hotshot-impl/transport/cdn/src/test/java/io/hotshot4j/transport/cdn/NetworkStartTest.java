@@ -44,14 +44,14 @@ class NetworkStartTest extends CdnTestBase {
       NetworkConfig config = nodes.get(i).network();
       assertEquals(OptionalInt.of(i), config.index());
       assertTrue(config.founding());
-      assertEquals(nodes.get(0).network().genesis(), config.genesis());
+      assertEquals(nodes.getFirst().network().genesis(), config.genesis());
     }
     long elapsedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - before);
     assertTrue(elapsedMillis >= 700, "started after " + elapsedMillis + " ms");
     assertTrue(server.status().started());
-    assertEquals(nodes.get(0).network().genesis(), Await.result(server.started()));
+    assertEquals(nodes.getFirst().network().genesis(), Await.result(server.started()));
     assertTrue(
-        nodes.get(0).network().genesis().committee().members().stream()
+        nodes.getFirst().network().genesis().committee().members().stream()
             .allMatch(member -> member.stake() == 1));
   }
 
@@ -62,7 +62,7 @@ class NetworkStartTest extends CdnTestBase {
             2,
             options ->
                 options.withApplicationGenesis(
-                    (committee, data) -> Bytes.ofUtf8(data.get(0).utf8() + data.get(1).utf8())));
+                    (_, data) -> Bytes.ofUtf8(data.get(0).utf8() + data.get(1).utf8())));
     Node first = node(1, server, options -> options.withMemberData(Bytes.ofUtf8("one, ")));
     Await.until("registration", () -> server.status().connected() == 1);
     node(2, server, options -> options.withMemberData(Bytes.ofUtf8("two")));
@@ -258,7 +258,7 @@ class NetworkStartTest extends CdnTestBase {
   private static boolean hasIpVersion6() {
     try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getByName("::1"))) {
       return probe.isBound();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

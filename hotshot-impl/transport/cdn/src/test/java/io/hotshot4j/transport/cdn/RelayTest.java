@@ -67,7 +67,7 @@ class RelayTest extends CdnTestBase {
 
   @Test
   void badFramesAndStrangersAreNamed() {
-    Node node = network(server(1), 1).get(0);
+    Node node = network(server(1), 1).getFirst();
     var transport = node.client.transport();
     ByteBuffer tooLong = ByteBuffer.allocate(transport.maxFrameLength() + 1);
     assertThrows(IllegalArgumentException.class, () -> transport.send(Node.peer(9), tooLong));
@@ -82,7 +82,7 @@ class RelayTest extends CdnTestBase {
   @Test
   void aNonMemberThatOverloadsANodeDoesNotPauseItsBulkConnection() {
     CdnServer server = server(1);
-    Node member = network(server, 1).get(0);
+    Node member = network(server, 1).getFirst();
     Node outsider = node(7, server).start();
     outsider.awaitPeers(member);
     String bulk = "x".repeat(20_000);

@@ -110,7 +110,7 @@ class ServerRestartTest extends CdnTestBase {
   @Test
   void runningNodeOutlastsAServerOfAnotherNetwork() {
     CdnServer server = server(1);
-    Node node = network(server, 1).get(0);
+    Node node = network(server, 1).getFirst();
     server.close();
     CdnServer wrong = server(server.port(), 2, options -> options);
     node.awaitHeardPart("for 2 nodes");
@@ -123,7 +123,7 @@ class ServerRestartTest extends CdnTestBase {
   @Test
   void runningNodeDoesNotFollowAServerToAnotherGenesis() {
     CdnServer server = server(1);
-    Node node = network(server, 1).get(0);
+    Node node = network(server, 1).getFirst();
     Genesis own = node.network().genesis();
     server.close();
     CdnServer other = server(server.port(), 1, options -> options.withMaxTransactions(3));
@@ -144,7 +144,7 @@ class ServerRestartTest extends CdnTestBase {
       ReportingTransport transport = (ReportingTransport) node.client.transport();
       Topic all = new Topic("all");
       transport.start(Set.of(all), new Inbox());
-      transport.reportTo(problem -> transport.broadcast(all, ByteBuffer.allocate(1)));
+      transport.reportTo(_ -> transport.broadcast(all, ByteBuffer.allocate(1)));
       try (Socket socket = listener.accept()) {
         socket.setSoTimeout(30_000);
         DataInputStream in = new DataInputStream(socket.getInputStream());

@@ -75,7 +75,7 @@ final class StallableProxy implements AutoCloseable {
             () -> {
               try {
                 task.run();
-              } catch (IOException e) {
+              } catch (IOException _) {
                 // A closed socket ends its pipe.
               }
             },

@@ -101,7 +101,7 @@ final class InboundDeliveryQueue {
     while (thread.isAlive()) {
       try {
         thread.join();
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         interrupted = true;
       }
     }
@@ -127,7 +127,7 @@ final class InboundDeliveryQueue {
       idle = true;
       try {
         wait();
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         // Ignore interrupts: this thread ends only when the transport is closed.
       } finally {
         idle = false;

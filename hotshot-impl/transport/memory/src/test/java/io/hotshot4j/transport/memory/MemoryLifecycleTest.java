@@ -77,7 +77,7 @@ class MemoryLifecycleTest {
             inside.countDown();
             try {
               go.await();
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
               Thread.currentThread().interrupt();
             }
             finished.incrementAndGet();

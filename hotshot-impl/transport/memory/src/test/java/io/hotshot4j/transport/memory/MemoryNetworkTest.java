@@ -187,7 +187,7 @@ class MemoryNetworkTest {
     public void onPeer(PeerId peer, boolean present) {
       try {
         go.await();
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       }
     }

@@ -47,7 +47,7 @@ final class Cable implements AutoCloseable {
     while (!listener.isClosed()) {
       try {
         forward(listener.accept());
-      } catch (IOException e) {
+      } catch (IOException _) {
         // The cable is closed, or the target is down.
       }
     }
@@ -73,7 +73,7 @@ final class Cable implements AutoCloseable {
       open.replace(from, line.toString(StandardCharsets.ISO_8859_1));
       line.writeTo(to.getOutputStream());
       from.getInputStream().transferTo(to.getOutputStream());
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The other direction has ended.
     }
   }

@@ -80,7 +80,7 @@ public final class FallbackTransport implements ReportingTransport {
 
   private void onProblem(Path path, Optional<String> now) {
     synchronized (problems) {
-      problems.compute(path, (key, before) -> now.orElse(null));
+      problems.compute(path, (_, _) -> now.orElse(null));
       problem.set(
           problems.size() < 2
               ? Optional.empty()
@@ -97,7 +97,7 @@ public final class FallbackTransport implements ReportingTransport {
     boolean usesSecond = running.usesSecond(peer);
     return running.usesFirst(peer)
         ? Optional.of(usesSecond ? Path.BOTH : Path.FIRST)
-        : Optional.of(Path.SECOND).filter(any -> usesSecond);
+        : Optional.of(Path.SECOND).filter(_ -> usesSecond);
   }
 
   /** Starts both transports. Returns the first transport's stage, since the second may be down. */
@@ -189,7 +189,7 @@ public final class FallbackTransport implements ReportingTransport {
 
   @Override
   public Optional<String> submissionProblem() {
-    return first.submissionProblem().filter(any -> second.submissionProblem().isPresent());
+    return first.submissionProblem().filter(_ -> second.submissionProblem().isPresent());
   }
 
   @Override

@@ -19,7 +19,7 @@ public record PeerAddress(String host, int port) {
 
   /** Validates the host and the port. */
   public PeerAddress {
-    var unused = new Endpoint(host, port);
+    var _ = new Endpoint(host, port);
   }
 
   /**

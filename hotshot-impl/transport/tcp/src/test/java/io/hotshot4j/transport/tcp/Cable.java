@@ -36,7 +36,7 @@ final class Cable implements AutoCloseable {
         DaemonThreads.start("cable", () -> copy(from, to));
         DaemonThreads.start("cable", () -> copy(to, from));
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The test has ended.
     }
   }
@@ -47,7 +47,7 @@ final class Cable implements AutoCloseable {
       for (int read; (read = from.getInputStream().read(buffer)) >= 0 && !isCut; ) {
         to.getOutputStream().write(buffer, 0, read);
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The test has ended.
     }
   }

@@ -50,7 +50,7 @@ class CipherWarmUpTest {
     public static void main(String[] arguments) throws IOException {
       try (Networks network = new Networks(1)) {
         network.mesh(0);
-        var unused = System.in.read();
+        var _ = System.in.read();
       }
     }
   }

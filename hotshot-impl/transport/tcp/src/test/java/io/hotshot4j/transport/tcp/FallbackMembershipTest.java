@@ -13,7 +13,7 @@ class FallbackMembershipTest {
         Proxy.newProxyInstance(
             Transport.class.getClassLoader(),
             new Class<?>[] {Transport.class},
-            (proxy, method, arguments) -> problem);
+            (_, _, _) -> problem);
   }
 
   private static Optional<String> problemOf(Optional<String> first, Optional<String> second) {

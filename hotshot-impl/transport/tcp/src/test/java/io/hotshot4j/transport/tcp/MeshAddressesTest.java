@@ -58,7 +58,7 @@ class MeshAddressesTest {
       int self = i;
       inboxes.get(i).awaitPeers(IntStream.range(0, 5).filter(other -> other != self).toArray());
     }
-    inboxes.get(0).await(() -> meshes.stream().allMatch(MeshAddressesTest::reachesAllDirectly));
+    inboxes.getFirst().await(() -> meshes.stream().allMatch(MeshAddressesTest::reachesAllDirectly));
     ByteBuffer frame = ByteBuffer.allocate(300_000).put(299_999, (byte) 7);
     seed.broadcast(Inbox.TOPIC, frame);
     for (Inbox inbox : inboxes.subList(1, 5)) {
@@ -146,7 +146,7 @@ class MeshAddressesTest {
     Inbox.of(other);
     int port = other.address().port();
     InetAddress[] both = {InetAddress.getByName("127.0.0.1"), InetAddress.getByName("127.0.0.2")};
-    try (MeshTransport mesh = resolving(port, new Endpoint("all.invalid", port), host -> both)) {
+    try (MeshTransport mesh = resolving(port, new Endpoint("all.invalid", port), _ -> both)) {
       Inbox.of(mesh).awaitPeers(0);
     }
   }

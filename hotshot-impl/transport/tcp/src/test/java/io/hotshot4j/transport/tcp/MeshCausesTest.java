@@ -51,7 +51,7 @@ class MeshCausesTest {
       assertEquals(1, mesh.failures().size(), mesh.failures().toString());
       for (MeshTransport each : List.of(mesh, wrong)) {
         assertOptions(each);
-        assertTrue(each.failures().get(0).endsWith("compare the genesis on both nodes)"));
+        assertTrue(each.failures().getFirst().endsWith("compare the genesis on both nodes)"));
       }
     }
     Inbox.of(network.open(network.options(1).withPort(port)));
@@ -98,7 +98,7 @@ class MeshCausesTest {
   @Test
   void loopbackIsNotAnnouncedBesideOtherAddresses() throws Exception {
     assumeTrue(
-        !LocalAddresses.all().get(0).isLoopbackAddress(),
+        !LocalAddresses.all().getFirst().isLoopbackAddress(),
         "the host does not support an address other than loopback");
     MeshTransport mesh = network.open(network.options(0).withHost("0.0.0.0"));
     Inbox.of(mesh);
@@ -114,7 +114,7 @@ class MeshCausesTest {
     CompletableFuture<InetAddress[]> answer = new CompletableFuture<>();
     List<PeerAddress> peers = List.of(new PeerAddress("silent.invalid", 1), peer.address());
     MeshOptions options = network.options(0).withRouteTo("cdn.invalid").withPeers(peers);
-    try (MeshTransport mesh = network.open(options, 0, host -> answer.join())) {
+    try (MeshTransport mesh = network.open(options, 0, _ -> answer.join())) {
       Inbox.of(mesh).awaitPeers(1);
     } finally {
       answer.complete(new InetAddress[0]);

@@ -105,7 +105,7 @@ class MeshLimitsTest {
       for (int i = 0; i < 100; i++) {
         control.updateKeys();
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The connection has been closed already.
     }
     inbox.awaitPeers();
@@ -140,7 +140,7 @@ class MeshLimitsTest {
     RawPeer bulk = join(1, MeshTrafficLane.BULK);
     inbox.awaitPeers(1);
     ByteBuffer forward = ByteBuffer.allocate(10_000).put(0, (byte) 1).put(1, (byte) 10);
-    IntStream.range(0, 300).forEach(i -> mesh.send(peer(1), forward));
+    IntStream.range(0, 300).forEach(_ -> mesh.send(peer(1), forward));
     mesh.send(peer(1), Bytes.ofUtf8("vote").toFrame());
     int ahead = 0;
     while (control.next(MeshWireFormat.DATA).length() == forward.remaining()) {
@@ -198,7 +198,7 @@ class MeshLimitsTest {
       for (RawPeer sender : senders) {
         sender.write(Arrays.copyOf(claim(MIB), MIB / 7));
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The node has closed this connection already.
     }
     inbox.await(() -> mesh.status().connected().size() < 3);

@@ -53,7 +53,7 @@ class MeshRelayTest {
     IntStream.of(3, 4, 5).forEach(i -> others.add(Inbox.of(network.open(seeded(i)))));
     atZero.awaitPeers(1, 2, 3, 4, 5);
     atZero.await(() -> zero.status().connected().size() == 4);
-    others.get(0).awaitPeers(0, 2, 3, 4, 5);
+    others.getFirst().awaitPeers(0, 2, 3, 4, 5);
     for (int length : new int[] {0, MeshWireFormat.CONTROL_BYTES, 300_000, zero.maxFrameLength()}) {
       ByteBuffer frame = ByteBuffer.allocate(length);
       assertEquals(SendResult.SENT, one.send(peer(0), frame));

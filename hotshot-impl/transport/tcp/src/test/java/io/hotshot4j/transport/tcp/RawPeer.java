@@ -91,7 +91,7 @@ final class RawPeer implements AutoCloseable {
           try {
             send(MeshWireFormat.PING, Bytes.EMPTY);
             pingSoon();
-          } catch (IOException e) {
+          } catch (IOException _) {
             // The connection has ended.
           }
         });
@@ -157,7 +157,7 @@ final class RawPeer implements AutoCloseable {
       while (in.read() >= 0) {
         assertTrue(System.nanoTime() < deadline, "the connection is still open");
       }
-    } catch (SocketException | SSLException e) {
+    } catch (SocketException | SSLException _) {
       // A reset is an end too.
     }
   }

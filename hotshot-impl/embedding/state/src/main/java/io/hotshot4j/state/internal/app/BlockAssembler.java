@@ -130,7 +130,7 @@ final class BlockAssembler<R> {
           blockContext.height(),
           nanos > BUILD_NANOS / 2
               || run.isOverLimit()
-              || !run.hasRoomFor(requests.get(requests.size() - 1).calls().size())
+              || !run.hasRoomFor(requests.getLast().calls().size())
               || isLarge(requests, limits.maxTransactions(), limits.maxBlockBytes()));
     }
   }
@@ -302,7 +302,7 @@ final class BlockAssembler<R> {
         // Execute the block again from its start: the failed call may have left a write half done.
         run = begin.apply(this::interrupts);
         entry.ifPresent(run::deliver);
-        taken.forEach(each -> run.add(each, call -> false));
+        taken.forEach(each -> run.add(each, _ -> false));
         if (skipped.cardinality() == request.calls().size()
             || !isFirst && isTimeUp(nanoTime.getAsLong())) {
           return false;

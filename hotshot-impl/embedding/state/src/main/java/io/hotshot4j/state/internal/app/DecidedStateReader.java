@@ -32,7 +32,7 @@ public final class DecidedStateReader<R> {
    * an unknown size and must not fill the heap.
    */
   private final LruCache<Hash, SoftReference<ExecutedRequest<R>>> results =
-      new LruCache<>(REMEMBERED_RESULTS, any -> 1);
+      new LruCache<>(REMEMBERED_RESULTS, _ -> 1);
 
   private volatile BlockHeight decidedAtStart = BlockHeight.GENESIS;
 

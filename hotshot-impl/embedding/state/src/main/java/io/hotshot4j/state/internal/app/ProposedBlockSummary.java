@@ -30,6 +30,6 @@ record ProposedBlockSummary(
 
   /** Returns whether the block executes exactly one call. */
   boolean isLoneCall() {
-    return requests.size() == 1 && requests.get(0).calls().size() - skipped.cardinality() == 1;
+    return requests.size() == 1 && requests.getFirst().calls().size() - skipped.cardinality() == 1;
   }
 }

@@ -160,7 +160,7 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker, 
               .getMethod("check", StateView.class, Transaction.class, PublicKey.class)
               .getDeclaringClass()
           != StateMachine.class;
-    } catch (NoSuchMethodException | LinkageError e) {
+    } catch (NoSuchMethodException | LinkageError _) {
       return true; // Reflection is unavailable, so the machine has to be asked.
     }
   }
@@ -326,7 +326,7 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker, 
       return isRefused(answers)
           ? Optional.empty()
           : Optional.of(new Checked(request, priority(answers)));
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       return Optional.empty();
     }
   }
@@ -410,7 +410,7 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker, 
     if (!isChecking) {
       return false;
     }
-    Admission answer = check(request.client(), List.of(request.calls().get(call))).get(0);
+    Admission answer = check(request.client(), List.of(request.calls().get(call))).getFirst();
     if (call == 0 || answer.priority() < priority(request.encoded())) {
       prioritize(request, answer.priority());
     }

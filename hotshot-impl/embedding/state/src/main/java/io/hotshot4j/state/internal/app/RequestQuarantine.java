@@ -112,9 +112,9 @@ final class RequestQuarantine {
 
   private final L1EntrySelector l1;
   private final LongSupplier nanoTime;
-  private final LruCache<Hash, FailureHistory> histories = new LruCache<>(CAPACITY, any -> 1);
-  private final LruCache<Hash, String> causes = new LruCache<>(CAPACITY, any -> 1);
-  private final LruCache<PublicKey, Long> heavySince = new LruCache<>(MAX_REQUESTS, any -> 1);
+  private final LruCache<Hash, FailureHistory> histories = new LruCache<>(CAPACITY, _ -> 1);
+  private final LruCache<Hash, String> causes = new LruCache<>(CAPACITY, _ -> 1);
+  private final LruCache<PublicKey, Long> heavySince = new LruCache<>(MAX_REQUESTS, _ -> 1);
   private final long[] lastTurnOfLane = new long[Lane.values().length];
   private @Nullable ProposedBlockSummary latest;
   private long turns;
@@ -162,7 +162,7 @@ final class RequestQuarantine {
       FailureHistory history = histories.get(request.id());
       Group group = group(history, hasHeavy && isHeavy(request.decode().client()));
       if ((mayTry || !group.isTrial()) && !isExcluded(history, request.calls())) {
-        groups.computeIfAbsent(group, first -> new ArrayList<>()).add(request);
+        groups.computeIfAbsent(group, _ -> new ArrayList<>()).add(request);
       }
     }
     groups.forEach((group, requests) -> {
@@ -235,7 +235,7 @@ final class RequestQuarantine {
    */
   boolean hasHonestLeader(ProposedBlockSummary block) {
     FailureHistory history =
-        block.isLoneCall() ? histories.get(block.requests().get(0).id()) : null;
+        block.isLoneCall() ? histories.get(block.requests().getFirst().id()) : null;
     PublicKey current = block.slot().proposer().key();
     if (history == null
         || history.loneCall != block.skipped().nextClearBit(0)
@@ -276,7 +276,7 @@ final class RequestQuarantine {
       latest = block;
     } else if (!block.requests().isEmpty()) {
       latest = block;
-      SignedRequest first = block.requests().get(0);
+      SignedRequest first = block.requests().getFirst();
       onTurn(group(histories.get(first.id()), isHeavy(first.client())));
     }
   }
@@ -317,7 +317,7 @@ final class RequestQuarantine {
       FailureHistory history = history(request.id());
       history.limit = Math.min(history.limit, Math.max(1, block.requests().size() / 2));
     }
-    SignedRequest first = block.requests().get(0);
+    SignedRequest first = block.requests().getFirst();
     if (block.isOwn()
         && block.requests().stream().allMatch(it -> it.client().equals(first.client()))) {
       onHeavy(first.client());

@@ -45,7 +45,7 @@ public final class RequestSignatureCache {
       new SignerCache((int) (WALLET_BYTES / SignerCache.BYTES_PER_ACCOUNT));
   private final SigningDomain domain;
   private final Consumer<SignedRequest> onVerified;
-  private final LruCache<Hash, AdmissionState> valid = new LruCache<>(REMEMBERED, any -> 1);
+  private final LruCache<Hash, AdmissionState> valid = new LruCache<>(REMEMBERED, _ -> 1);
 
   /** The requests that are being verified. A second thread waits for the first one's result. */
   private final Map<Hash, CompletableFuture<Void>> running = new ConcurrentHashMap<>();
@@ -173,7 +173,7 @@ public final class RequestSignatureCache {
       if (!verifyAll(decoded)) {
         isInvalid.set(true);
       }
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       isInvalid.set(true); // The validation reports it.
     }
   }

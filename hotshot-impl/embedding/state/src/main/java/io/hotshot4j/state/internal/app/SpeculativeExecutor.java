@@ -167,7 +167,7 @@ final class SpeculativeExecutor<R> {
     BlockExecutor<R> run = begin(blockContext, () -> false);
     Optional<String> objection = L1EntryCodec.entry(payload.transactions()).flatMap(run::deliver);
     for (int i = 0; objection.isEmpty() && i < requests.size(); i++) {
-      IntPredicate skips = i == requests.size() - 1 ? skipped::get : call -> false;
+      IntPredicate skips = i == requests.size() - 1 ? skipped::get : _ -> false;
       SignedRequest request = signatures.open(requests.get(i));
       objection =
           run.isOverLimit() && !request.calls().isEmpty()
@@ -217,7 +217,7 @@ final class SpeculativeExecutor<R> {
     BitSet skipped = BitSet.valueOf(header.toByteArray());
     if (budget == null) {
       quarantine.onExecuting(blockContext);
-      List<SignedRequest> requests = open(payload, index -> {});
+      List<SignedRequest> requests = open(payload, _ -> {});
       // Only an execution without a vote is retried on a larger stack. Building and voting keep the
       // normal stack, which bounds the call depth of a certified block.
       return StackOverflowRetry.ifNeeded(() -> run(blockContext, entry, requests, skipped, null));
@@ -264,7 +264,7 @@ final class SpeculativeExecutor<R> {
     long startNanos = nanoTime.getAsLong();
     for (int i = 0; i < requests.size(); i++) {
       SignedRequest request = requests.get(i);
-      IntPredicate skips = i == requests.size() - 1 ? skippedOfLast::get : call -> false;
+      IntPredicate skips = i == requests.size() - 1 ? skippedOfLast::get : _ -> false;
       Optional<String> objection =
           budget == null ? run.add(request, skips) : budget.add(run, i, request, skips);
       if (objection.isPresent()) {

@@ -291,7 +291,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   }
 
   private void simulateAhead(SignedRequest request, Transaction call, BooleanSupplier isAbandoned) {
-    if (requestAdmission.check(request.client(), List.of(call)).get(0).isAccepted()) {
+    if (requestAdmission.check(request.client(), List.of(call)).getFirst().isAccepted()) {
       try (VersionedStore.Pin pin = versions.pin()) {
         StateVersion at = pin.version();
         Membership members = Objects.requireNonNull(epochs).at(at.height().next());
@@ -469,7 +469,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
    */
   @Override
   public Optional<String> objectionTo(Transaction transaction) {
-    return objection(transaction, request -> false);
+    return objection(transaction, _ -> false);
   }
 
   @Override
@@ -533,10 +533,10 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     if (mustWait(proposed.block())) {
       CompletableFuture<Void> applied = new CompletableFuture<>();
       postponed.add(() -> applied.complete(null));
-      return applied.thenCompose(next -> validate(proposed, vote));
+      return applied.thenCompose(_ -> validate(proposed, vote));
     }
     try {
-      vote.ifPresent(any -> initialStateCheck.requireMaySupport(proposed.block().height()));
+      vote.ifPresent(_ -> initialStateCheck.requireMaySupport(proposed.block().height()));
       Trie after =
           proposed.block().commitment().equals(versions.current().leaf())
               ? versions.current().trie()

@@ -72,7 +72,7 @@ public final class BackendOutageRetrier {
 
   /** Describes the present outage, if it has lasted at least this long. */
   public Optional<String> reason(Duration atLeast) {
-    return reason.filter(any -> age() >= atLeast.toNanos());
+    return reason.filter(_ -> age() >= atLeast.toNanos());
   }
 
   private synchronized long age() {
@@ -116,7 +116,7 @@ public final class BackendOutageRetrier {
           }
         }
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted while waiting for the backend");
     } finally {

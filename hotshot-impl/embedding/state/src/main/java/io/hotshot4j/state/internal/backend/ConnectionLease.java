@@ -89,7 +89,7 @@ final class ConnectionLease {
         change.run();
       }
       return hasSucceeded || connection.isValid(1);
-    } catch (SQLException e) {
+    } catch (SQLException _) {
       return false;
     }
   }

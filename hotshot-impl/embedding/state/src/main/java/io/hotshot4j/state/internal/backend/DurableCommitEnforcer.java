@@ -84,7 +84,7 @@ final class DurableCommitEnforcer {
   private static void copyToMainFile(Connection connection) {
     try {
       SqlTables.execute(connection, List.of("PRAGMA wal_checkpoint(PASSIVE)"));
-    } catch (SQLException e) {
+    } catch (SQLException _) {
       // Ignore a failed checkpoint: the commit is already synced in the write-ahead log.
     }
   }

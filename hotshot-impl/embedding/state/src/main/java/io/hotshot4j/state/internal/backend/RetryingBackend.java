@@ -232,7 +232,7 @@ public final class RetryingBackend implements StateBackend {
         }
         headLock.lockInterruptibly();
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted while waiting for the backend");
     }

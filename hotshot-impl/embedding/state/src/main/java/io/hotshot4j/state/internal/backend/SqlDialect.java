@@ -135,7 +135,7 @@ enum SqlDialect {
       return name.isEmpty()
           ? List.of()
           : suffixes.stream().map(end -> Path.of(name + end)).toList();
-    } catch (InvalidPathException e) {
+    } catch (InvalidPathException _) {
       return List.of(); // One of H2's own file systems, such as memFS:.
     }
   }

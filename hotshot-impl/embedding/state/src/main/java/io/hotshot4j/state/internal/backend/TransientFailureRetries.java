@@ -56,7 +56,7 @@ final class TransientFailureRetries {
     boolean interrupted = Thread.interrupted();
     try {
       return repeat(database, attempt);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       interrupted = true;
       throw new InterruptedIOException("interrupted while waiting for the database");
     } finally {

@@ -413,7 +413,7 @@ public final class BlockExecutor<R> {
     if (!hasRoomFor(request.calls().size())) {
       return Optional.of("exceeds the block's limit on transactions or writes");
     }
-    return state.get(ExecutedRequestTable.key(request)).map(known -> "has been executed before");
+    return state.get(ExecutedRequestTable.key(request)).map(_ -> "has been executed before");
   }
 
   private Info info(Optional<PublicKey> client) {

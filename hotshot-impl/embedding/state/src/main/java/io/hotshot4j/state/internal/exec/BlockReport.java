@@ -99,7 +99,7 @@ public final class BlockReport {
           value instanceof byte[] array
               ? Bytes.wrap(array)
               : value instanceof Bytes bytes ? bytes : Bytes.ofUtf8(String.valueOf(value)));
-    } catch (RuntimeException | StackOverflowError e) {
+    } catch (RuntimeException | StackOverflowError _) {
       // Failure policy: a result's toString must not change the execution that is reported.
       return "without a text";
     }

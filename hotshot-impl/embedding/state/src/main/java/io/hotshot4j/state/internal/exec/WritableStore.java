@@ -186,7 +186,7 @@ final class WritableStore extends ReadOnlyStateView implements Store {
   private void admit(Committee next) {
     overlay.requireOpen();
     // Charge one write for each member, because validating a key takes about as long.
-    next.members().forEach(member -> meter.write(0));
+    next.members().forEach(_ -> meter.write(0));
     if (committees.isOverridden(next)) {
       refuse(OperationRefusedByRules3.COMMITTEE, IllegalStateException::new);
     }

@@ -30,7 +30,7 @@ final class WriteOverlay {
   private Trie base;
   private PathPrefetcher prefetcher;
   private long partBytes = Long.MAX_VALUE;
-  private BiConsumer<Trie, List<SubtreeRef>> parts = (trie, replaced) -> {};
+  private BiConsumer<Trie, List<SubtreeRef>> parts = (_, _) -> {};
   private final TreeMap<Bytes, Optional<Bytes>> writes = new TreeMap<>();
   private final List<Undo> undo = new ArrayList<>();
   private final DeletedKeyRanges deletedRanges = new DeletedKeyRanges();
@@ -162,7 +162,7 @@ final class WriteOverlay {
     changes++;
     bytesWritten = includingKept ? bytesAtBegin : bytesAtKeep;
     while (undo.size() > (includingKept ? 0 : keptWrites)) {
-      Undo last = undo.remove(undo.size() - 1);
+      Undo last = undo.removeLast();
       deletedRanges.remove(last.key());
       Optional<Bytes> before = last.before();
       if (before == null) {

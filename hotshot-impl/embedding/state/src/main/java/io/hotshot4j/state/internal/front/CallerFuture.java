@@ -53,7 +53,7 @@ final class CallerFuture<T> extends CompletableFuture<T> {
    * callback pool. Only for futures without dependent actions from user code, which could block.
    */
   void deliverAtOnce() {
-    var unused = settled.thenRun(this::deliver);
+    var _ = settled.thenRun(this::deliver);
   }
 
   private CallerFuture<?> original() {
@@ -106,6 +106,6 @@ final class CallerFuture<T> extends CompletableFuture<T> {
   }
 
   private CompletableFuture<?> settledOrDone() {
-    return anyOf(settled, this).handle((any, failure) -> true);
+    return anyOf(settled, this).handle((_, _) -> true);
   }
 }

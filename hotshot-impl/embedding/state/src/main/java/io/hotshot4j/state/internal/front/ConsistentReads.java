@@ -257,8 +257,8 @@ public final class ConsistentReads {
     }
 
     void runAfter(CompletableFuture<?> awaited) {
-      var unused =
-          awaited.whenComplete((any, failure) -> {
+      var _ =
+          awaited.whenComplete((_, failure) -> {
             if (failure == null) {
               phase = Phase.QUERYING;
               mark = congestion.mark(dueNanos);
@@ -291,7 +291,7 @@ public final class ConsistentReads {
         phase = Phase.MIGRATING;
         runAfter(reach(new BlockHeight(e.height).next()));
         return;
-      } catch (StateProofBuilder.Unprovable e) {
+      } catch (StateProofBuilder.Unprovable _) {
         phase = Phase.WAITING;
         runAfter(frontend.barrier());
         return;

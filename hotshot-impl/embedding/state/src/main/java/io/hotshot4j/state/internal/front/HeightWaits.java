@@ -36,7 +36,7 @@ final class HeightWaits {
   }
 
   void onStopped(String why) {
-    fail(wait -> true, why);
+    fail(_ -> true, why);
   }
 
   private void fail(Predicate<Wait> which, String why) {

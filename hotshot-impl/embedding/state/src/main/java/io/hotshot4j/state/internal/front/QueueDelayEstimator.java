@@ -87,7 +87,7 @@ final class QueueDelayEstimator {
 
   synchronized void remove(long ticket, int count) {
     waiting -= count;
-    tickets.computeIfPresent(ticket, (same, all) -> all == count ? null : all - count);
+    tickets.computeIfPresent(ticket, (_, all) -> all == count ? null : all - count);
   }
 
   /**

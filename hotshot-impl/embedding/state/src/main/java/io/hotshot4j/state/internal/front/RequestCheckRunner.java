@@ -142,7 +142,7 @@ final class RequestCheckRunner<R> {
       List<Supplier<Runnable>> begun = some.stream().map(job -> job.begin(toVerify)).toList();
       try {
         node.application().signatures().verifyAll(toVerify);
-      } catch (RuntimeException | Error e) {
+      } catch (RuntimeException | Error _) {
         // Failure policy: ignore a failed batch verification. Each job verifies its request again,
         // and reports its own failure.
       }
@@ -219,7 +219,7 @@ final class RequestCheckRunner<R> {
     calls.offer(
         pending,
         onEnd,
-        none ->
+        _ ->
             () -> {
               List<Admission> all = check(pending, node.signer().publicKey());
               return () -> listener.onChecked(pending, all);
@@ -333,7 +333,7 @@ final class RequestCheckRunner<R> {
     for (PendingRequest<R> pending : open) {
       SignedRequest request = pending.request();
       if (request != null && pending.needsRecheck(now)) {
-        rechecks.add(pending, () -> {}, none -> () -> recheck(pending, request));
+        rechecks.add(pending, () -> {}, _ -> () -> recheck(pending, request));
       }
     }
     rechecks.start();

@@ -82,7 +82,7 @@ public final class RequestFrontend<R> implements StateApplication.Host<R> {
   public static <R> RequestFrontend<R> start(FrontendContext<R> node) {
     RequestFrontend<R> frontend = new RequestFrontend<>(node);
     node.application().attach(frontend);
-    node.engine().termination().thenAccept(end -> frontend.stop());
+    node.engine().termination().thenAccept(_ -> frontend.stop());
     node.scheduler().schedule(TICK_MILLIS, frontend::tick);
     return frontend;
   }
@@ -256,7 +256,7 @@ public final class RequestFrontend<R> implements StateApplication.Host<R> {
   }
 
   private void tick() {
-    node.application().outdated().ifPresent(any -> stop());
+    node.application().outdated().ifPresent(_ -> stop());
     synchronized (this) {
       if (stopped != null) {
         return;

@@ -145,7 +145,7 @@ final class RequestSubmitter<R> implements RequestCheckRunner.Listener<R> {
     for (int i = 0; i < answers.size(); i++) {
       PendingCall<R> call = pending.calls().get(i);
       if (answers.get(i).isAccepted()) {
-        byPriority.computeIfAbsent(answers.get(i).priority(), any -> new ArrayList<>()).add(call);
+        byPriority.computeIfAbsent(answers.get(i).priority(), _ -> new ArrayList<>()).add(call);
       } else {
         fail(List.of(call), refusal(answers.get(i), false));
       }
@@ -313,7 +313,7 @@ final class RequestSubmitter<R> implements RequestCheckRunner.Listener<R> {
 
   private void track(PendingRequest<R> pending, SignedRequest request) {
     pending.onSigned(request);
-    byRequest.computeIfAbsent(request.id(), first -> new LinkedHashSet<>()).add(pending);
+    byRequest.computeIfAbsent(request.id(), _ -> new LinkedHashSet<>()).add(pending);
   }
 
   private void submit(PendingRequest<R> pending, SignedRequest request) {
@@ -426,7 +426,7 @@ final class RequestSubmitter<R> implements RequestCheckRunner.Listener<R> {
     if (request != null
         && !pending.isUnobserved()
         && node.engine().isInDoubt(request.encoded().hash())) {
-      var unused = node.engine().resubmit(request.encoded(), applied.height());
+      var _ = node.engine().resubmit(request.encoded(), applied.height());
     }
   }
 
@@ -562,7 +562,7 @@ final class RequestSubmitter<R> implements RequestCheckRunner.Listener<R> {
   /** Returns why a request has not run, if this node knows. */
   private Optional<String> obstacle(PendingRequest<R> pending) {
     Optional<String> overload = Optional.of("this node is overloaded");
-    return quarantined(pending).or(() -> overload.filter(any -> admitted.isCrowdedOut(pending)));
+    return quarantined(pending).or(() -> overload.filter(_ -> admitted.isCrowdedOut(pending)));
   }
 
   private Optional<String> quarantined(PendingRequest<R> pending) {
@@ -618,7 +618,7 @@ final class RequestSubmitter<R> implements RequestCheckRunner.Listener<R> {
     admitted.remove(pending);
     if (pending.request() != null) {
       byRequest.computeIfPresent(
-          pending.request().id(), (id, all) -> all.remove(pending) && all.isEmpty() ? null : all);
+          pending.request().id(), (_, all) -> all.remove(pending) && all.isEmpty() ? null : all);
     }
     return open.remove(pending);
   }

@@ -47,7 +47,7 @@ record StateProofBuilder(VersionedStore.Pin pin, HotShotNode engine) {
     List<EpochEnd> ends =
         engine.epochs().ends(new Epoch(from), Math.toIntExact(current.epoch().value() - from));
     Optional<CommitProof> finality =
-        Optional.of(decidedHeader.proof()).filter(any -> height > lastEnd);
+        Optional.of(decidedHeader.proof()).filter(_ -> height > lastEnd);
     if (finality.isPresent() && !finality.get().fits(decidedHeader.block())) {
       throw new Unprovable("its block has no commit proof of its own");
     }

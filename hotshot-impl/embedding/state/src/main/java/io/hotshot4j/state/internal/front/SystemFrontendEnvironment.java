@@ -51,7 +51,7 @@ public final class SystemFrontendEnvironment implements FrontendEnvironment, Aut
             task -> mainThread = adopt(new Thread(task), "hotshot-requests-" + node),
             new ThreadPoolExecutor.DiscardPolicy());
     main.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-    checker = pool(CHECKING_THREADS, "hotshot-checks-" + node, (task, closed) -> {});
+    checker = pool(CHECKING_THREADS, "hotshot-checks-" + node, (_, _) -> {});
     callbacks =
         new ForkJoinPool(
             CALLBACK_THREADS,
@@ -61,11 +61,11 @@ public final class SystemFrontendEnvironment implements FrontendEnvironment, Aut
             0,
             MAX_CALLBACK_THREADS,
             1,
-            saturated -> true,
+            _ -> true,
             IDLE_SECONDS,
             TimeUnit.SECONDS);
-    queries = pool(QUERY_THREADS, "hotshot-queries-" + node, (task, closed) -> task.run());
-    questions = pool(QUESTION_THREADS, "hotshot-questions-" + node, (task, closed) -> task.run());
+    queries = pool(QUERY_THREADS, "hotshot-queries-" + node, (task, _) -> task.run());
+    questions = pool(QUESTION_THREADS, "hotshot-questions-" + node, (task, _) -> task.run());
   }
 
   private ThreadPoolExecutor pool(int count, String name, RejectedExecutionHandler whenClosed) {
@@ -121,7 +121,7 @@ public final class SystemFrontendEnvironment implements FrontendEnvironment, Aut
   public void callBack(Runnable task) {
     try {
       callbacks.execute(task);
-    } catch (RejectedExecutionException e) {
+    } catch (RejectedExecutionException _) {
       task.run(); // A caller must get its answer, even from a closed node.
     }
   }
@@ -180,7 +180,7 @@ public final class SystemFrontendEnvironment implements FrontendEnvironment, Aut
     try {
       callbacks.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
       threads.joinAll(deadline - nanoTime());
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -49,7 +49,7 @@ public final class UntrustedQueryExecutor<R> {
   }
 
   public Applied<R> simulate(StateView state, PublicKey client, Transaction call) {
-    Admission admission = node.application().admissions().check(client, List.of(call)).get(0);
+    Admission admission = node.application().admissions().check(client, List.of(call)).getFirst();
     if (!admission.isAccepted()) {
       throw RequestSubmitter.refusal(admission, false);
     }

@@ -180,7 +180,7 @@ final class ReceiptCodec {
     Optional<Withdrawal> refund =
         how.events().isEmpty()
             ? Optional.empty()
-            : Optional.of(Withdrawal.read(new CanonicalReader(how.events().get(0).data())));
+            : Optional.of(Withdrawal.read(new CanonicalReader(how.events().getFirst().data())));
     return new OfMessage(message, Optional.of(how.reason().orElse("")), refund, List.of());
   }
 

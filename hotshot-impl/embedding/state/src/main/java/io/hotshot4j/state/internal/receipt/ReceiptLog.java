@@ -159,7 +159,7 @@ public final class ReceiptLog {
   Map<Long, Bytes> read(List<Long> ids) throws IOException {
     try {
       return backend.read(ids);
-    } catch (NonRetryableException e) {
+    } catch (NonRetryableException _) {
       Map<Long, Bytes> intact = new HashMap<>();
       if (ids.size() > 1) {
         for (Long id : ids) {

@@ -142,7 +142,7 @@ record ReceiptLogEntry(
               new ReceiptLogEntry(
                   height, in.i64(), in.i64(), in.i64(), in.i64(), in.i32(), in.i32()))
           : Optional.empty();
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       return Optional.empty();
     }
   }

@@ -91,7 +91,7 @@ public final class Flusher implements AutoCloseable {
     try {
       time.await(event, limit);
       return true;
-    } catch (TimeoutException | ExecutionException e) {
+    } catch (TimeoutException | ExecutionException _) {
       return false;
     }
   }
@@ -112,7 +112,7 @@ public final class Flusher implements AutoCloseable {
         // return.
         time.daemons().start("hotshot-closing-backend", task::stop);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -100,7 +100,7 @@ final class VersionHistory {
       Optional<Entry> entry;
       try {
         entry = find(id, batch).map(Stored::entry);
-      } catch (DecodeException e) {
+      } catch (DecodeException _) {
         LOG.get()
             .warn(
                 "the state's history is damaged at height {}, and now begins above it. Only"

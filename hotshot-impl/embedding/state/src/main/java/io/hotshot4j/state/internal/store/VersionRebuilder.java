@@ -48,7 +48,7 @@ final class VersionRebuilder {
     long bytes = from.bytes() + read(from.height() + 1, height, writes);
     PathPrefetcher prefetcher = new PathPrefetcher(from.trie());
     writes.keySet().forEach(prefetcher::add);
-    Trie trie = prefetcher.with(writes, replaced -> {}, Workers.NONE);
+    Trie trie = prefetcher.with(writes, _ -> {}, Workers.NONE);
     if (!trie.commitment().equals(entry.commitment())) {
       throw records.damaged("its history gives another state at height " + height);
     }

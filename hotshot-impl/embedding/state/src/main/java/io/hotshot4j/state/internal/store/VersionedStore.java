@@ -164,7 +164,7 @@ public final class VersionedStore {
     try {
       return BackendHeadRecord.decode(stored, ref -> Objects.requireNonNull(ref.unsaved()))
           .revision();
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       return Long.MAX_VALUE;
     }
   }

@@ -60,7 +60,7 @@ public final class PathPrefetcher {
                 .merge(trie.root(), 0, new ArrayList<>(writes.entrySet()), gone::add, workers);
         gone.forEach(replaced);
         return new Trie(trie.nodes(), root);
-      } catch (NoSuchElementException e) {
+      } catch (NoSuchElementException _) {
         // A node has been saved and evicted from the cache since the prefetch, so merge here.
       }
     }

@@ -31,7 +31,7 @@ public final class SnapshotChunkVerifier implements SnapshotVerifier {
 
   @Override
   public boolean accept(Bytes chunk) throws DecodeException {
-    return accept(chunk, (ref, node) -> {});
+    return accept(chunk, (_, _) -> {});
   }
 
   /**

@@ -99,7 +99,7 @@ public final class TrieCursor {
     if (!isEarly
         && !node.isLeaf()
         && ref.size() <= READ_AHEAD_BYTES
-        && !loaded.containsKey(children.get(0))) {
+        && !loaded.containsKey(children.getFirst())) {
       readAhead(children, ref.size() <= Math.min(SUBTREE_BYTES, SUBTREE_BYTES_PER_NODE * visited));
     }
     return node;

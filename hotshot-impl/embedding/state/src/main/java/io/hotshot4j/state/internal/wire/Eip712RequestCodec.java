@@ -53,7 +53,7 @@ public final class Eip712RequestCodec {
     Hash hash = signingHash(genesis, key.address(), sequence, expiry, call);
     var signature = CompletableFuture.completedStage(new Signature(key.sign(hash).encoded()));
     var client = new PublicKey(key.address().bytes());
-    return SignedRequest.sign(VERSION, client, sequence, expiry, List.of(call), id -> signature)
+    return SignedRequest.sign(VERSION, client, sequence, expiry, List.of(call), _ -> signature)
         .toCompletableFuture()
         .join();
   }
@@ -72,7 +72,7 @@ public final class Eip712RequestCodec {
       throw new DecodeException(
           "an Ethereum request must have 1 call, not " + request.calls().size());
     }
-    Bytes call = request.calls().get(0).bytes();
+    Bytes call = request.calls().getFirst().bytes();
     if (!Bytes.ofUtf8(call.utf8()).equals(call)) {
       throw new DecodeException("the call of an Ethereum request must be well-formed UTF-8");
     }
@@ -83,11 +83,12 @@ public final class Eip712RequestCodec {
   public static boolean isSigned(Hash genesis, SignedRequest request, SignerCache signers) {
     var account = new EthereumAddress(request.client().encoded());
     Hash hash =
-        signingHash(genesis, account, request.sequence(), request.expiry(), request.calls().get(0));
+        signingHash(
+            genesis, account, request.sequence(), request.expiry(), request.calls().getFirst());
     try {
       return signers.isSigner(
           account, hash, EthereumSignature.decode(request.signature().encoded()));
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       return false;
     }
   }

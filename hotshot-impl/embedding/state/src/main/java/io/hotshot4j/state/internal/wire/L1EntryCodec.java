@@ -39,7 +39,7 @@ public final class L1EntryCodec {
     if (!hasEntry(block)) {
       return Optional.empty();
     }
-    Bytes bytes = block.get(0).bytes();
+    Bytes bytes = block.getFirst().bytes();
     // A copy, so that whatever keeps a message does not keep the whole block.
     return Optional.of(
         L1Entry.decode(Bytes.wrap(bytes.slice(1, bytes.length() - 1).toByteArray())));
@@ -58,8 +58,8 @@ public final class L1EntryCodec {
 
   private static boolean hasEntry(List<Transaction> block) {
     return !block.isEmpty()
-        && !block.get(0).bytes().isEmpty()
-        && block.get(0).bytes().get(0) == VERSION;
+        && !block.getFirst().bytes().isEmpty()
+        && block.getFirst().bytes().get(0) == VERSION;
   }
 
   /** Returns whether a block has neither a request nor a message from L1. */

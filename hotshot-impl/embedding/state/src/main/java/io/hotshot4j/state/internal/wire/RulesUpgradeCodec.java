@@ -23,7 +23,7 @@ public final class RulesUpgradeCodec {
 
   /** Returns the rules to which a block switches, if it does. */
   public static OptionalInt rules(List<Transaction> block) {
-    Bytes only = block.size() == 1 ? block.get(0).bytes() : Bytes.EMPTY;
+    Bytes only = block.size() == 1 ? block.getFirst().bytes() : Bytes.EMPTY;
     return only.length() == 2 && only.get(0) == VERSION
         ? OptionalInt.of(only.get(1))
         : OptionalInt.empty();

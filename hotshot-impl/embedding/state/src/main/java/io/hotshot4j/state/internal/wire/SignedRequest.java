@@ -112,7 +112,7 @@ public record SignedRequest(
 
   /** Decodes bytes that have been decoded before, with the id that they had then. */
   public static SignedRequest decodeAgain(Transaction encoded, Hash id) throws DecodeException {
-    return decode(encoded, signed -> id);
+    return decode(encoded, _ -> id);
   }
 
   private static SignedRequest decode(Transaction encoded, Function<Bytes, Hash> ids)

@@ -244,7 +244,7 @@ public final class Driver {
   CallResult<String> run(int client, String call) {
     SignedRequest request = request(client, EXPIRY, call);
     next(request.encoded());
-    return application.decided().trace(request).executed().orElseThrow().results().get(0);
+    return application.decided().trace(request).executed().orElseThrow().results().getFirst();
   }
 
   /** Restores the latest state of another node. */

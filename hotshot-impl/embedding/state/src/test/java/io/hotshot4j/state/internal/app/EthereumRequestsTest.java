@@ -36,7 +36,7 @@ class EthereumRequestsTest {
 
   private final Driver node = new Driver(0, new TestBackend(), GENESIS);
   private final SignedRequest real = sign(GENESIS, -1, "add a 1; info");
-  private final Bytes call = real.calls().get(0).bytes();
+  private final Bytes call = real.calls().getFirst().bytes();
   private final Bytes signature = real.signature().encoded();
 
   private static SignedRequest sign(Genesis genesis, long sequence, String text) {

@@ -261,7 +261,7 @@ class ExecutionTest {
       other.backend.unreadable = record -> record.utf8().contains("initial");
       failure(other.validate(block), "connection lost");
       failure(other.application.onDecide(block), "height " + block.height(), "connection lost");
-      other.backend.unreadable = record -> false;
+      other.backend.unreadable = _ -> false;
       other.decide(other.accept(block));
     }
   }

@@ -168,7 +168,7 @@ class FlushTest {
   void nodesThatAreReplacedBeforeAFlushAreNeverWritten() {
     restart(BackendBatchSettings.of(AMPLE), 0);
     node.backend.writesLeft = 1;
-    IntStream.range(0, 20).forEach(i -> extend("fill big 10000"));
+    IntStream.range(0, 20).forEach(_ -> extend("fill big 10000"));
     assertEquals(20, node.get("n"));
     versions().flush();
     assertEquals(
@@ -201,7 +201,7 @@ class FlushTest {
         IntStream.range(0, 100)
             .mapToObj(i -> "fill " + "k".repeat(200) + i + " 0; ")
             .collect(Collectors.joining("", "", "clear k"));
-    IntStream.range(0, 40).forEach(i -> extend(call));
+    IntStream.range(0, 40).forEach(_ -> extend(call));
     long bytes = node.backend.records.values().stream().mapToLong(Bytes::length).sum();
     assertTrue(bytes < 300_000, bytes + " bytes");
   }
@@ -221,7 +221,7 @@ class FlushTest {
   @Test
   void wrongWritesFailOnlyTheReadsThatNeedThem() {
     restart(BackendBatchSettings.of(AMPLE), 10);
-    IntStream.range(0, 4).forEach(i -> extend("add a 1"));
+    IntStream.range(0, 4).forEach(_ -> extend("add a 1"));
     versions().flush();
     restart(BackendBatchSettings.of(AMPLE), 10);
     long first = -(3L << 59) - 1;

@@ -35,7 +35,7 @@ class FlusherTest implements Scheduler {
   private final Map<Long, Integer> stored = new TreeMap<>();
 
   private Runnable thread = () -> {};
-  private IntConsumer onTick = any -> {};
+  private IntConsumer onTick = _ -> {};
   private BackendBatchSettings batching = BackendBatchSettings.of(50_000);
   private int tick;
   private boolean isInterrupted;
@@ -55,7 +55,7 @@ class FlusherTest implements Scheduler {
 
   @Test
   void steadyBlocksAreWrittenEveryFiveSecondsAndAtTheClose() {
-    run(120, now -> node.next());
+    run(120, _ -> node.next());
     assertEquals(Map.of(0L, 0, 51L, 51, 102L, 102), stored);
     assertEquals(120, versions.storedHeight().value());
   }
@@ -64,7 +64,7 @@ class FlusherTest implements Scheduler {
   @CsvSource({"32,51", "64,101", "96,151", "1024,151"})
   void largerFlushesAreRarer(long mebibytes, long firstHeight) {
     batching = BackendBatchSettings.of(mebibytes << 20);
-    run(160, now -> node.next());
+    run(160, _ -> node.next());
     assertEquals(firstHeight, List.copyOf(stored.keySet()).get(1));
   }
 
@@ -103,7 +103,7 @@ class FlusherTest implements Scheduler {
   @Test
   void aFailureIsReported() {
     node.backend.writesLeft = 0;
-    run(120, now -> node.next());
+    run(120, _ -> node.next());
     Driver.mentions(failures, "disk full");
   }
 

@@ -54,7 +54,7 @@ class HistoryTest {
       assertTrue(at(height, state -> state.scan("").count()) > 0);
     }
     if (oldest > 0) {
-      var refusal = assertThrows(RequestException.class, () -> at(oldest - 1, state -> 0L));
+      var refusal = assertThrows(RequestException.class, () -> at(oldest - 1, _ -> 0L));
       assertEquals(RequestException.Reason.NOT_RETAINED, refusal.reason());
       mentions(refusal, "oldest height at this node is " + oldest + ",");
     }

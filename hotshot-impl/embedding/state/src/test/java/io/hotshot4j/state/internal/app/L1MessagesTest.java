@@ -167,7 +167,7 @@ class L1MessagesTest {
   @Test
   void aNodeWithoutAFollowerRejectsEveryBrokenEntry() {
     chain.send("add a 1");
-    Transaction replayed = next().transactions().get(0);
+    Transaction replayed = next().transactions().getFirst();
     chain.send("add a 2", "add a 3");
     L1Entry entry = chain.entry(voter);
     L1Batch batch = entry.batch();

@@ -66,7 +66,7 @@ class RequestQuarantineTest {
   @Test
   void anotherLeaderCannotGetARequestExcluded() {
     Transaction victim = node.request("add a 1");
-    IntStream.range(0, 20).forEach(i -> proposedByAnother(victim));
+    IntStream.range(0, 20).forEach(_ -> proposedByAnother(victim));
     recover();
     assertEquals(List.of(victim), propose(victim));
   }

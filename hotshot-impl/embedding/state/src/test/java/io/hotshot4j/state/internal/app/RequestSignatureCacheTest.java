@@ -22,7 +22,7 @@ class RequestSignatureCacheTest {
   private final Driver client = new Driver(0);
   private final List<Integer> batches = new ArrayList<>();
   private final RequestSignatureCache signatures =
-      new RequestSignatureCache(Driver.GENESIS, new Counting(), any -> {});
+      new RequestSignatureCache(Driver.GENESIS, new Counting(), _ -> {});
 
   /** Takes the signatures of client 9 for valid. */
   private final class Counting implements Verifier {

@@ -109,7 +109,7 @@ public final class Script implements StateMachine<String> {
       case "swallow" -> {
         try {
           yield state.getLong(words[1]);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException _) {
           yield "swallowed";
         }
       }

@@ -51,7 +51,7 @@ class StoredStateTest {
     AtomicInteger nodes = new AtomicInteger();
     try (SnapshotChunks chunks = driver.application.decided().openSnapshot()) {
       for (var chunk = chunks.next(); chunk.isPresent(); chunk = chunks.next()) {
-        reader.accept(chunk.get(), (ref, verified) -> nodes.incrementAndGet());
+        reader.accept(chunk.get(), (_, _) -> nodes.incrementAndGet());
       }
     }
     assertEquals(nodes.get(), driver.backend.records.size());
@@ -82,7 +82,7 @@ class StoredStateTest {
         node.application
             .decided()
             .read(state -> {
-              IntStream.range(0, 5).forEach(i -> node.next(node.request("add initial 1")));
+              IntStream.range(0, 5).forEach(_ -> node.next(node.request("add initial 1")));
               return state.getLong("initial");
             });
     assertEquals(7, read);

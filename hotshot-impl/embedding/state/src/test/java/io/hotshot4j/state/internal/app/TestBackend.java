@@ -21,7 +21,7 @@ public final class TestBackend implements StateBackend {
   Optional<Bytes> head = Optional.empty();
   public int writesLeft = Integer.MAX_VALUE;
   public long corrupt = Long.MAX_VALUE;
-  Predicate<Bytes> unreadable = record -> false;
+  Predicate<Bytes> unreadable = _ -> false;
   public Runnable onRead = () -> {};
   boolean syncs;
   Runnable onHead = () -> {};

@@ -87,14 +87,14 @@ class ValidationBudgetTest {
     Membership members = Membership.of(Driver.GENESIS);
     List<DecidedBlock> blocks =
         IntStream.range(0, 12)
-            .mapToObj(i -> {
+            .mapToObj(_ -> {
               DecidedBlock built = new Driver(0).build(leader.tip, slow);
               return leader.block(
                   leader.tip, built.payload(), built.block().header().stateCommitment());
             })
             .toList();
     voter.nanosPerCall = MILLI;
-    Proposer first = members.leader(blocks.get(0).view());
+    Proposer first = members.leader(blocks.getFirst().view());
     blocks.stream()
         .filter(block -> members.leader(block.view()).equals(first))
         .forEach(block -> failure(voter.vote(block, 0, false), "too long"));
@@ -142,10 +142,10 @@ class ValidationBudgetTest {
     Thread warm = new Thread(null, () -> chain.add(leader.next(deep)), "warm", 128 << 20);
     warm.start();
     warm.join();
-    failure(voter.vote(chain.get(0), 0, false), "StackOverflowError");
-    voter.decide(voter.accept(chain.get(0)));
+    failure(voter.vote(chain.getFirst(), 0, false), "StackOverflowError");
+    voter.decide(voter.accept(chain.getFirst()));
     Driver restarted = new Driver(2);
-    restarted.decide(chain.get(0));
+    restarted.decide(chain.getFirst());
     assertEquals(List.of(1L, 1L), List.of(voter.get("a"), restarted.get("a")));
   }
 }

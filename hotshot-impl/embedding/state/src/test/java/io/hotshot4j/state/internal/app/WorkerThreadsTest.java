@@ -96,7 +96,7 @@ class WorkerThreadsTest {
       List<Object> history = new ArrayList<>(List.of(admitted, block.block()));
       for (Transaction each : block.payload().transactions()) {
         var trace = voter.application.decided().trace(SignedRequest.decode(each));
-        history.add(trace.executed().orElseThrow().results().get(0).result());
+        history.add(trace.executed().orElseThrow().results().getFirst().result());
       }
       return history;
     } finally {

@@ -102,7 +102,7 @@ abstract class JdbcContractTest extends StateBackendTck {
 
   static Connection replacing(String name, Connection real, Executable instead) {
     InvocationHandler handler =
-        (proxy, method, arguments) -> {
+        (_, method, arguments) -> {
           if (method.getName().equals(name)) {
             instead.execute();
             return null;
@@ -146,12 +146,12 @@ abstract class JdbcContractTest extends StateBackendTck {
     StateBackend backend =
         on(() -> {
           opened.add(0, connect());
-          return opened.get(0);
+          return opened.getFirst();
         });
     assertAt(1, afterFirstStep(backend));
     assertEquals(1, opened.size());
     backend.close();
-    assertTrue(opened.get(0).isClosed());
+    assertTrue(opened.getFirst().isClosed());
     assertFails("is closed", backend::head);
   }
 
@@ -256,7 +256,7 @@ abstract class JdbcContractTest extends StateBackendTck {
   }
 
   private ReplicatedState<Long> startNode(NodeHome home) {
-    StateMachine<Long> counter = (state, call, block) -> Outcome.done(state.add("n", 1));
+    StateMachine<Long> counter = (state, _, _) -> Outcome.done(state.add("n", 1));
     return ReplicatedState.builder(counter, open())
         .home(home)
         .genesis(
@@ -273,14 +273,14 @@ abstract class JdbcContractTest extends StateBackendTck {
     Transaction large = Transaction.of(Bytes.wrap(new byte[100_000]));
     List<BlockHeight> heights = new ArrayList<>();
     try (ReplicatedState<Long> node = startNode(NodeHome.of(directory))) {
-      IntStream.range(0, 5).forEach(i -> heights.add(node.execute(large).join().height()));
+      IntStream.range(0, 5).forEach(_ -> heights.add(node.execute(large).join().height()));
     }
     try (ReplicatedState<Long> node = startNode(NodeHome.of(directory))) {
       assertEquals(6, node.execute(large).join().result());
       assertEquals(2, node.read(Consistency.at(heights.get(1)), it -> it.getLong("n")).join());
       CompletableFuture<BlockReceipt> first = new CompletableFuture<>();
       node.subscribe(heights.get(4), first::complete);
-      assertEquals(large, first.join().calls().get(0).transaction());
+      assertEquals(large, first.join().calls().getFirst().transaction());
       assertThrows(
           ReceiptUnavailableException.class, () -> node.subscribe(heights.get(0), first::complete));
     }

@@ -55,7 +55,7 @@ class BridgeLedgerTest {
   void theAccountIsAbsentBeforeTheFirstDeposit() {
     chain.deposit(SENDER, 0, "held");
     chain.deposit(SENDER, 0, "boom");
-    mentions(String.valueOf(chain.run("pay 1 1").get(0).reason()), "the machine holds 0");
+    mentions(String.valueOf(chain.run("pay 1 1").getFirst().reason()), "the machine holds 0");
     assertNull(chain.state.from(Bytes.ofHex("07")).next());
     assertAccount(0, 0);
   }
@@ -86,7 +86,7 @@ class BridgeLedgerTest {
         List.of(
             "pay 1 11", "pay 1 0", "pay 1 -1", "pay 1 " + Long.MIN_VALUE, "pay 0 1", "short 19");
     for (String call : calls) {
-      mentions(String.valueOf(chain.run("try " + call).get(0).result()), "IllegalArgument");
+      mentions(String.valueOf(chain.run("try " + call).getFirst().result()), "IllegalArgument");
       assertAccount(10, 0);
     }
     List<CallResult<Object>> results = chain.run("pay 1 4", "pay 2 5", "pay 1 2", "pay 1 1");
@@ -174,11 +174,11 @@ class BridgeLedgerTest {
   void theWorkDoesNotDependOnTheNumberOfWithdrawals() {
     deposit(100, "-");
     for (int i = 0; i < 9; i++) {
-      assertEquals(10L + 500, chain.run("pay 1 1; used").get(0).result());
+      assertEquals(10L + 500, chain.run("pay 1 1; used").getFirst().result());
     }
-    assertEquals(10L + 500, chain.run("try pay 1 0; used").get(0).result());
-    assertEquals(10L + 10 + 3 * 20, chain.run("list 1 3; used").get(0).result());
-    assertEquals(10L + 10 + 50, chain.run("held; used").get(0).result());
+    assertEquals(10L + 500, chain.run("try pay 1 0; used").getFirst().result());
+    assertEquals(10L + 10 + 3 * 20, chain.run("list 1 3; used").getFirst().result());
+    assertEquals(10L + 10 + 50, chain.run("held; used").getFirst().result());
   }
 
   @Test
@@ -198,7 +198,7 @@ class BridgeLedgerTest {
     deposit(100, "pay 2 1");
     int full = (1 << 20) - 129;
     String almost = ("fill " + full + "; ").repeat(15) + "fill " + (full - 1) + "; ";
-    Object result = chain.run(almost + "pay 1 1; try pay 1 1").get(0).result();
+    Object result = chain.run(almost + "pay 1 1; try pay 1 1").getFirst().result();
     mentions(String.valueOf(result), "cannot write any more");
     assertAccount(98, 2);
     assertEquals(List.of(paid(1, 1, 1)), to(1, 0));

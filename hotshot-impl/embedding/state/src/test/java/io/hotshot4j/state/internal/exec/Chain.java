@@ -64,8 +64,7 @@ final class Chain {
         new SimulatedL1Inbox(genesis, IntStream.range(0, 4).mapToObj(Driver::signer).toList());
     this.machine = machine;
     this.state =
-        BlockExecutor.genesis(
-            machine, KEYS, genesis, this::load, Long.MAX_VALUE, (trie, old) -> {});
+        BlockExecutor.genesis(machine, KEYS, genesis, this::load, Long.MAX_VALUE, (_, _) -> {});
   }
 
   private TrieNode load(SubtreeRef ref) {
@@ -101,7 +100,7 @@ final class Chain {
         .entry(L1ProgressTable.position(state), genesis.committee())
         .ifPresent(entry -> assertEquals(Optional.empty(), run.deliver(entry)));
     for (SignedRequest request : requests) {
-      assertEquals(Optional.empty(), run.add(request, call -> false));
+      assertEquals(Optional.empty(), run.add(request, _ -> false));
     }
     SpeculativeState<Object> layer = run.finish();
     state = layer.trie();
@@ -111,7 +110,7 @@ final class Chain {
   }
 
   List<CallResult<Object>> run(String... calls) {
-    return block(request(calls)).executed().get(0).results();
+    return block(request(calls)).executed().getFirst().results();
   }
 
   /** Runs a test as the machine's code for one call, in a block of its own. */

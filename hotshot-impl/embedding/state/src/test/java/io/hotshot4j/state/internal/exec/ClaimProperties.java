@@ -45,7 +45,7 @@ class ClaimProperties {
       }
       Bytes stored = chain.state.get(KeySpace.ACCOUNT.prefix()).orElseThrow();
       Bytes root = stored.slice(16, Hash.LENGTH);
-      assertEquals(root, roots.computeIfAbsent(stored.slice(8, 8).toLong(), count -> root));
+      assertEquals(root, roots.computeIfAbsent(stored.slice(8, 8).toLong(), _ -> root));
     }
 
     BridgeLedger account = BridgeLedger.of(chain.state);

@@ -61,12 +61,15 @@ class RefusalsTest {
     BlockExecutor<Object> run = chain.begin(() -> false);
     assertEquals(
         Optional.empty(), run.deliver(chain.inbox.signed(batch, chain.genesis.committee())));
-    run.add(chain.signed(0, 0, Chain.EXPIRY, calls), call -> false);
+    run.add(chain.signed(0, 0, Chain.EXPIRY, calls), _ -> false);
     return run.finish();
   }
 
   private static String statuses(SpeculativeState<Object> block) {
-    return block.executed().get(0).results().stream().map(CallResult::status).toList().toString();
+    return block.executed().getFirst().results().stream()
+        .map(CallResult::status)
+        .toList()
+        .toString();
   }
 
   @Test

@@ -41,7 +41,7 @@ class ScanProperties {
     Chain chain =
         new Chain(
             Chain.FIRST,
-            (state, tx, block) -> {
+            (state, _, _) -> {
               Map<Bytes, Bytes> before = new TreeMap<>(model);
               for (int i = 0; i < 25; i++) {
                 write(random, state, model);
@@ -107,7 +107,7 @@ class ScanProperties {
       Chain chain =
           new Chain(
               Chain.FIRST,
-              (state, tx, block) -> {
+              (state, _, _) -> {
                 if (!following.equals("none")) {
                   state.putLong("bid", 1);
                 }
@@ -122,7 +122,7 @@ class ScanProperties {
                 state.putLong("ask/c", 1);
                 return Outcome.done(asks.hasNext() ? asks.next().getKey().utf8() : "ended");
               });
-      assertEquals(following.equals("none") ? "ask/c" : "ended", chain.run("").get(0).result());
+      assertEquals(following.equals("none") ? "ask/c" : "ended", chain.run("").getFirst().result());
     }
   }
 
@@ -133,7 +133,7 @@ class ScanProperties {
       Chain chain =
           new Chain(
               Chain.FIRST,
-              (state, tx, block) -> {
+              (state, tx, _) -> {
                 if (tx.utf8().equals("fill")) {
                   IntStream.range(0, orders).forEach(i -> state.putLong("ask/" + (10_000 + i), 1));
                   return Outcome.done("");

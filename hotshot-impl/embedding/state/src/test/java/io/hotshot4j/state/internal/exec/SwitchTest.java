@@ -70,7 +70,7 @@ class SwitchTest {
         declare(chain, MemberUpgradeOrSkipConsent.APPROVED, 0, 1, Chain.WALLET));
     assertEquals(
         new ExecutionVersions(2, 1, false), declare(chain, MemberUpgradeOrSkipConsent.APPROVED, 3));
-    assertEquals(1, chain.run("x").get(0).result());
+    assertEquals(1, chain.run("x").getFirst().result());
   }
 
   @Test
@@ -104,15 +104,15 @@ class SwitchTest {
           declare(chain, MemberUpgradeOrSkipConsent.READY, 0, 1, 2));
       SpeculativeState<Object> last =
           chain.block(chain.declaration(3, MemberUpgradeOrSkipConsent.READY), chain.request("x"));
-      assertEquals(version - 1, last.executed().get(1).results().get(0).result());
+      assertEquals(version - 1, last.executed().get(1).results().getFirst().result());
       long hooks = chain.get("hooks");
       for (int step = 0; step < 3; step++) {
         assertEquals(new ExecutionVersions(2, version, true), ExecutionVersions.of(chain.state));
-        assertTrue(chain.begin(() -> false).add(chain.request("y"), call -> false).isPresent());
+        assertTrue(chain.begin(() -> false).add(chain.request("y"), _ -> false).isPresent());
         chain.block(chain.request());
       }
       assertEquals(hooks, chain.get("hooks"));
-      assertEquals(version, chain.run("z").get(0).result());
+      assertEquals(version, chain.run("z").getFirst().result());
     }
   }
 

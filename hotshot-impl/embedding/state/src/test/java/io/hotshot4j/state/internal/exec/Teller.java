@@ -24,17 +24,17 @@ final class Teller implements StateMachine<Object> {
 
   @Override
   public void onL1Message(Store state, L1Message message, BlockInfo block) {
-    var unused = run(state, message.data().utf8());
+    var _ = run(state, message.data().utf8());
   }
 
   @Override
   public void beginBlock(Store state, BlockInfo block) {
-    var unused = run(state, hooks);
+    var _ = run(state, hooks);
   }
 
   @Override
   public void endBlock(Store state, BlockInfo block) {
-    var unused = run(state, hooks);
+    var _ = run(state, hooks);
   }
 
   @Override

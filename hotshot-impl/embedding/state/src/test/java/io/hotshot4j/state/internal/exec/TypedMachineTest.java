@@ -82,7 +82,7 @@ class TypedMachineTest {
     assertEquals(0, chain.get("calls"));
 
     assertEquals(32, check(chain, WASH).priority());
-    assertEquals(Account.of(WALLET), chain.run(WASH).get(0).result());
+    assertEquals(Account.of(WALLET), chain.run(WASH).getFirst().result());
   }
 
   @Test
@@ -108,7 +108,7 @@ class TypedMachineTest {
     chain.block();
     for (String call : ADDED) {
       assertTrue(check(chain, call).isAccepted());
-      assertEquals(CallResult.Status.DONE, chain.run(call).get(0).status());
+      assertEquals(CallResult.Status.DONE, chain.run(call).getFirst().status());
     }
   }
 

@@ -33,9 +33,9 @@ class WithdrawalCostTest {
     long size = chain.state.size();
     int blocks = TOTAL / PER_BLOCK;
     int measured = blocks / 10;
-    IntStream.range(measured, blocks).forEach(any -> chain.block());
+    IntStream.range(measured, blocks).forEach(_ -> chain.block());
     long start = threads.getCurrentThreadCpuTime();
-    IntStream.range(0, measured).forEach(any -> chain.block());
+    IntStream.range(0, measured).forEach(_ -> chain.block());
     double micros = (threads.getCurrentThreadCpuTime() - start) / 1e3 / (measured * PER_BLOCK);
     double bytes = (double) (chain.state.size() - size) / TOTAL;
 

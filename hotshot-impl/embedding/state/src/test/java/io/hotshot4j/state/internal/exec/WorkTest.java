@@ -58,9 +58,9 @@ class WorkTest {
           assertThrows(Error.class, () -> loop(state));
           assertThrows(Error.class, state::keep);
         }
-        case "scan" -> IntStream.range(0, 10_000).forEach(i -> state.scan("").forEach(entry -> {}));
+        case "scan" -> IntStream.range(0, 10_000).forEach(_ -> state.scan("").forEach(_ -> {}));
         case "events" ->
-            IntStream.range(0, 20).forEach(i -> state.emit("x", Bytes.wrap(new byte[1 << 16])));
+            IntStream.range(0, 20).forEach(_ -> state.emit("x", Bytes.wrap(new byte[1 << 16])));
         default -> state.charge(Long.parseLong(tx.utf8()));
       }
       return Outcome.done(state.workUsed());
@@ -108,17 +108,17 @@ class WorkTest {
 
   @Test
   void postponedCallKeepsNothing() {
-    assertEquals(List.of(), chain.run("later", "0").get(0).events());
+    assertEquals(List.of(), chain.run("later", "0").getFirst().events());
     assertEquals(1, chain.get("fees"));
   }
 
   @Test
   void blockCountsFailedCallsButNotRequestsThatItLeavesOut() {
     BlockExecutor<Object> run = chain.begin(() -> false);
-    assertTrue(run.add(chain.request("later"), call -> false).isPresent());
-    run.add(chain.request("loop"), call -> false);
+    assertTrue(run.add(chain.request("later"), _ -> false).isPresent());
+    run.add(chain.request("loop"), _ -> false);
     assertFalse(run.isOverLimit());
-    run.add(chain.request("5000"), call -> false);
+    run.add(chain.request("5000"), _ -> false);
     assertTrue(run.isOverLimit());
   }
 
@@ -126,9 +126,9 @@ class WorkTest {
   void firstRulesHaveNoLimitOnWorkButOneOnEvents() {
     Chain old = new Chain(Chain.FIRST, new Paid());
     BlockExecutor<Object> run = old.begin(() -> false);
-    run.add(old.request("loop", "9223372036854775807", "events"), call -> false);
+    run.add(old.request("loop", "9223372036854775807", "events"), _ -> false);
     assertFalse(run.isOverLimit());
-    List<CallResult<Object>> results = run.finish().executed().get(0).results();
+    List<CallResult<Object>> results = run.finish().executed().getFirst().results();
     assertEquals(CallResult.Status.DONE, results.get(0).status());
     assertEquals(Long.MAX_VALUE, results.get(1).result());
     Driver.mentions(results.get(2), "at most 1048576 bytes");
@@ -138,7 +138,7 @@ class WorkTest {
   void abandoningIsNeverAnOutcome() {
     for (String call : List.of("loop", "swallow")) {
       BlockExecutor<Object> run = chain.begin(() -> true);
-      assertThrows(ExecutionAbandoned.class, () -> run.add(chain.request(call), index -> false));
+      assertThrows(ExecutionAbandoned.class, () -> run.add(chain.request(call), _ -> false));
     }
   }
 
@@ -167,10 +167,9 @@ class WorkTest {
   @Test
   void onlyTheFirstRulesTellAnExceptionFromARefusal() {
     for (Genesis genesis : List.of(Chain.FIRST, Chain.SECOND)) {
-      Chain throwing =
-          new Chain(genesis, (state, tx, block) -> Outcome.done(Long.parseLong(tx.utf8())));
-      Chain refusing = new Chain(genesis, (state, tx, block) -> Outcome.never("expected a number"));
-      assertEquals(CallResult.Status.THREW, throwing.run("oops").get(0).status());
+      Chain throwing = new Chain(genesis, (_, tx, _) -> Outcome.done(Long.parseLong(tx.utf8())));
+      Chain refusing = new Chain(genesis, (_, _, _) -> Outcome.never("expected a number"));
+      assertEquals(CallResult.Status.THREW, throwing.run("oops").getFirst().status());
       refusing.run("oops");
       assertEquals(
           genesis.equals(Chain.SECOND),
@@ -184,7 +183,7 @@ class WorkTest {
         new StateMachine<>() {
           @Override
           public void beginBlock(Store state, BlockInfo block) {
-            IntStream.range(0, 9).forEach(i -> state.put("blob", Bytes.wrap(new byte[1 << 20])));
+            IntStream.range(0, 9).forEach(_ -> state.put("blob", Bytes.wrap(new byte[1 << 20])));
           }
 
           @Override
@@ -192,7 +191,7 @@ class WorkTest {
             return Outcome.done(state.get("blob").isPresent());
           }
         };
-    assertEquals(true, chain.run("").get(0).result());
+    assertEquals(true, chain.run("").getFirst().result());
   }
 
   @Test

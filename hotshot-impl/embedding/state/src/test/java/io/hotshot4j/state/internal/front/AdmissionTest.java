@@ -341,7 +341,7 @@ class AdmissionTest {
   private List<CompletableFuture<Applied<String>>> overload() {
     List<CompletableFuture<Applied<String>>> answers = new ArrayList<>();
     for (int second = 0; second < 14; second++) {
-      IntStream.range(0, 3).forEach(i -> answers.add(wallet("add fee 2")));
+      IntStream.range(0, 3).forEach(_ -> answers.add(wallet("add fee 2")));
       engine.advance(900);
       node.next(engine.pool.remove(0));
     }
@@ -359,7 +359,7 @@ class AdmissionTest {
     requireFailed(call("add fee 2"), Reason.BUSY, false, "overloaded");
     assertEquals("1", result(front.execute(retried)));
     var urgent = wallet("add fee 3");
-    requireFailed(waiting.get(waiting.size() - 1), Reason.BUSY, true, "evicted");
+    requireFailed(waiting.getLast(), Reason.BUSY, true, "evicted");
     var read = front.reads().linearizable(StateView::height);
     decide();
     result(urgent);
@@ -384,7 +384,7 @@ class AdmissionTest {
 
   @Test
   void aLeaderWhoseBlocksAreFullOfOthersCallsRefusesItsCallers() {
-    var waiting = IntStream.range(0, 20).mapToObj(i -> wallet("add fee 2")).toList();
+    var waiting = IntStream.range(0, 20).mapToObj(_ -> wallet("add fee 2")).toList();
     leadOthersCalls(3, 250);
     var early = call("add fee 2");
     leadOthersCalls(5, 250);
@@ -417,7 +417,7 @@ class AdmissionTest {
 
   @Test
   void callsThatAreLostWhileBlocksHaveSpaceAreNoOverload() {
-    IntStream.range(0, 20).forEach(i -> wallet("add fee 2"));
+    IntStream.range(0, 20).forEach(_ -> wallet("add fee 2"));
     leadOthersCalls(8, 0);
     var own = call("add fee 2");
     leadOthersCalls(31, 0);
@@ -471,8 +471,8 @@ class AdmissionTest {
   @Test
   void checksAndQueriesThatStandStillAreNotBusy() {
     engine.millisPerJob = 100_000;
-    IntStream.range(0, 20).forEach(i -> wallet("add a 1"));
-    IntStream.range(0, 20).forEach(i -> front.reads().atLeast(BlockHeight.GENESIS, any -> 1));
+    IntStream.range(0, 20).forEach(_ -> wallet("add a 1"));
+    IntStream.range(0, 20).forEach(_ -> front.reads().atLeast(BlockHeight.GENESIS, _ -> 1));
     var call = call("add a 1");
     var read = front.reads().atLeast(BlockHeight.GENESIS, StateView::height);
     engine.advance(EXPIRY + 10_500);
@@ -501,7 +501,7 @@ class AdmissionTest {
 
   @Test
   void postponedCallsAreNoOverloadEvenAtANodeThatNeverTriesThem() {
-    IntStream.range(0, 30).forEach(i -> wallet("await b"));
+    IntStream.range(0, 30).forEach(_ -> wallet("await b"));
     for (int i = 0; i < 8; i++) {
       engine.advance(2_000);
       engine.pool.clear();
@@ -513,7 +513,7 @@ class AdmissionTest {
 
   @Test
   void norAreTheyWhenOnlyOneOfThemRuns() {
-    IntStream.range(0, 30).forEach(i -> wallet("await b"));
+    IntStream.range(0, 30).forEach(_ -> wallet("await b"));
     wallet("add a 1");
     for (int i = 0; i < 8; i++) {
       engine.advance(1_000);
@@ -554,7 +554,7 @@ class AdmissionTest {
     var waiting = wallet("add fee 9; await b");
     engine.advance(3_250);
     requireFailed(wallet("add fee 1"), Reason.BUSY, true, "too many");
-    IntStream.range(0, 4).forEach(i -> node.next());
+    IntStream.range(0, 4).forEach(_ -> node.next());
     engine.advance(250);
     wallet("add fee 1");
     requireFailed(waiting, Reason.BUSY, true, "evicted");

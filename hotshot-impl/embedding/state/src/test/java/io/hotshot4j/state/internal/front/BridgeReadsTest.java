@@ -68,7 +68,7 @@ class BridgeReadsTest {
     assertEquals(List.of(0L, 2L), indices(0, 3, 9));
     assertEquals(List.of(2L), indices(1, 4, 1));
     assertEquals(List.of(), indices(0, 0, 9));
-    assertEquals(1, now(access.claims(address(2), 0, 2, 9)).get(0).withdrawal().index());
+    assertEquals(1, now(access.claims(address(2), 0, 2, 9)).getFirst().withdrawal().index());
   }
 
   @Test

@@ -135,7 +135,7 @@ class FailingMachineTest {
   @Test
   void checksThatHangAreAStallUntilOneEnds() {
     engine.millisPerJob = 20_000;
-    var unused = send("add a 1");
+    var _ = send("add a 1");
     engine.advance(9_000);
     assertEquals(Optional.empty(), front.stall());
     engine.advance(2_000);
@@ -147,7 +147,7 @@ class FailingMachineTest {
   @Test
   void aFailedHookCountsOnceForEachAppliedBlock() {
     node.next(node.request("add a 1"));
-    var unused = node.build(node.tip, node.request("add odd 1"));
+    var _ = node.build(node.tip, node.request("add odd 1"));
     assertEquals(0, node.application.hookFailures().count());
     node.next(node.request("add odd 1"));
     node.next();

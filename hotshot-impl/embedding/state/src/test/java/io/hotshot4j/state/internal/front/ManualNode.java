@@ -60,7 +60,7 @@ final class ManualNode implements HotShotNode, FrontendEnvironment {
   LongSupplier spentMillis = () -> 0;
 
   /** Sees each transaction that enters the pool. */
-  Consumer<Transaction> application = any -> {};
+  Consumer<Transaction> application = _ -> {};
 
   /** The most transactions in the pool. Without a limit, it also keeps those that are withdrawn. */
   int limit = Integer.MAX_VALUE;

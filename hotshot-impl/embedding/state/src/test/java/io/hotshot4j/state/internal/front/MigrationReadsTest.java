@@ -101,7 +101,7 @@ class MigrationReadsTest {
   @Test
   void aSnapshotOfALaterVersionIsNotRead() {
     node.restore(migratedNode());
-    var read = reads.atLeast(BlockHeight.GENESIS, state -> 0);
+    var read = reads.atLeast(BlockHeight.GENESIS, _ -> 0);
     engine.advance(0);
     Driver.failure(read, "version 2");
   }
@@ -116,18 +116,18 @@ class MigrationReadsTest {
                 };
     Driver.failure(node.restore(migratedNode()), "connection lost");
     node.backend.onRead = () -> {};
-    var read = reads.atLeast(BlockHeight.GENESIS, state -> 0);
+    var read = reads.atLeast(BlockHeight.GENESIS, _ -> 0);
     engine.advance(0);
     Driver.failure(read, "version 2");
   }
 
   @Test
   void aProofWaitsForTheEndAndAnExactHeightFails() throws Exception {
-    var unused = readAndBeginMigration();
+    var _ = readAndBeginMigration();
     Bytes key = Bytes.ofUtf8("migrated");
     BlockHeight height = node.tip.height();
     var latest = reads.proveAtLeast(height, key, Epoch.FIRST);
-    var exact = List.of(reads.proveAt(height, key, Epoch.FIRST), reads.at(height, state -> 0));
+    var exact = List.of(reads.proveAt(height, key, Epoch.FIRST), reads.at(height, _ -> 0));
     engine.advance(0);
     exact.forEach(answer -> Driver.failure(answer, "half migrated"));
     while (node.application.regime().isMigrating()) {

@@ -100,7 +100,7 @@ class RequestFrontendTest {
   @Test
   void batchesStayWithinTheBlocksLimit() {
     var all = Stream.generate(() -> execute("add a 1")).limit(250).toList();
-    IntStream.range(0, 3).forEach(i -> decide());
+    IntStream.range(0, 3).forEach(_ -> decide());
     assertEquals("250 at height 3", answer(all.get(249)).toString());
   }
 
@@ -108,7 +108,7 @@ class RequestFrontendTest {
   void aSlowBatchIsSpreadOverBlocks() {
     node.nanosPerCall = 30_000_000;
     var all = Stream.generate(() -> execute("add a 1")).limit(20).toList();
-    IntStream.range(0, 3).forEach(i -> decide());
+    IntStream.range(0, 3).forEach(_ -> decide());
     assertEquals("7 at height 1", answer(all.get(6)).toString());
     assertEquals("20 at height 3", answer(all.get(19)).toString());
   }
@@ -271,11 +271,11 @@ class RequestFrontendTest {
             .reads()
             .atLeast(
                 BlockHeight.GENESIS,
-                state -> {
+                _ -> {
                   engine.advance(EXPIRY + 10_000);
-                  return hasFailedMeanwhile.getAndSet(read.get(0).isDone());
+                  return hasFailedMeanwhile.getAndSet(read.getFirst().isDone());
                 }));
-    requireFailed(read.get(0), Reason.UNAVAILABLE, false, "has not ended in time");
+    requireFailed(read.getFirst(), Reason.UNAVAILABLE, false, "has not ended in time");
     assertTrue(hasFailedMeanwhile.get());
   }
 
@@ -348,7 +348,7 @@ class RequestFrontendTest {
   @Test
   void everyListenerOfTheEnginesEndSeesItsCause() {
     Optional<Throwable> cause = Optional.of(new IOException("disk full"));
-    var seen = engine.termination.thenApply(end -> front.failure());
+    var seen = engine.termination.thenApply(_ -> front.failure());
     engine.termination.complete(new Termination(NodeState.FAILED, cause));
     assertEquals(cause, seen.join());
   }

@@ -82,7 +82,7 @@ class ReceiptLogTest {
     for (long height = reader.height(); height <= node.tip.height().value(); height++) {
       BlockReceipt receipt = reader.poll(log()).orElseThrow();
       assertEquals(height, receipt.height().value());
-      assertTrue(receipt.calls().get(0).transaction().utf8().startsWith(call(height, 0)));
+      assertTrue(receipt.calls().getFirst().transaction().utf8().startsWith(call(height, 0)));
     }
     assertEquals(Optional.empty(), reader.poll(log()));
   }

@@ -90,7 +90,7 @@ class ParallelMergeProperties {
       random.nextBytes(value);
       writes.put(
           Bytes.wrap(key),
-          Optional.of(Bytes.wrap(value)).filter(any -> random.nextDouble() >= deletions));
+          Optional.of(Bytes.wrap(value)).filter(_ -> random.nextDouble() >= deletions));
     }
     return writes;
   }
@@ -110,7 +110,7 @@ class ParallelMergeProperties {
       var writes = writes(random, 1 + random.nextInt(800), random.nextDouble());
       if (random.nextInt(8) == 0) {
         TrieCursor all = trie.from(Bytes.EMPTY);
-        writes.replaceAll((key, value) -> Optional.empty());
+        writes.replaceAll((_, _) -> Optional.empty());
         for (var entry = all.next(); entry != null; entry = all.next()) {
           writes.put(entry.getKey(), Optional.empty());
         }
@@ -165,8 +165,8 @@ class ParallelMergeProperties {
       List<Runnable> queued = new ArrayList<>();
       Trie empty = new Trie(new Storage(), null);
       var writes = writes(new Random(1), count, 0);
-      Trie next = prefetch(empty, writes).with(writes, none -> {}, new Workers(16, queued::add));
-      assertEquals(empty.with(writes, none -> {}).commitment(), next.commitment());
+      Trie next = prefetch(empty, writes).with(writes, _ -> {}, new Workers(16, queued::add));
+      assertEquals(empty.with(writes, _ -> {}).commitment(), next.commitment());
       assertEquals(count < Trie.MIN_PARALLEL_WRITES, queued.isEmpty());
     }
   }
@@ -175,12 +175,12 @@ class ParallelMergeProperties {
   void nodesThatAFlushHasMovedToTheCacheAreMergedInParallel() {
     Storage storage = new Storage();
     var writes = writes(new Random(1), 500, 0);
-    Trie trie = new Trie(storage, null).with(writes, none -> {});
+    Trie trie = new Trie(storage, null).with(writes, _ -> {});
     PathPrefetcher prefetcher = prefetch(trie, writes);
     storage.flush(trie.root());
     storage.isCached = true;
     List<Runnable> queued = new ArrayList<>();
-    Trie next = prefetcher.with(writes, none -> {}, new Workers(2, queued::add));
+    Trie next = prefetcher.with(writes, _ -> {}, new Workers(2, queued::add));
     assertEquals(trie.commitment(), next.commitment());
     assertFalse(queued.isEmpty());
   }
@@ -198,10 +198,10 @@ class ParallelMergeProperties {
     }
     Executor smallStack = task -> new Thread(null, task, "merge", 512 << 10).start();
     Trie empty = new Trie(new Storage(), null);
-    Hash expected = empty.with(writes, none -> {}).commitment();
-    for (Workers workers : List.of(new Workers(2, task -> {}), new Workers(16, pool))) {
+    Hash expected = empty.with(writes, _ -> {}).commitment();
+    for (Workers workers : List.of(new Workers(2, _ -> {}), new Workers(16, pool))) {
       PathPrefetcher prefetcher = prefetch(empty, writes);
-      Supplier<Trie> merge = () -> prefetcher.with(writes, none -> {}, workers);
+      Supplier<Trie> merge = () -> prefetcher.with(writes, _ -> {}, workers);
       assertEquals(expected, CompletableFuture.supplyAsync(merge, smallStack).join().commitment());
     }
   }
@@ -210,17 +210,17 @@ class ParallelMergeProperties {
   void aFailedReadReachesTheCallerUnchanged() {
     Storage storage = new Storage();
     var writes = writes(new Random(1), 500, 0);
-    Trie trie = new Trie(storage, null).with(writes, none -> {});
+    Trie trie = new Trie(storage, null).with(writes, _ -> {});
     PathPrefetcher prefetcher = prefetch(trie, writes);
     SubtreeRef lowest = Objects.requireNonNull(trie.root());
     while (!storage.load(lowest).isLeaf()) {
-      lowest = storage.load(lowest).children().get(0);
+      lowest = storage.load(lowest).children().getFirst();
     }
     storage.flush(lowest);
     storage.failure = new IllegalStateException("the database is down");
     assertSame(
         storage.failure,
-        assertThrows(RuntimeException.class, () -> prefetcher.with(writes, none -> {}, eager)));
+        assertThrows(RuntimeException.class, () -> prefetcher.with(writes, _ -> {}, eager)));
   }
 
   @Example

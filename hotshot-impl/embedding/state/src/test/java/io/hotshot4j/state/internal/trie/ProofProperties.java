@@ -35,7 +35,7 @@ class ProofProperties {
 
     State(SortedMap<Bytes, Optional<Bytes>> content) {
       this.content = content;
-      trie = new Trie(ref -> Objects.requireNonNull(ref.unsaved()), null).with(content, none -> {});
+      trie = new Trie(ref -> Objects.requireNonNull(ref.unsaved()), null).with(content, _ -> {});
     }
 
     /** It may be empty, and may have keys of the library. */

@@ -48,7 +48,7 @@ class TrieProperties {
   private static Trie of(Map<Bytes, Bytes> content) {
     SortedMap<Bytes, Optional<Bytes>> writes = new TreeMap<>();
     content.forEach((key, value) -> writes.put(key, Optional.of(value)));
-    return EMPTY.with(writes, none -> {});
+    return EMPTY.with(writes, _ -> {});
   }
 
   private static Set<SubtreeRef> refs(@Nullable SubtreeRef root) {
@@ -79,9 +79,9 @@ class TrieProperties {
       double deletions = random.nextDouble();
       for (int i = random.nextInt(1 << random.nextInt(7)); i >= 0; i--) {
         writes.put(
-            key(random), Optional.of(key(random)).filter(any -> random.nextDouble() > deletions));
+            key(random), Optional.of(key(random)).filter(_ -> random.nextDouble() > deletions));
       }
-      writes.forEach((key, value) -> model.compute(key, (same, old) -> value.orElse(null)));
+      writes.forEach((key, value) -> model.compute(key, (_, _) -> value.orElse(null)));
       List<SubtreeRef> replaced = new ArrayList<>();
       Trie next = trie.with(writes, replaced::add);
 
@@ -140,7 +140,7 @@ class TrieProperties {
   @Example
   void anEmptyTrieHasOneChunk() throws Exception {
     assertEquals(1, chunks(EMPTY).size());
-    assertTrue(new SnapshotChunkVerifier(EMPTY.commitment()).accept(chunks(EMPTY).get(0)));
+    assertTrue(new SnapshotChunkVerifier(EMPTY.commitment()).accept(chunks(EMPTY).getFirst()));
   }
 
   @Example

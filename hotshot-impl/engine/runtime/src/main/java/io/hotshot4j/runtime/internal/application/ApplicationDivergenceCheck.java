@@ -129,7 +129,7 @@ public final class ApplicationDivergenceCheck implements BlockExecutionStrategy 
                 .ifPresentOrElse(checked::completeExceptionally, () -> checked.complete(null)));
     // The block is applied on the application's executor, because checked is completed there,
     // whether the validation succeeds or fails.
-    return checked.thenCompose(done -> execution.apply(decided, lastDecided));
+    return checked.thenCompose(_ -> execution.apply(decided, lastDecided));
   }
 
   @Override

@@ -134,7 +134,7 @@ public final class ApplicationLane {
     // Looks the state up again after the wait, in which a decision or a restore may discard it.
     lane.execute(() ->
         states.whenKnown(
-            leaf, known -> payloadWait.before(effect, () -> states.whenKnown(leaf, start))));
+            leaf, _ -> payloadWait.before(effect, () -> states.whenKnown(leaf, start))));
     return job;
   }
 
@@ -387,7 +387,7 @@ public final class ApplicationLane {
    * DecidedBlockApplier} is notified that they are durable. Thread-safe.
    */
   public void decided(List<FinalBlock> blocks) {
-    time.decided(blocks.get(blocks.size() - 1).block().view());
+    time.decided(blocks.getLast().block().view());
     lane.executeWithNext(() -> {
       for (FinalBlock each : blocks) {
         states.decided(each.block());

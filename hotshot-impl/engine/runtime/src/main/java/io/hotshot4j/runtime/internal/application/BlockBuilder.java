@@ -389,7 +389,7 @@ final class BlockBuilder {
             Payload.EMPTY,
             parent,
             right -> answer.accept(maker.built(effect, right, Payload.EMPTY)),
-            failure -> otherwise.run(),
+            _ -> otherwise.run(),
             Job.this::answerEmpty);
       }
     }
@@ -437,7 +437,7 @@ final class BlockBuilder {
         return;
       }
       Runnable unchanged = () -> next.accept(header);
-      validate(header, payload, parent, next, failure -> unchanged.run(), unchanged);
+      validate(header, payload, parent, next, _ -> unchanged.run(), unchanged);
     }
 
     /** Passes the header with the resulting state to {@code next} if the application accepts it. */

@@ -140,7 +140,7 @@ public final class BuildOutageTracker {
         || failure.cause() == BlockBuildOutcome.Cause.REJECTED && !isStalled
         || othersProceed && nanoTime.getAsLong() - failedNanos > EXPIRY_NANOS) {
       return Optional.ofNullable(streak)
-          .filter(any -> failsOnTransactions(FAILING_NANOS))
+          .filter(_ -> failsOnTransactions(FAILING_NANOS))
           .map(it -> "for all new transactions, " + it.cause().describe() + ADVICE);
     }
     return Optional.of(describe(failure));

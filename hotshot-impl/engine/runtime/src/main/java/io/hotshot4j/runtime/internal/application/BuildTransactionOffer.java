@@ -86,7 +86,7 @@ final class BuildTransactionOffer {
     for (Transaction each : candidates) {
       Group its = suspects.groupOf(each);
       if (its != null && !offered.contains(each)) {
-        groups.computeIfAbsent(its, any -> new ArrayList<>()).add(each);
+        groups.computeIfAbsent(its, _ -> new ArrayList<>()).add(each);
       }
     }
     if (group == null) {

@@ -168,7 +168,7 @@ public final class DecidedBlockApplier {
   public void runIfIdle(Supplier<CompletionStage<Void>> task) {
     if (!pending && !failed) {
       pending = true;
-      afterwards(CompletionStages.called(task), done -> goOn(applied));
+      afterwards(CompletionStages.called(task), _ -> goOn(applied));
     }
   }
 
@@ -226,7 +226,7 @@ public final class DecidedBlockApplier {
     repairing = next;
     pending = false;
     advance(); // A pause does not wait for the repair: a snapshot may take its place.
-    CompletionStages.then(next, lane::execute, (found, failure) -> advance());
+    CompletionStages.then(next, lane::execute, (_, _) -> advance());
   }
 
   /**
@@ -251,7 +251,7 @@ public final class DecidedBlockApplier {
           repair
               .tryGet(height, () -> stored(height), e)
               .thenAccept(parent -> parents.add(parent.block().leaf()))
-              .handle((done, failure) -> block));
+              .handle((_, _) -> block));
       return true;
     }
   }
@@ -262,7 +262,7 @@ public final class DecidedBlockApplier {
     }
     afterwards(
         execution.apply(block, decided),
-        done -> {
+        _ -> {
           listener.onStateAfter(block.block());
           onApplied(block.height());
         });
@@ -291,7 +291,7 @@ public final class DecidedBlockApplier {
     LatePayload next = late.remove();
     afterwards(
         execution.complete(next.block(), next.payload()),
-        done -> {
+        _ -> {
           listener.onLateDelivered(next.block(), next.payload());
           pending = false;
           advance();

@@ -330,7 +330,7 @@ final class DraftRequester {
     private void onFailed(
         List<Transaction> failed, Group tried, Failed failure, long nanos, boolean isDisputed) {
       size.onFailed(failed.size(), nanos);
-      Hash first = failed.get(0).hash();
+      Hash first = failed.getFirst().hash();
       if (tried == Group.FRESH) {
         outage.onTransactionsFailed(effect.view(), failure);
       }
@@ -358,7 +358,7 @@ final class DraftRequester {
         maxAfterFailure = halves ? passed.size() + failed.size() - count : maxAfterFailure;
         suspects.onFailed(failed.subList(0, count), tried, isDisputed);
       } else if (suspects.onFailedAlone(first, 4 * factor * nanos, isDisputed)) {
-        pool.onBlamed(failed.get(0));
+        pool.onBlamed(failed.getFirst());
         context.onSkipped().accept(first);
         skips.report(
             ("skipping transaction %s, for which %s. It is tried again at growing intervals after"
@@ -393,7 +393,7 @@ final class DraftRequester {
       context.poolChanged().run();
       if (best == null && !last.all().isEmpty()) {
         // Finds out whether the application fails or hangs without transactions too.
-        var none = new BuildTransactionOffer(suspects, any -> 0, List.of(), 0, 0);
+        var none = new BuildTransactionOffer(suspects, _ -> 0, List.of(), 0, 0);
         later(() ->
             draft(
                 none,

@@ -52,7 +52,7 @@ public record FullReplicationBlockExecution(
       Payload payload, BooleanSupplier isOver, Supplier<CompletionStage<Verdict>> validation) {
     return preparations.isEmpty()
         ? validation.get()
-        : preparations.get().prepare(payload, isOver).thenCompose(any -> validation.get());
+        : preparations.get().prepare(payload, isOver).thenCompose(_ -> validation.get());
   }
 
   @Override

@@ -26,7 +26,7 @@ public record PayloadValidationPolicy(Application application, EpochHistory epoc
   public boolean ask(BlockHeader header) {
     try {
       return ((DispersedApplication) application).needsPayload(header);
-    } catch (RuntimeException e) {
+    } catch (RuntimeException _) {
       // Failure policy: requires the payload if the application throws. A leader's malformed header
       // must neither stop this node nor get a vote without payload validation (rule W2).
       return true;

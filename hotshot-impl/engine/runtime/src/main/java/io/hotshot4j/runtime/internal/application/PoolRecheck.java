@@ -113,7 +113,7 @@ final class PoolRecheck {
 
   private Optional<String> objectionToCopy(Transaction transaction) {
     return screening
-        .filter(any -> context.pool().isUnwantedCopy(transaction.hash()))
-        .map(any -> "this forwarded copy is no longer wanted");
+        .filter(_ -> context.pool().isUnwantedCopy(transaction.hash()))
+        .map(_ -> "this forwarded copy is no longer wanted");
   }
 }

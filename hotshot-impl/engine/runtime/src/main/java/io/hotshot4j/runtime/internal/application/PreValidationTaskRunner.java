@@ -39,7 +39,7 @@ public final class PreValidationTaskRunner {
     if (payload.transactions().isEmpty()) {
       return CompletableFuture.completedStage(true);
     }
-    Transaction first = payload.transactions().get(0);
+    Transaction first = payload.transactions().getFirst();
     Supplier<String> place = () -> "for the block that begins with transaction " + first.hash();
     List<Runnable> tasks = stacks.call("prepare", place, () -> screening.prepare(payload));
     if (!tasks.isEmpty() || !last.isDone()) {
@@ -61,7 +61,7 @@ public final class PreValidationTaskRunner {
       }
       last =
           CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new))
-              .handleAsync((any, failure) -> true, application::execute);
+              .handleAsync((_, _) -> true, application::execute);
     }
     return last;
   }

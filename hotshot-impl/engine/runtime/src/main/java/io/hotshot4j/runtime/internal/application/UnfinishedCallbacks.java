@@ -40,8 +40,7 @@ final class UnfinishedCallbacks {
     AtomicLong ended = new AtomicLong();
     running++;
     CompletionStages.then(
-        CompletionStages.called(call)
-            .whenComplete((any, failure) -> ended.set(nanoTime.getAsLong())),
+        CompletionStages.called(call).whenComplete((_, _) -> ended.set(nanoTime.getAsLong())),
         lane::execute,
         (result, failure) -> {
           running--;

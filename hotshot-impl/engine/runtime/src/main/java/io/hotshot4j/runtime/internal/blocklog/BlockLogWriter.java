@@ -125,7 +125,7 @@ public final class BlockLogWriter {
     append(
         record(effect),
         memory.assignment().isDispersed() && effect.complete(),
-        () -> held.ifPresent(payload -> unwritten.remove(leaf)));
+        () -> held.ifPresent(_ -> unwritten.remove(leaf)));
   }
 
   /**
@@ -158,7 +158,7 @@ public final class BlockLogWriter {
     CompletionStages.then(
         storage.append(batch, proofs.isEmpty() ? Durability.BUFFERED : Durability.SYNCED),
         replicaThread,
-        (done, failure) -> {
+        (_, failure) -> {
           if (failure != null) {
             node.fail(failure);
           } else {
@@ -210,7 +210,7 @@ public final class BlockLogWriter {
       decideWaiting();
     }
     if (!waiting.isEmpty()) {
-      application.decidedAhead(effect.blocks().get(effect.blocks().size() - 1).block());
+      application.decidedAhead(effect.blocks().getLast().block());
     }
     return false;
   }
@@ -221,7 +221,7 @@ public final class BlockLogWriter {
    * next.
    */
   private boolean mayDefer(Effect.Decide effect) {
-    Effect.Decided first = effect.blocks().get(0);
+    Effect.Decided first = effect.blocks().getFirst();
     return waiting.isEmpty()
         && effect.blocks().size() == 1
         && first.block().header().payloadLength() == 0
@@ -291,7 +291,7 @@ public final class BlockLogWriter {
       node.net().nonMembers().onDecided(each.block().header().payloadLength());
     }
     application.decided(blocks);
-    memory.prune(blocks.get(blocks.size() - 1).block().view());
+    memory.prune(blocks.getLast().block().view());
     deferred.addAll(blocks);
   }
 
@@ -309,7 +309,7 @@ public final class BlockLogWriter {
           new WriteBatch.DecidedRecord(
               block.height(), block.commitment(), ProofRecord.encode(each.proof())));
     }
-    Block last = blocks.get(blocks.size() - 1).block();
+    Block last = blocks.getLast().block();
     long length = blocks.stream().mapToLong(FinalBlock::length).sum();
     backlog.begin(length);
     chainWrites.then(
@@ -320,7 +320,7 @@ public final class BlockLogWriter {
           cursor.onDurable(blocks);
           blocks.forEach(block -> node.reporter().decided(block.block(), block.proof()));
           prune(last, length);
-          onDurable.accept(last, blocks.get(blocks.size() - 1).proof());
+          onDurable.accept(last, blocks.getLast().proof());
         });
   }
 
@@ -374,7 +374,7 @@ public final class BlockLogWriter {
   /** Whether a decision at or below this height is not in the log, because a payload is missing. */
   public boolean waitsAtOrBelow(BlockHeight height) {
     Effect.Decide first = waiting.peek();
-    return first != null && !first.blocks().get(0).block().height().isAfter(height);
+    return first != null && !first.blocks().getFirst().block().height().isAfter(height);
   }
 
   /** Stores a block that a member has supplied in place of a record that cannot be read. */

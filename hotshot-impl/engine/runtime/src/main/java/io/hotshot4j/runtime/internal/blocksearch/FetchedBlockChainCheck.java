@@ -70,7 +70,7 @@ public final class FetchedBlockChainCheck {
    * chain. They must be consecutive leaves of one epoch that have a commit proof.
    */
   public int count(PeerId from, List<Leaf> leaves) {
-    Optional<EpochEnd> end = epochs.end(leaves.get(0).epoch());
+    Optional<EpochEnd> end = epochs.end(leaves.getFirst().epoch());
     if (end.isEmpty()) {
       return leaves.size();
     }

@@ -102,7 +102,7 @@ final class ApplicationChannel implements MessageChannel {
 
   void setMembers(List<PeerId> peers) {
     members.keySet().retainAll(Set.copyOf(peers));
-    peers.forEach(peer -> members.computeIfAbsent(peer, any -> allowance()));
+    peers.forEach(peer -> members.computeIfAbsent(peer, _ -> allowance()));
     inbox.setMembers(peers, limits(peers.size()));
   }
 

@@ -25,7 +25,7 @@ public final class Lifecycle {
   private @Nullable Throwable cause;
 
   public Lifecycle(Scheduling scheduling) {
-    this(scheduling, step -> {});
+    this(scheduling, _ -> {});
   }
 
   /** Creates a lifecycle that tells the host what the start is waiting for. */

@@ -106,7 +106,7 @@ public final class SubmitterPolicy {
     // Trust the pending change only if the replica is in the latest epoch. A lagging replica
     // still has the members and the changes of a past epoch.
     return Optional.ofNullable(removals.get(key))
-        .filter(any -> !members.isNamed(key) || !epochs.current().epoch().equals(epochs.latest()));
+        .filter(_ -> !members.isNamed(key) || !epochs.current().epoch().equals(epochs.latest()));
   }
 
   /**

@@ -191,7 +191,7 @@ public final class EpochChangeReadiness {
    * for missing members, the message also relays the latest announcement of another member.
    */
   public synchronized Ready addOwn(Ready own, boolean isDoneWaiting) {
-    Announcement said = own.announcements().get(0);
+    Announcement said = own.announcements().getFirst();
     add(said.signer().toPeerId(), own);
     doneWaiting.put(said.signer(), isDoneWaiting);
     return heard.values().stream()
@@ -204,7 +204,7 @@ public final class EpochChangeReadiness {
 
   private boolean add(PeerId from, Announcement said) {
     Map<Hash, TimedAnnouncement> ofSigner =
-        heard.computeIfAbsent(said.signer(), key -> new LinkedHashMap<>());
+        heard.computeIfAbsent(said.signer(), _ -> new LinkedHashMap<>());
     TimedAnnouncement known = ofSigner.get(said.committee());
     boolean direct = from.equals(said.signer().toPeerId());
     // Ignore a relayed announcement that does not raise the version. Only the member itself can
@@ -246,7 +246,7 @@ public final class EpochChangeReadiness {
     long stale = nanoTime.getAsLong() - FRESH_NANOS;
     heard.forEach((key, ofSigner) -> {
       if (key.toPeerId().equals(peer)) {
-        ofSigner.replaceAll((hash, each) -> new TimedAnnouncement(each.announcement(), stale));
+        ofSigner.replaceAll((_, each) -> new TimedAnnouncement(each.announcement(), stale));
         latestAnnouncement.remove(key);
       }
     });
@@ -314,7 +314,7 @@ public final class EpochChangeReadiness {
    * members from the count; the end is delayed while the other ready members are not a quorum.
    */
   public Optional<String> heldBack(NextEpoch next) {
-    return heldBack(next, any -> true);
+    return heldBack(next, _ -> true);
   }
 
   private Optional<String> heldBack(NextEpoch next, Predicate<Committee> matters) {
@@ -333,7 +333,7 @@ public final class EpochChangeReadiness {
     return committee.members().stream()
         .flatMap(member -> Stream.ofNullable(reasons.get(member.key())))
         .findFirst()
-        .filter(any -> stake < committee.quorum())
+        .filter(_ -> stake < committee.quorum())
         .map(why ->
             "the %s members that are ready and count have stake %d of the required %d; %s"
                 .formatted(which, stake, committee.quorum(), why));
@@ -360,7 +360,7 @@ public final class EpochChangeReadiness {
     }
     boolean awaitsMember = !missing(named, ready).stream().allMatch(this::isOverdue);
     return missingQuorum(named, ready)
-        .or(() -> Optional.of(Violation.MEMBERS_MISSING).filter(any -> awaitsMember));
+        .or(() -> Optional.of(Violation.MEMBERS_MISSING).filter(_ -> awaitsMember));
   }
 
   /**

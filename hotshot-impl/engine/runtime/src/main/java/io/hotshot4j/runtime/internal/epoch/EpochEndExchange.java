@@ -62,7 +62,7 @@ public final class EpochEndExchange {
     this.rejections = rejections;
     this.nanoTime = nanoTime;
     this.pieces = new EpochEndProofChunker(epochs::isCertified);
-    epochs.onEnd(end -> pieces.clear());
+    epochs.onEnd(_ -> pieces.clear());
   }
 
   /**
@@ -176,12 +176,12 @@ public final class EpochEndExchange {
     if (ends.pieces().isEmpty()) {
       return Optional.empty();
     }
-    Piece last = ends.pieces().get(ends.pieces().size() - 1);
+    Piece last = ends.pieces().getLast();
     Epoch epoch = last.certificate().epoch();
     return Optional.of(
         last.block().isPresent()
             ? new EndsRequest(epoch.next(), BlockHeight.GENESIS)
-            : new EndsRequest(epoch, last.descending().get(last.descending().size() - 1).height()));
+            : new EndsRequest(epoch, last.descending().getLast().height()));
   }
 
   private boolean isDue(Map<PeerId, Long> lastTimes, PeerId peer) {

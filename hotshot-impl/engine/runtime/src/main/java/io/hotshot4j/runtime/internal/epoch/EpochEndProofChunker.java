@@ -81,7 +81,7 @@ final class EpochEndProofChunker {
       return piece
           .block()
           .filter(block -> block.commitment().equals(lowest(descending).parent()))
-          .flatMap(block -> new Piece(known, descending, piece.block()).whole());
+          .flatMap(_ -> new Piece(known, descending, piece.block()).whole());
     }
     if (isTop
         && leaves.size() > 1
@@ -107,6 +107,6 @@ final class EpochEndProofChunker {
   }
 
   private static Leaf lowest(List<Leaf> leaves) {
-    return leaves.get(leaves.size() - 1);
+    return leaves.getLast();
   }
 }

@@ -42,13 +42,7 @@ public record EpochSettings(
       int allowedVersion,
       Duration changeTimeout,
       Optional<Checkpoint> checkpoint) {
-    this(
-        highestVersion,
-        allowedVersion,
-        changeTimeout,
-        checkpoint,
-        Optional::empty,
-        any -> Map.of());
+    this(highestVersion, allowedVersion, changeTimeout, checkpoint, Optional::empty, _ -> Map.of());
   }
 
   /** The height and leaf of a decided block, from a source that the operator trusts. */

@@ -48,7 +48,7 @@ public final class EpochTable implements KnownEpochs {
   private final Epochs epochs;
   private final QuorumScheme quorums;
   private final ConsensusStorage storage;
-  private volatile Predicate<View> isGivenUp = view -> false;
+  private volatile Predicate<View> isGivenUp = _ -> false;
   private final PayloadAssignment firstCustody;
   private final Optional<Checkpoint> checkpoint;
   private final List<Consumer<EpochEnd>> listeners = new CopyOnWriteArrayList<>();

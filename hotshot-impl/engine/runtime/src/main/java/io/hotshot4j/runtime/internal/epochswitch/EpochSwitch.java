@@ -86,7 +86,7 @@ public final class EpochSwitch implements EpochChangeMessageSink {
     this.freshness = new NonMemberFreshnessCheck(node, loop, change);
     this.handover = handover;
     this.takeover = takeover;
-    epochs.onEnd(end -> onEndAdded());
+    epochs.onEnd(_ -> onEndAdded());
   }
 
   /**

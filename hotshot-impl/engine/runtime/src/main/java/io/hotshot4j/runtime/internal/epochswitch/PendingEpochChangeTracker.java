@@ -126,7 +126,7 @@ public final class PendingEpochChangeTracker {
      * committee that the application last chose.
      */
     boolean isAnnounced() {
-      return own != null && own.announcements().get(0).committee().equals(next.committeeHash());
+      return own != null && own.announcements().getFirst().committee().equals(next.committeeHash());
     }
   }
 
@@ -485,7 +485,7 @@ public final class PendingEpochChangeTracker {
         next.protocolVersion(),
         change.since,
         book.timeLeft(missing).map(now::plus),
-        book.heldBack(next).filter(any -> change.equals(due)),
+        book.heldBack(next).filter(_ -> change.equals(due)),
         byReadiness.getOrDefault(true, List.of()),
         missing);
   }

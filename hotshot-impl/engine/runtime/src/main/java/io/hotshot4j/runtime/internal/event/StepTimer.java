@@ -46,7 +46,7 @@ public final class StepTimer {
 
     /** Ends when the stage completes, before the actions that depend on the result. */
     default <T> CompletionStage<T> until(CompletionStage<T> stage) {
-      return equals(NONE) ? stage : stage.whenComplete((value, failure) -> end());
+      return equals(NONE) ? stage : stage.whenComplete((_, _) -> end());
     }
   }
 

@@ -133,7 +133,7 @@ public final class ForwardedTransactionLimiter {
     if (nonMembers.appliesTo(from)) {
       return takeCommon(active(nonMembers.account(from), now), work);
     }
-    Share share = ofMembers.computeIfAbsent(from, member -> new Share());
+    Share share = ofMembers.computeIfAbsent(from, _ -> new Share());
     share.refill(WORK_OF_A_VIEW, turn);
     if (share.left <= 0) {
       return false;
@@ -163,7 +163,7 @@ public final class ForwardedTransactionLimiter {
    * of those that have stopped forwarding.
    */
   private Share active(PeerId account, long now) {
-    Share portion = ofAccounts.computeIfAbsent(account, first -> new Share());
+    Share portion = ofAccounts.computeIfAbsent(account, _ -> new Share());
     portion.heardNanos = now;
     Iterator<Share> eldest = ofAccounts.values().iterator();
     while (now - eldest.next().heardNanos >= ACTIVE_NANOS

@@ -88,7 +88,7 @@ public final class OfflineSubmissionGate {
     bytes += length;
     CompletableFuture<Void> turn = new CompletableFuture<>();
     waiting.add(() -> turn.complete(null));
-    return turn.thenCompose(any -> again.get());
+    return turn.thenCompose(_ -> again.get());
   }
 
   private void check(long deadlineNanos) {

@@ -49,7 +49,7 @@ public final class RemovedMemberPoolDrainer {
     this.self = node.components().self().toPeerId();
     this.dropped = dropped;
     node.epochs().onEnd(this::onEnd);
-    node.net().members().follow(peers -> onMembers());
+    node.net().members().follow(_ -> onMembers());
   }
 
   /**

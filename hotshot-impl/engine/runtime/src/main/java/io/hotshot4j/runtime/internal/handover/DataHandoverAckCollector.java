@@ -270,7 +270,7 @@ public final class DataHandoverAckCollector {
     List<Successor> all = successors.values().stream().filter(named).toList();
     String names = all.stream().limit(MEMBERS_NAMED).map(text).collect(Collectors.joining("; "));
     return Optional.of(names + (all.size() > MEMBERS_NAMED ? "; and others" : ""))
-        .filter(any -> !all.isEmpty());
+        .filter(_ -> !all.isEmpty());
   }
 
   private long stake(Predicate<Successor> counted) {

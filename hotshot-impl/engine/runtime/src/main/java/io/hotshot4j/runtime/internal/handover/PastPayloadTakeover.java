@@ -145,7 +145,7 @@ public final class PastPayloadTakeover {
   }
 
   private Throttle throttle(PeerId formerMember) {
-    return throttles.computeIfAbsent(formerMember, key -> new Throttle());
+    return throttles.computeIfAbsent(formerMember, _ -> new Throttle());
   }
 
   private long lastHeight(PayloadStorageReceipt request) {
@@ -211,7 +211,7 @@ public final class PastPayloadTakeover {
     CompletionStages.then(
         node.components().storage().append(NOTHING, Durability.SYNCED),
         loop,
-        (done, failure) -> {
+        (_, failure) -> {
           if (failure != null) {
             node.fail(failure);
             return;

@@ -143,15 +143,13 @@ public final class CallbackTracker {
       running.remove(call);
       if (isAwaited) {
         incomplete.merge(
-            call.method,
-            new Incomplete(call, call),
-            (old, any) -> new Incomplete(old.oldest, call));
+            call.method, new Incomplete(call, call), (old, _) -> new Incomplete(old.oldest, call));
       } else {
         finish(call);
       }
     }
     if (stage != null && isAwaited) {
-      stage.whenComplete((value, failure) -> finish(call));
+      stage.whenComplete((_, _) -> finish(call));
     }
     requireOpen();
   }

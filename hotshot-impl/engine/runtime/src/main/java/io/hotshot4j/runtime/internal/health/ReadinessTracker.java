@@ -180,7 +180,7 @@ public final class ReadinessTracker {
               + status.rejoining().orElseThrow()
               + status
                   .connectionProblem()
-                  .filter(any -> !status.connected())
+                  .filter(_ -> !status.connected())
                   .map(why -> "; " + why)
                   .orElse("")
               + (waitsForChain() ? start : advice)

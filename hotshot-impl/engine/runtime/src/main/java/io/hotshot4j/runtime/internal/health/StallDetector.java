@@ -117,10 +117,9 @@ public final class StallDetector {
     boolean isAlwaysDue = hasIdleBlocks && timing.maxProposeTime().isZero();
     Optional<String> pending =
         pending(status, areSkipped, due)
-            .or(() -> Optional.of("a block is due").filter(any -> isAlwaysDue));
+            .or(() -> Optional.of("a block is due").filter(_ -> isAlwaysDue));
     Optional<String> unhurried =
-        due.map(any -> CHANGE_IS_DUE)
-            .or(() -> Optional.of(count(waiting)).filter(any -> areSkipped));
+        due.map(_ -> CHANGE_IS_DUE).or(() -> Optional.of(count(waiting)).filter(_ -> areSkipped));
 
     boolean connected = status.connected();
     long workNanos = work.nanos(connected && pending.isPresent(), height, now);
@@ -177,7 +176,7 @@ public final class StallDetector {
     if (requestedHeight > status.decidedHeight().value()) {
       return Optional.of("a block was requested");
     }
-    return due.filter(canTakePlace).map(any -> CHANGE_IS_DUE);
+    return due.filter(canTakePlace).map(_ -> CHANGE_IS_DUE);
   }
 
   private static String count(int pending) {

@@ -119,7 +119,7 @@ public final class StallWatchdog {
     Optional<String> own = ownReason;
     List<CallbackTracker.Overdue> overdue = callbacks.overdue(limitNanos);
     if (!overdue.isEmpty()) {
-      return stall(overdue.get(0).describe() + own.map(why -> "; " + why).orElse(""));
+      return stall(overdue.getFirst().describe() + own.map(why -> "; " + why).orElse(""));
     }
     if (own.isPresent() && reason != Reason.REJOINING && reason != Reason.NOT_CONNECTED) {
       return NodeReadiness.of(Reason.APPLICATION_NOT_READY, own.get());

@@ -87,7 +87,7 @@ public record WatchedApplication(
           .filter(method -> List.of(names).contains(method.getName()))
           .map(Method::getDeclaringClass)
           .anyMatch(type -> type != Application.class && type != DurableApplication.class);
-    } catch (LinkageError e) {
+    } catch (LinkageError _) {
       return true; // Another method names a class that is missing.
     }
   }
@@ -156,7 +156,7 @@ public record WatchedApplication(
 
   private CompletionStage<?> blaming(
       Method method, Object @Nullable [] arguments, CompletionStage<?> stage) {
-    return stage.whenComplete((value, failure) -> {
+    return stage.whenComplete((_, failure) -> {
       if (failure != null) {
         blame(method, arguments, FutureFailures.cause(failure));
       }

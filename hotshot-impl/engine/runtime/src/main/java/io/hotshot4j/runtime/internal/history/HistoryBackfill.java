@@ -490,7 +490,7 @@ public final class HistoryBackfill implements StoredDataCompleteness {
         CompletionStages.then(
             node.components().storage().append(batch, Durability.SYNCED),
             replicaThread,
-            (done, failure) -> {
+            (_, failure) -> {
               if (failure != null) {
                 node.fail(failure);
               } else {

@@ -57,8 +57,8 @@ public final class CompletionStages {
   public static <T> CompletionStage<Void> after(
       CompletionStage<T> first, Executor executor, Supplier<CompletionStage<Void>> next) {
     return first.toCompletableFuture().isDone()
-        ? first.thenCompose(value -> next.get())
-        : first.thenComposeAsync(value -> next.get(), executor);
+        ? first.thenCompose(_ -> next.get())
+        : first.thenComposeAsync(_ -> next.get(), executor);
   }
 
   private static @Nullable Throwable unwrapped(@Nullable Throwable failure) {

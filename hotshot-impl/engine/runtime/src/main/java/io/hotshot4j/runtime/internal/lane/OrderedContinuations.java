@@ -41,7 +41,7 @@ public final class OrderedContinuations {
     CompletionStages.then(
         stage,
         executor,
-        (done, failure) -> {
+        (_, failure) -> {
           if (failure != null) {
             onFailure.accept(failure);
           } else {

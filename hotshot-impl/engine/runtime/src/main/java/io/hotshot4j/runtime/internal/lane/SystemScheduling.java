@@ -104,7 +104,7 @@ public final class SystemScheduling implements Scheduling {
     Thread thread = thread("closing", step);
     try {
       thread.start();
-    } catch (OutOfMemoryError e) {
+    } catch (OutOfMemoryError _) {
       step.run(); // A process that has run out of threads must still release the storage.
     }
     DaemonThreads.join(thread, STEP_NANOS);

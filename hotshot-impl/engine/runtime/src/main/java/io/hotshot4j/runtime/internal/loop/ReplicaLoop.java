@@ -81,7 +81,7 @@ public final class ReplicaLoop implements Executor {
     this.status = replica.status();
     this.loop = scheduling.urgentLoop("replica", this::turn, node::fail);
     publish();
-    var unused = node.lifecycle().halted().thenRun(this::halt);
+    var _ = node.lifecycle().halted().thenRun(this::halt);
   }
 
   /**

@@ -50,7 +50,7 @@ public final class NonMemberRateAccounts {
       return peer;
     }
     long now = nanoTime.getAsLong();
-    if (now - firstHeard.computeIfAbsent(peer, newcomer -> now) < PROBATION_NANOS) {
+    if (now - firstHeard.computeIfAbsent(peer, _ -> now) < PROBATION_NANOS) {
       if (openings.nanosUntilOpen() > 0) {
         trim(firstHeard, MAX_NEWCOMERS);
         return SHARED;

@@ -135,24 +135,22 @@ public final class RequestServer {
       answerNext(ofNonMembers, nonMembers::nanosUntilAnswer, nonMembers::onAnswered);
       return 0;
     }
-    long untilMembers = ofMembers.nanosUntilNext(member -> memberLimit.nanosUntilOpen());
+    long untilMembers = ofMembers.nanosUntilNext(_ -> memberLimit.nanosUntilOpen());
     if (untilMembers != Turn.IDLE && window.nanosUntilOpen() == 0) {
       // While members use up their rate, non-members that acknowledge block ranges get none of it,
       // so serve them at the non-members' own rate.
       answerNext(ofRanges, nonMembers::nanosUntilAnswer, nonMembers::onAnswered);
     }
     if (untilMembers == 0) {
-      answerNext(ofMembers, member -> 0, (member, bytes) -> memberLimit.take(bytes));
+      answerNext(ofMembers, _ -> 0, (_, bytes) -> memberLimit.take(bytes));
       return 0;
     }
     long untilSpare = Math.max(memberLimit.nanosUntilOpen(), streamLimit.nanosUntilOpen());
-    long untilStreams = ofStreams.nanosUntilNext(account -> untilSpare);
-    long untilRanges =
-        ofRanges.nanosUntilNext(account -> Math.max(untilSpare, window.nanosUntilOpen()));
+    long untilStreams = ofStreams.nanosUntilNext(_ -> untilSpare);
+    long untilRanges = ofRanges.nanosUntilNext(_ -> Math.max(untilSpare, window.nanosUntilOpen()));
     if (untilStreams == 0 || untilRanges == 0) {
       wasStream = untilStreams == 0 && (untilRanges != 0 || !wasStream);
-      answerNext(
-          wasStream ? ofStreams : ofRanges, account -> 0, (account, bytes) -> takeSpare(bytes));
+      answerNext(wasStream ? ofStreams : ofRanges, _ -> 0, (_, bytes) -> takeSpare(bytes));
     }
     return Math.min(Math.min(untilStreams, untilRanges), Math.min(untilNonMembers, untilMembers));
   }

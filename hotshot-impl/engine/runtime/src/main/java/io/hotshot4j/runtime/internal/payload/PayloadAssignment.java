@@ -260,7 +260,7 @@ public class PayloadAssignment {
       return share.member() == message.member() && scheme().verify(message.vid(), common, share)
           ? Optional.of(new VerifiedPayloadShare(common, share))
           : Optional.empty();
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       return Optional.empty();
     }
   }

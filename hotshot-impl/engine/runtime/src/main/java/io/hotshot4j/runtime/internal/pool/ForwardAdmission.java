@@ -30,7 +30,7 @@ final class ForwardAdmission {
       Screening screening, FailureStackLog stacks, List<Transaction> forwarded) {
     try {
       return List.copyOf(CallbackFailureTagger.contain(() -> screening.admitted(forwarded)));
-    } catch (RuntimeException e) {
+    } catch (RuntimeException _) {
       // Failure policy: check the transactions one by one, so that one on which the application
       // throws does not keep out the others.
       return passing(

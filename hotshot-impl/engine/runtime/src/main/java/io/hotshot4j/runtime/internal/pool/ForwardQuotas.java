@@ -29,7 +29,7 @@ final class ForwardQuotas {
 
   void setMembers(Collection<PeerId> peers) {
     members.keySet().retainAll(Set.copyOf(peers));
-    peers.forEach(peer -> members.computeIfAbsent(peer, key -> part(peers.size())));
+    peers.forEach(peer -> members.computeIfAbsent(peer, _ -> part(peers.size())));
   }
 
   private TransactionPoolPartition part(int memberCount) {

@@ -64,7 +64,7 @@ public final class ForwardScreeningQueue {
       }
       count(from, quota, bytes);
       waiting
-          .computeIfAbsent(from, first -> new ArrayDeque<>())
+          .computeIfAbsent(from, _ -> new ArrayDeque<>())
           .add(new Forward(forward, quota, bytes));
       if (own > 0) {
         return;

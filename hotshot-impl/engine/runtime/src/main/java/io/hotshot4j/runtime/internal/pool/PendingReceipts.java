@@ -57,7 +57,7 @@ public final class PendingReceipts {
                     hasRoom ? pool.submit(transaction) : POOL_FULL, pool.isDecided(hash), waiter))
             .toCompletableFuture();
     // Also removes the waiter if the receipt is cancelled.
-    receipt.whenComplete((any, failure) -> remove(hash, waiter));
+    receipt.whenComplete((_, _) -> remove(hash, waiter));
     return receipt;
   }
 
@@ -73,13 +73,12 @@ public final class PendingReceipts {
     if (closed) {
       throw ended();
     }
-    var all = undecided.computeIfAbsent(hash, first -> new ArrayList<>(1));
+    var all = undecided.computeIfAbsent(hash, _ -> new ArrayList<>(1));
     return all.size() < MAX_PER_TRANSACTION && all.add(waiter);
   }
 
   private synchronized void remove(Hash hash, CompletableFuture<BlockHeight> waiter) {
-    undecided.computeIfPresent(
-        hash, (key, all) -> all.remove(waiter) && all.isEmpty() ? null : all);
+    undecided.computeIfPresent(hash, (_, all) -> all.remove(waiter) && all.isEmpty() ? null : all);
   }
 
   private synchronized List<CompletableFuture<BlockHeight>> take(Hash transaction) {

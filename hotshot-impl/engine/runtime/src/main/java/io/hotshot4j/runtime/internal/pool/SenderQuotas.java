@@ -43,7 +43,7 @@ final class SenderQuotas {
 
   void add(PendingTransaction pending) {
     if (pending.sender != 0) {
-      Held has = held.computeIfAbsent(pending.sender, sender -> new Held());
+      Held has = held.computeIfAbsent(pending.sender, _ -> new Held());
       has.transactions++;
       has.bytes += pending.length();
     }

@@ -242,6 +242,6 @@ public final class SuspectTransactions {
       entries.pollFirstEntry();
     }
     isEmpty = false;
-    return entries.computeIfAbsent(hash, any -> new Entry());
+    return entries.computeIfAbsent(hash, _ -> new Entry());
   }
 }

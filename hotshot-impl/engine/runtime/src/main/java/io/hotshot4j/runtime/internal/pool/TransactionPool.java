@@ -76,8 +76,8 @@ public final class TransactionPool {
   private Supplier<StepTimer.Span> spans = () -> StepTimer.Span.NONE;
   private boolean seesPayloads;
   private volatile boolean hasHeldBack;
-  private volatile Consumer<Transaction> evictions = any -> {};
-  private volatile ObjLongConsumer<List<Hash>> doubts = (any, height) -> {};
+  private volatile Consumer<Transaction> evictions = _ -> {};
+  private volatile ObjLongConsumer<List<Hash>> doubts = (_, _) -> {};
 
   /**
    * Creates a pool with a quota for each of these peers and one for all others together.

@@ -76,7 +76,7 @@ final class TransactionPoolPartition {
       arrivals.add(pending.transaction.hash());
       if (pending.sender != 0) {
         bySender
-            .computeIfAbsent(pending.sender, sender -> new LinkedHashSet<>())
+            .computeIfAbsent(pending.sender, _ -> new LinkedHashSet<>())
             .add(pending.transaction.hash());
       }
     }

@@ -52,7 +52,7 @@ final class TransactionPrioritySorter {
       Screening screening, Transaction transaction, FailureStackLog stacks) {
     try {
       return stacks.call("priority", transaction, () -> screening.priority(transaction));
-    } catch (RuntimeException e) {
+    } catch (RuntimeException _) {
       // Failure policy: one transaction must not stop the node, so it comes last.
       return Long.MIN_VALUE;
     }

@@ -99,7 +99,7 @@ final class TransactionSelection {
                 new PayloadWait(
                     undecided.unseen(parent, chain.height()),
                     () -> hasPayloadsAbove.test(checked)));
-    wait.ifPresent(any -> missingPayloads.onWait());
+    wait.ifPresent(_ -> missingPayloads.onWait());
     return wait;
   }
 

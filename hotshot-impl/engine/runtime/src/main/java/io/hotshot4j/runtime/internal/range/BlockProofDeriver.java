@@ -14,7 +14,7 @@ public final class BlockProofDeriver {
 
   /** Returns the first height of a range with blocks. */
   public static long first(RangeResponse range) {
-    return range.blocks().get(0).block().height().value();
+    return range.blocks().getFirst().block().height().value();
   }
 
   /**

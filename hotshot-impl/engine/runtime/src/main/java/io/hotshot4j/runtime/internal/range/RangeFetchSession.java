@@ -283,6 +283,6 @@ public final class RangeFetchSession {
   }
 
   private Account account(PeerId peer) {
-    return accounts.computeIfAbsent(peer, any -> new Account());
+    return accounts.computeIfAbsent(peer, _ -> new Account());
   }
 }

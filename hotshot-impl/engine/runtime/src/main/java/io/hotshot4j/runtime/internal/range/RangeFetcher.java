@@ -413,6 +413,6 @@ public final class RangeFetcher {
   }
 
   private Supplier supplier(PeerId peer) {
-    return suppliers.computeIfAbsent(peer, any -> new Supplier());
+    return suppliers.computeIfAbsent(peer, _ -> new Supplier());
   }
 }

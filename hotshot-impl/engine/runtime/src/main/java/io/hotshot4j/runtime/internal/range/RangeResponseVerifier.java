@@ -28,12 +28,12 @@ public record RangeResponseVerifier(
    * proof is only checked for consistency: the requester must link it to a block that it has.
    */
   public Optional<RangeResponse> verified(PeerId from, RangeResponse range) {
-    if (range.blocks().get(0).block().leaf().epoch().compareTo(epochs.latest()) > 0) {
+    if (range.blocks().getFirst().block().leaf().epoch().compareTo(epochs.latest()) > 0) {
       // Not counted as a rejection: a starting node may not know the later epochs yet.
       return Optional.empty();
     }
     EpochContext epoch =
-        epochs.parts(epochs.history().at(range.blocks().get(0).block().height()).epoch());
+        epochs.parts(epochs.history().at(range.blocks().getFirst().block().height()).epoch());
     PayloadCheck payloads =
         PayloadCommitmentCheck.of(application, epoch.membership().genesis(), epoch.assignment());
     Optional<RangeResponse> verified = Optional.empty();
@@ -46,7 +46,7 @@ public record RangeResponseVerifier(
     if (verified.isEmpty()) {
       rejections.add(from, "block range failed verification");
     }
-    return verified.filter(it -> isWithin(it.blocks().get(it.blocks().size() - 1).block(), epoch));
+    return verified.filter(it -> isWithin(it.blocks().getLast().block(), epoch));
   }
 
   /**

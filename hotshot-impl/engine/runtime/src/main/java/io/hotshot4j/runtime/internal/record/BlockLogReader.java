@@ -23,7 +23,7 @@ public final class BlockLogReader {
   private final ConsensusStorage storage;
   private final @Nullable Decided substitute;
   private volatile Block last;
-  private volatile BiConsumer<BlockHeight, UncheckedIOException> onUnreadable = (height, why) -> {};
+  private volatile BiConsumer<BlockHeight, UncheckedIOException> onUnreadable = (_, _) -> {};
 
   /** A stored decided block with its commit proof. */
   public record Decided(BlockRecord record, CommitProof proof) {
@@ -94,7 +94,7 @@ public final class BlockLogReader {
     try {
       stored(height);
       return false;
-    } catch (UncheckedIOException e) {
+    } catch (UncheckedIOException _) {
       return true;
     }
   }
@@ -103,7 +103,7 @@ public final class BlockLogReader {
   public Optional<Decided> readable(BlockHeight height) {
     try {
       return decided(height);
-    } catch (UncheckedIOException e) {
+    } catch (UncheckedIOException _) {
       return Optional.empty();
     }
   }
@@ -112,7 +112,7 @@ public final class BlockLogReader {
   public boolean keeps(BlockHeight height) {
     try {
       return storage.decided(height).isPresent();
-    } catch (UncheckedIOException e) {
+    } catch (UncheckedIOException _) {
       return true;
     }
   }
@@ -189,7 +189,7 @@ public final class BlockLogReader {
   public boolean hasPayload(Block block) {
     try {
       return payload(block).isPresent();
-    } catch (UncheckedIOException e) {
+    } catch (UncheckedIOException _) {
       return false;
     }
   }

@@ -93,7 +93,7 @@ public record BlockRecord(
       return List.of(writer.toBytes(), share.get().common(), share.get().share());
     }
     if (!evidence.isEmpty()) {
-      writer.bytes(evidence.get(0).common()).i32(evidence.size());
+      writer.bytes(evidence.getFirst().common()).i32(evidence.size());
       evidence.forEach(each -> writer.bytes(each.share()));
     }
     return payload.isEmpty() ? List.of(writer.toBytes()) : List.of(writer.toBytes(), payload);

@@ -65,7 +65,7 @@ public final class ParentLeafLookup {
   private Optional<Leaf> stored(Hash leaf) {
     try {
       return log.block(leaf).map(record -> record.block().leaf());
-    } catch (UncheckedIOException e) {
+    } catch (UncheckedIOException _) {
       return Optional.empty(); // The caller reports that the parent is not available.
     }
   }

@@ -92,7 +92,7 @@ public record StartInstructions(
         declaresNewKey && next.record().isEmpty() && !next.lost(),
         forcesRejoin && next.record().isEmpty(),
         recovery,
-        intactStorage.filter(any -> next.doubt().isPresent()),
+        intactStorage.filter(_ -> next.doubt().isPresent()),
         rejoins);
   }
 

@@ -27,7 +27,7 @@ public record StartPreparation(StoredSafety found, BlockHeight decided) {
     }
     try {
       return Optional.of(StoredSafety.decode(state.safetyRecord().get()));
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       return Optional.empty();
     }
   }

@@ -51,7 +51,7 @@ public final class DamagedBlockRepairer {
     long now = nanoTime.getAsLong();
     knownUntil.values().removeIf(until -> now >= until);
     if (knownUntil.size() < MAX_KNOWN && knownUntil.putIfAbsent(height, Long.MAX_VALUE) == null) {
-      waiting.add(() -> repair.apply(height, why).whenComplete((done, failure) -> ended(height)));
+      waiting.add(() -> repair.apply(height, why).whenComplete((_, _) -> ended(height)));
       startNext();
     }
   }

@@ -171,7 +171,7 @@ public final class PeerBlockRepair {
   private static Optional<FinalBlock> read(Request request) {
     try {
       return request.wanted().again().get();
-    } catch (UncheckedIOException e) {
+    } catch (UncheckedIOException _) {
       return Optional.empty(); // The first failure has been reported.
     }
   }
@@ -193,7 +193,7 @@ public final class PeerBlockRepair {
     if (range == null) {
       return Optional.empty();
     }
-    long index = height.value() - range.blocks().get(0).block().height().value();
+    long index = height.value() - range.blocks().getFirst().block().height().value();
     if (index < 0 || index >= confirmed) {
       return Optional.empty();
     }

@@ -233,7 +233,7 @@ public final class PayloadBackfill implements StoredDataCompleteness, PayloadRet
   @Override
   public Optional<String> losses() {
     return background
-        .filter(any -> !isComplete)
+        .filter(_ -> !isComplete)
         .map(it -> "still seeks payloads at heights %d to %d".formatted(it.first(), it.last()))
         .or(abandoned::describe);
   }

@@ -117,8 +117,8 @@ public final class StoredRecords {
           && ShareCollector.proveVoid(
               BlockRecord.decode(record.toBytes()),
               VidScheme.of(epoch.committee()),
-              (header, bytes) -> matches.test(bytes));
-    } catch (DecodeException e) {
+              (_, bytes) -> matches.test(bytes));
+    } catch (DecodeException _) {
       return false;
     }
   }

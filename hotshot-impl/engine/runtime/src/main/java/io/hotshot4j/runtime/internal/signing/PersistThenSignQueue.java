@@ -155,7 +155,7 @@ public final class PersistThenSignQueue {
   public void signResetVote(int self, Consumer<Vote> signed, Consumer<Throwable> unsigned) {
     Epoch epoch = guard.record().epoch();
     ViewsAbandonedByRecovery.resetVote(guard.record())
-        .filter(any -> !failed && !rejoining)
+        .filter(_ -> !failed && !rejoining)
         .ifPresent(vote ->
             sign(
                 Statement.vote(domain, epoch, vote.view(), vote.leaf()),
@@ -204,7 +204,7 @@ public final class PersistThenSignQueue {
       onDurable(next, null); // A report's content is durable by the time that it is signed.
     } else {
       CompletionStages.then(
-          append(effect.after()), replicaThread, (done, failure) -> onDurable(next, failure));
+          append(effect.after()), replicaThread, (_, failure) -> onDurable(next, failure));
     }
   }
 
@@ -246,7 +246,7 @@ public final class PersistThenSignQueue {
     CompletionStages.then(
         append(record),
         replicaThread,
-        (done, failure) -> {
+        (_, failure) -> {
           if (failure != null) {
             fail(failure);
           } else if (!failed) {

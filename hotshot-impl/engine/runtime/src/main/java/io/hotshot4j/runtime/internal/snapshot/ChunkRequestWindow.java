@@ -82,7 +82,7 @@ final class ChunkRequestWindow {
     if (now - quietSinceNanos >= timeoutNanos) {
       // Repeats only a few requests, because the replies may be slow rather than lost.
       for (int chunk : outstanding.keySet().stream().limit(repeats).toList()) {
-        outstanding.computeIfPresent(chunk, (key, old) -> new Request(old.sentNanos(), true));
+        outstanding.computeIfPresent(chunk, (_, old) -> new Request(old.sentNanos(), true));
         send.accept(chunk);
       }
       timeoutNanos = timeout(timeoutNanos);

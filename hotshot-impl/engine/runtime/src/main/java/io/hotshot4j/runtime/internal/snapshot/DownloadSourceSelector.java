@@ -262,8 +262,7 @@ final class DownloadSourceSelector {
     List<SnapshotOfferingPeer> contenders = new ArrayList<>();
     long stake = 0;
     for (SnapshotOfferingPeer next : candidates) {
-      if (stake >= sources.oneHonest()
-          && contenders.get(contenders.size() - 1).height().isAfter(next.height())) {
+      if (stake >= sources.oneHonest() && contenders.getLast().height().isAfter(next.height())) {
         break;
       }
       contenders.add(next);

@@ -111,13 +111,13 @@ final class FileDownloads extends SnapshotDownloads {
     try {
       file.read();
       return !file.isComplete();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false; // The file ends or is damaged here, and the rest is downloaded.
     }
   }
 
   private ChunkFile file(SnapshotFileName name) {
-    return byId.computeIfAbsent(StreamedSnapshotServer.id(name.state()), id -> files.open(name));
+    return byId.computeIfAbsent(StreamedSnapshotServer.id(name.state()), _ -> files.open(name));
   }
 
   /**

@@ -131,7 +131,7 @@ public final class InMemorySnapshotManager extends SnapshotManager {
             },
             applicationLane::execute)
         .thenCompose(stage -> stage)
-        .handle((done, failure) -> {
+        .handle((_, failure) -> {
           if (failure != null) {
             trouble.accept(
                 "Rejected the snapshot at height %s: %s"

@@ -42,7 +42,7 @@ final class ReceivedSnapshotReplies {
     if (closed) {
       return false;
     }
-    List<Bytes> queue = frames.computeIfAbsent(from, first -> new ArrayList<>());
+    List<Bytes> queue = frames.computeIfAbsent(from, _ -> new ArrayList<>());
     return queue.size() < (sending.contains(from) ? ChunkRequestWindow.MAX_REQUESTS : 1)
         && queue.add(frame);
   }

@@ -46,11 +46,11 @@ public final class RequestedSnapshot {
   /** Tries the last applied block, because a halted network decides no other. */
   public CompletionStage<Void> tryAt(BlockHeight applied, BlockLogReader log) {
     try {
-      var block = log.decidedBlock(applied).filter(it -> applied.value() > 0);
+      var block = log.decidedBlock(applied).filter(_ -> applied.value() > 0);
       return block.isPresent()
           ? snapshots.takeIfDue(block.get(), applied)
           : CompletableFuture.allOf();
-    } catch (UncheckedIOException e) {
+    } catch (UncheckedIOException _) {
       return CompletableFuture.allOf(); // The next block serves instead.
     }
   }

@@ -60,7 +60,7 @@ public final class SnapshotDownloadCoordinator {
   private final Predicate<CommitProof> proofs;
   private volatile BooleanSupplier abandoned = () -> false;
   private volatile Predicate<PeerId> unawaited = _ -> false;
-  private volatile Function<Block, Optional<String>> objections = any -> Optional.empty();
+  private volatile Function<Block, Optional<String>> objections = _ -> Optional.empty();
   private final SnapshotDownloads kind;
   private final Scheduling scheduling;
   private final Consumer<String> info;
@@ -234,7 +234,7 @@ public final class SnapshotDownloadCoordinator {
     }
     lastTurnNanos = -1;
     checking = true;
-    var unused =
+    var _ =
         record
             .map(kind::accepts)
             .orElse(CompletableFuture.completedFuture(true))

@@ -182,7 +182,7 @@ public abstract sealed class SnapshotManager
       Optional<SnapshotStore> store = storage.snapshotStore();
       long free = store.isPresent() ? store.get().freeBytes() : 0;
       return free == Long.MAX_VALUE ? 0 : free;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return 0;
     }
   }

@@ -367,7 +367,7 @@ public final class StreamedSnapshotManager extends SnapshotManager {
     Hash state = record.block().header().stateCommitment();
     return record.chunks().isEmpty()
         ? super.restoration(record)
-        : () -> restore(record, record.chunks().get()).thenApply(done -> state);
+        : () -> restore(record, record.chunks().get()).thenApply(_ -> state);
   }
 
   /** Restores a stored snapshot, and verifies it again on the way. On the application lane. */

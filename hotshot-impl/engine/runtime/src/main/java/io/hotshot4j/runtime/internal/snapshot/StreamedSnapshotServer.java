@@ -181,7 +181,7 @@ final class StreamedSnapshotServer {
     if (held.isEmpty()) {
       return Optional.empty();
     }
-    Held chosen = found.orElse(held.get(held.size() - 1));
+    Held chosen = found.orElse(held.getLast());
     if (newest != null && chosen.record.chunks().equals(newest.chunks())) {
       chosen.limitNanos = now + HOLD_NANOS + length(newest) / MIN_BYTES_PER_SECOND * SECOND_NANOS;
     }

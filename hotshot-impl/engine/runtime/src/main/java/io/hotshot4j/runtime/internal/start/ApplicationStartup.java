@@ -57,7 +57,7 @@ public final class ApplicationStartup {
   private boolean isDatabaseEmpty;
 
   /** Marks the storage for an application at a height above the log, and explains the mark. */
-  private Function<BlockHeight, String> marker = height -> "";
+  private Function<BlockHeight, String> marker = _ -> "";
 
   /**
    * Creates the startup steps of a node. Snapshots that are not streamed are written on the {@code
@@ -261,7 +261,7 @@ public final class ApplicationStartup {
     }
     Optional<SnapshotWithBlockRecord> stored = snapshots.load();
     if (snapshots.isUnreadable() && kept(last).isAfter(last)) {
-      String unused = marker.apply(kept(last));
+      String _ = marker.apply(kept(last));
       return true;
     }
     return stored.filter(it -> it.block().height().isAfter(last)).isPresent();

@@ -206,9 +206,7 @@ final class JoinAtDatabaseHeight extends StartupEpochEndExchange {
       }
       long height = node.sources().honestHeight(node.net().ranges()::decidedBy);
       Optional<Supplied> latest =
-          height > last.height().value()
-              ? ranges.fetch(height, true, any -> true)
-              : Optional.empty();
+          height > last.height().value() ? ranges.fetch(height, true, _ -> true) : Optional.empty();
       if (latest.isEmpty() || latest.get().confirmed() == 0 || !latest.get().isOfMember()) {
         break;
       }

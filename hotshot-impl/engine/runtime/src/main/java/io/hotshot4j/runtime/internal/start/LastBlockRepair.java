@@ -64,7 +64,7 @@ record LastBlockRepair(
       }
       RangeResponse range = answer.get().range();
       if (range.proof().isPresent() && check.count(answer.get().supplier(), range) > 0) {
-        SnapshotJoin.requireChild(range.blocks().get(0).block(), skips.readableBlock(height));
+        SnapshotJoin.requireChild(range.blocks().getFirst().block(), skips.readableBlock(height));
         return Optional.of(JoinAtDatabaseHeight.decided(range, 0, range.proof().get()));
       }
     }

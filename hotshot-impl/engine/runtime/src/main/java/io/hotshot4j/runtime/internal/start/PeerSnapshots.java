@@ -86,7 +86,7 @@ public final class PeerSnapshots {
    */
   PayloadCheck payloads() {
     return components.assignment().isDispersed()
-        ? (header, payload) -> payload.isEmpty()
+        ? (_, payload) -> payload.isEmpty()
         : PayloadCommitmentCheck.of(
             components.application(), components.genesis(), components.assignment());
   }

@@ -92,7 +92,7 @@ final class StartupLoop implements InboundHandler {
    */
   <T> T await(CompletableFuture<T> result, String otherwise) {
     // Unlike a callback on ended, anyOf is released with the result. A long fetch waits many times.
-    var unused =
+    var _ =
         CompletableFuture.anyOf(result, ended)
             .thenRun(() ->
                 Optional.ofNullable(ended.getNow(null)).ifPresent(result::completeExceptionally));
@@ -147,7 +147,7 @@ final class StartupLoop implements InboundHandler {
     try {
       return frame.length() <= MAX_REQUEST_BYTES
           && node.net().codec().decode(frame) instanceof SnapshotRequest;
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       return false;
     }
   }

@@ -160,7 +160,7 @@ final class StartupRangeFetcher {
       Supplied answer =
           from == to && fits.test(lowest) && !isShort.test(lowest)
               ? lowest
-              : ask(from, any -> false, it -> !fits.test(it) ? 0 : it.hasOwnProof() ? GOOD : 1)
+              : ask(from, _ -> false, it -> !fits.test(it) ? 0 : it.hasOwnProof() ? GOOD : 1)
                   .orElse(null);
       if (answer == null) {
         return false;
@@ -191,7 +191,7 @@ final class StartupRangeFetcher {
   private Optional<Supplied> ask(
       long from, Predicate<Block> isExpected, ToIntFunction<Supplied> ranks) {
     var check =
-        new FetchedBlockChainCheck(node.epochs().history(), any -> Optional.empty(), node::sources);
+        new FetchedBlockChainCheck(node.epochs().history(), _ -> Optional.empty(), node::sources);
     long since = node.nanoTime();
     Optional<Supplied> best = Optional.empty();
     try (var fetcher =
@@ -229,7 +229,7 @@ final class StartupRangeFetcher {
     boolean isMember = node.sources().members().contains(answer.supplier());
     boolean isNear = isNearAnchor(BlockProofDeriver.first(range));
     int count =
-        !isNear && isMember && expected.test(range.blocks().get(0).block())
+        !isNear && isMember && expected.test(range.blocks().getFirst().block())
             ? check.count(answer.supplier(), range)
             : 0;
     for (int i = 0; i < range.blocks().size(); i++) {

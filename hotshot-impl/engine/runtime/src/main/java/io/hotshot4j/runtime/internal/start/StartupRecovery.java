@@ -115,7 +115,7 @@ public final class StartupRecovery {
               : Optional.empty();
       StoredSafety safety = safety(state);
       if (forced.isPresent()) {
-        forced = forced.filter(any -> isStillInStoredEpoch());
+        forced = forced.filter(_ -> isStillInStoredEpoch());
         if (forced.isEmpty()) {
           safety = store(safety, StartInstructions.NONE);
         }

@@ -48,7 +48,7 @@ final class TransportStart {
     }
     transport
         .start(topics, handler)
-        .whenComplete((done, failure) -> {
+        .whenComplete((_, failure) -> {
           if (failure == null) {
             started.complete(null);
           } else {
@@ -81,7 +81,7 @@ final class TransportStart {
     if (!started.isDone()) {
       node.reporter().info("starting before the transport has connected; it keeps trying");
     }
-    var unused = started.exceptionally(this::fail);
+    var _ = started.exceptionally(this::fail);
   }
 
   private long turn(long deadline, CompletableFuture<Void> over) {

@@ -63,7 +63,7 @@ public final class PayloadCommitmentCheck implements PayloadCheck {
       }
       checked.put(header.payloadCommitment(), payload);
       return true;
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       return false;
     }
   }

@@ -61,7 +61,7 @@ public final class PendingRequests {
   /** Returns whether a share answers a request. Each request admits one share. */
   synchronized boolean admitsShare(PeerId from) {
     boolean asked = shares.containsKey(from);
-    shares.computeIfPresent(from, (peer, count) -> count > 1 ? count - 1 : null);
+    shares.computeIfPresent(from, (_, count) -> count > 1 ? count - 1 : null);
     return asked;
   }
 

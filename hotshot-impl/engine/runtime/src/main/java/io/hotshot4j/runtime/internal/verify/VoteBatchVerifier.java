@@ -110,7 +110,7 @@ final class VoteBatchVerifier implements Verifier {
   private Optional<Claim> claim(Bytes frame) {
     try {
       return WireCodec.isVote(frame) ? claim(codec.decode(frame)) : Optional.empty();
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       // The malformed frame is rejected later, when it is taken from the queue.
       return Optional.empty();
     }

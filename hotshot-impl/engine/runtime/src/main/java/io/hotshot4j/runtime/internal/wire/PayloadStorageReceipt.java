@@ -79,7 +79,7 @@ public record PayloadStorageReceipt(
     if (message.announcements().size() != 1) {
       return Optional.empty();
     }
-    Announcement only = message.announcements().get(0);
+    Announcement only = message.announcements().getFirst();
     ByteBuffer numbers = ByteBuffer.wrap(only.committee().toByteArray());
     long ended = numbers.getLong();
     long from = numbers.getLong();

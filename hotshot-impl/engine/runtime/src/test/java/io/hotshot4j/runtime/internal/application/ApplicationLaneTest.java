@@ -117,8 +117,8 @@ class ApplicationLaneTest {
           REMEMBERED,
           genesis,
           List.of(),
-          transaction -> 0,
-          any -> Optional.empty(),
+          _ -> 0,
+          _ -> Optional.empty(),
           true,
           true,
           () -> 0);
@@ -127,7 +127,7 @@ class ApplicationLaneTest {
   private final ApplicationLane lane =
       new ApplicationLane(
           new ApplicationCallDependencies(
-              application, tasks, pool, new PendingReceipts(), troubles::add, () -> {}, any -> {}),
+              application, tasks, pool, new PendingReceipts(), troubles::add, () -> {}, _ -> {}),
           new ApplicationDivergenceCheck(
               new FullReplicationBlockExecution(
                   application,
@@ -149,7 +149,7 @@ class ApplicationLaneTest {
                   true,
                   genesis.initialState(),
                   PossiblyAppliedBlocks.onIntactStorage(BlockHeight.GENESIS),
-                  height -> Optional.empty(),
+                  _ -> Optional.empty(),
                   new TimeLimitedDecidedBlockValidator(new SystemScheduling("test"), stops::add),
                   troubles::add,
                   stops::add)),
@@ -215,9 +215,9 @@ class ApplicationLaneTest {
     lane.validate(new Effect.Validate(child(certified, 5), true), PAYLOAD, isOver::get, () -> {});
     tasks.run();
     assertEquals(List.of(3L), votes.stream().map(VoteContext::failedViews).toList());
-    assertEquals(false, votes.get(0).isOver());
+    assertEquals(false, votes.getFirst().isOver());
     isOver.set(true);
-    assertEquals(true, votes.get(0).isOver());
+    assertEquals(true, votes.getFirst().isOver());
   }
 
   @Test
@@ -304,7 +304,7 @@ class ApplicationLaneTest {
             new EmptyBlocksAfterDaFailure(Duration.ZERO, () -> 0),
             built::add)
         .onLate();
-    assertEquals(0, ((Input.Built) built.get(0).input()).header().transactionCount());
+    assertEquals(0, ((Input.Built) built.getFirst().input()).header().transactionCount());
   }
 
   /** An application that is far behind must not pile up what it was to judge meanwhile. */
@@ -361,7 +361,7 @@ class ApplicationLaneTest {
         new Effect.Validate(block, false), PAYLOAD, () -> false, failures::incrementAndGet);
     tasks.run();
     assertEquals(1, stops.size());
-    assertEquals(block.height(), ((DivergenceException) stops.get(0)).height());
+    assertEquals(block.height(), ((DivergenceException) stops.getFirst()).height());
   }
 
   @Test

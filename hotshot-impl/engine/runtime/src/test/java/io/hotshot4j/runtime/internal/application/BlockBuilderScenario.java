@@ -69,7 +69,7 @@ abstract class BlockBuilderScenario {
   Function<Block, CompletionStage<Verdict>> validate =
       block -> accept(stateAt(block.header().timestampMillis()));
   BiFunction<BuildContext, BlockStamp, CompletionStage<BlockDraft>> build =
-      (context, stamp) ->
+      (context, _) ->
           completedStage(BlockDraft.of(Payload.of(context.pending()), context.parentState()));
 
   private final Application application =
@@ -96,8 +96,8 @@ abstract class BlockBuilderScenario {
           REMEMBERED,
           GENESIS,
           List.of(),
-          any -> 0,
-          any -> Optional.empty(),
+          _ -> 0,
+          _ -> Optional.empty(),
           true,
           true,
           () -> (now - START) * 1_000_000);
@@ -138,8 +138,8 @@ abstract class BlockBuilderScenario {
 
   void assertAnswer(int transactions, long timestampMillis, Hash state) {
     assertEquals(List.of(transactions), counts(answers));
-    assertEquals(timestampMillis, answers.get(0).timestampMillis());
-    assertEquals(state, answers.get(0).stateCommitment());
+    assertEquals(timestampMillis, answers.getFirst().timestampMillis());
+    assertEquals(state, answers.getFirst().stateCommitment());
   }
 
   static List<Integer> counts(List<BlockHeader> headers) {
@@ -160,8 +160,7 @@ abstract class BlockBuilderScenario {
         Proxy.newProxyInstance(
             EpochEndEligibility.class.getClassLoader(),
             new Class<?>[] {EpochEndEligibility.class},
-            (proxy, method, arguments) ->
-                method.getName().equals("after") ? Membership.of(GENESIS) : end);
+            (_, method, _) -> method.getName().equals("after") ? Membership.of(GENESIS) : end);
   }
 
   /** The builder uses only the two clocks. */
@@ -170,7 +169,7 @@ abstract class BlockBuilderScenario {
         Proxy.newProxyInstance(
             Scheduling.class.getClassLoader(),
             new Class<?>[] {Scheduling.class},
-            (proxy, method, arguments) ->
+            (_, method, _) ->
                 method.getName().equals("wallMillis") ? now : (now - START) * 1_000_000);
   }
 }

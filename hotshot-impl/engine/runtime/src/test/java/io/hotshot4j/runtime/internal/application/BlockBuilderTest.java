@@ -60,7 +60,7 @@ class BlockBuilderTest extends BlockBuilderScenario {
   @Test
   void aFailedBuildGivesAnEmptyBlockWithTheRightState() {
     build =
-        (context, stamp) -> {
+        (_, _) -> {
           now += 500;
           throw new IllegalStateException("no block");
         };
@@ -73,7 +73,7 @@ class BlockBuilderTest extends BlockBuilderScenario {
   @Test
   void anOversizedDraftGivesAnEmptyBlockWithTheRightState() {
     Bytes tooLong = Bytes.wrap(new byte[BlockHeader.MAX_APPLICATION_BYTES + 1]);
-    build = (context, stamp) -> completedStage(new BlockDraft(Payload.EMPTY, INITIAL, tooLong));
+    build = (_, _) -> completedStage(new BlockDraft(Payload.EMPTY, INITIAL, tooLong));
     start(job());
     assertAnswer(0, START, stateAt(START));
     assertLinesMatch(
@@ -84,7 +84,7 @@ class BlockBuilderTest extends BlockBuilderScenario {
   void theEmptyBlockIsReadyWhileBuildStillOccupiesTheLane() {
     BlockBuilder.Job job = job();
     build =
-        (context, stamp) -> {
+        (context, _) -> {
           if (!context.pending().isEmpty()) {
             now += 500;
             job.onLate();
@@ -100,7 +100,7 @@ class BlockBuilderTest extends BlockBuilderScenario {
   void aStateThatChangesOnlyLaterKeepsTheTimestampThatWasValidated() {
     learnThatEmptyBlocksChangeTheState(stateAt(1));
     validate = block -> accept(block.header().timestampMillis() > START ? stateAt(2) : INITIAL);
-    build = (context, stamp) -> new CompletableFuture<>();
+    build = (_, _) -> new CompletableFuture<>();
     BlockBuilder.Job job = job();
     start(job);
     now += 500;
@@ -111,7 +111,7 @@ class BlockBuilderTest extends BlockBuilderScenario {
   @Test
   void aLateLeaderWaitsForTheLaneRatherThanProposeAWrongState() {
     learnThatEmptyBlocksChangeTheState(INITIAL);
-    build = (context, stamp) -> new CompletableFuture<>();
+    build = (_, _) -> new CompletableFuture<>();
     BlockBuilder.Job job = job();
     job.onLate();
     assertEquals(List.of(), answers);
@@ -135,14 +135,14 @@ class BlockBuilderTest extends BlockBuilderScenario {
   void aStateThatStartsAtZeroIsCorrectedOnceItHasChanged() {
     initial = Hash.ZERO;
     start(job());
-    learnResult(answers.remove(0), stateAt(START));
+    learnResult(answers.removeFirst(), stateAt(START));
     start(job());
     assertAnswer(1, START, stateAt(START));
   }
 
   @Test
   void aConstantStateIsValidatedInAdvanceOnlyOnce() {
-    validate = block -> accept(INITIAL);
+    validate = _ -> accept(INITIAL);
     start(job());
     start(job());
     assertEquals(List.of(0, 1), counts(validated));
@@ -151,7 +151,7 @@ class BlockBuilderTest extends BlockBuilderScenario {
 
   @Test
   void slowValidationDoesNotKeepTransactionsOutOfABlockThatMayBeRight() {
-    validate = block -> new CompletableFuture<>();
+    validate = _ -> new CompletableFuture<>();
     BlockBuilder.Job job = job();
     start(job);
     job.onLate();
@@ -161,7 +161,7 @@ class BlockBuilderTest extends BlockBuilderScenario {
   @Test
   void aRestoreWaitsForValidationInAdvanceAndDiscardsItsResult() {
     CompletableFuture<Verdict> verdict = new CompletableFuture<>();
-    validate = block -> verdict;
+    validate = _ -> verdict;
     start(job());
     CompletableFuture<Void> ended = new CompletableFuture<>();
     reads.discard(ended);
@@ -174,7 +174,7 @@ class BlockBuilderTest extends BlockBuilderScenario {
 
   @Test
   void aDraftThatIsRejectedInAdvanceIsNotProposed() {
-    validate = block -> completedStage(Verdict.reject("no"));
+    validate = _ -> completedStage(Verdict.reject("no"));
     start(job());
     assertAnswer(0, START, INITIAL);
     assertEquals(List.of(), skipped);
@@ -186,12 +186,12 @@ class BlockBuilderTest extends BlockBuilderScenario {
   void timeSpentOnTheEmptyBlockIsTakenFromTheTimeLeft() {
     List<Duration> left = new ArrayList<>();
     validate =
-        block -> {
+        _ -> {
           now += 300;
           return accept(INITIAL);
         };
     build =
-        (context, stamp) -> {
+        (context, _) -> {
           left.add(context.timeLeft());
           return new CompletableFuture<>();
         };
@@ -204,7 +204,7 @@ class BlockBuilderTest extends BlockBuilderScenario {
     pauseAndIgnoreTheLimit();
     start(job());
     assertAnswer(0, START, stateAt(START));
-    assertEquals(GENESIS.header().application(), answers.get(0).application());
+    assertEquals(GENESIS.header().application(), answers.getFirst().application());
     assertEquals(1, troubles.size());
     assertEquals(1, pool.proposable());
   }
@@ -214,7 +214,7 @@ class BlockBuilderTest extends BlockBuilderScenario {
   void duringAPauseTheDraftStaysIfTheApplicationRejectsTheEmptyBlock() {
     initial = Hash.ZERO;
     pauseAndIgnoreTheLimit();
-    validate = block -> completedStage(Verdict.reject("a block needs a transaction"));
+    validate = _ -> completedStage(Verdict.reject("a block needs a transaction"));
     start(job());
     assertAnswer(1, START, stateAt(7));
   }
@@ -224,7 +224,7 @@ class BlockBuilderTest extends BlockBuilderScenario {
     pauseAndIgnoreTheLimit();
     end = Optional.of(NextEpoch.of(2, GENESIS.committee()));
     start(job());
-    build = (context, stamp) -> CompletableFuture.failedStage(new IllegalStateException("none"));
+    build = (_, _) -> CompletableFuture.failedStage(new IllegalStateException("none"));
     start(job());
     assertEquals(List.of(0, 0), counts(answers));
     answers.forEach(header -> assertEquals(end, header.end()));
@@ -240,14 +240,14 @@ class BlockBuilderTest extends BlockBuilderScenario {
   @Test
   void aLateOrFailedBuildAfterTimelyOnesStillGivesTheRightEmptyBlock() {
     validationsOfBuilds(2, 0);
-    build = (context, stamp) -> new CompletableFuture<>();
+    build = (_, _) -> new CompletableFuture<>();
     BlockBuilder.Job job = job();
     start(job);
     job.onLate();
     lane.run();
     assertAnswer(0, START, stateAt(START));
     answers.clear();
-    build = (context, stamp) -> CompletableFuture.failedStage(new IllegalStateException("none"));
+    build = (_, _) -> CompletableFuture.failedStage(new IllegalStateException("none"));
     start(job());
     assertAnswer(0, START, stateAt(START));
   }
@@ -255,7 +255,7 @@ class BlockBuilderTest extends BlockBuilderScenario {
   @Test
   void theEmptyBlockIsNotValidatedOnceARestoreHasBegun() {
     validationsOfBuilds(2, 0);
-    build = (context, stamp) -> new CompletableFuture<>();
+    build = (_, _) -> new CompletableFuture<>();
     BlockBuilder.Job job = job();
     start(job);
     reads.discard(new CompletableFuture<>());
@@ -266,7 +266,7 @@ class BlockBuilderTest extends BlockBuilderScenario {
 
   private int validationsOfBuilds(int count, long millisEach) {
     build =
-        (context, stamp) -> {
+        (_, _) -> {
           now += millisEach;
           return completedStage(new BlockDraft(Payload.EMPTY, stateAt(7), Bytes.EMPTY));
         };
@@ -282,8 +282,7 @@ class BlockBuilderTest extends BlockBuilderScenario {
     attempts.onSent(new View(1), 100);
     attempts.onViewEntered(new View(2), false);
     Payload own = Payload.of(List.of(Transaction.ofUtf8("own")));
-    build =
-        (context, stamp) -> completedStage(new BlockDraft(own, stateAt(7), Bytes.ofUtf8("index")));
+    build = (_, _) -> completedStage(new BlockDraft(own, stateAt(7), Bytes.ofUtf8("index")));
   }
 
   private void learnThatEmptyBlocksChangeTheState(Hash declared) {
@@ -291,6 +290,6 @@ class BlockBuilderTest extends BlockBuilderScenario {
   }
 
   private void learnResult(BlockHeader header, Hash state) {
-    builder.validate(header, parent(), () -> accept(state), (verdict, failure) -> {}, () -> {});
+    builder.validate(header, parent(), () -> accept(state), (_, _) -> {}, () -> {});
   }
 }

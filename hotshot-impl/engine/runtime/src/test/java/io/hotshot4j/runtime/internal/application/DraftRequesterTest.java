@@ -59,7 +59,7 @@ class DraftRequesterTest extends BlockBuilderScenario {
   }
 
   private void buildWith(BiFunction<List<Transaction>, BlockStamp, List<Transaction>> choose) {
-    validate = block -> accept(stateAt(7));
+    validate = _ -> accept(stateAt(7));
     build =
         (context, stamp) -> {
           offers.add(context.pending().size());
@@ -70,7 +70,7 @@ class DraftRequesterTest extends BlockBuilderScenario {
   }
 
   private void throwOn(Predicate<List<Transaction>> fails) {
-    buildWith((offer, stamp) -> {
+    buildWith((offer, _) -> {
       if (fails.test(offer)) {
         throw new IllegalArgumentException("malformed");
       }
@@ -84,7 +84,7 @@ class DraftRequesterTest extends BlockBuilderScenario {
 
   /** Makes the application add a transaction of its own to each offer that is not empty. */
   private void add(ToIntFunction<List<Transaction>> addedBytes, long millis) {
-    buildWith((offer, stamp) -> {
+    buildWith((offer, _) -> {
       now += millis;
       List<Transaction> all = new ArrayList<>(offer);
       if (!offer.isEmpty()) {
@@ -98,8 +98,7 @@ class DraftRequesterTest extends BlockBuilderScenario {
   private List<Transaction> turn() {
     offers.clear();
     start(job());
-    Payload proposed =
-        drafted.getOrDefault(answers.get(answers.size() - 1).payloadCommitment(), Payload.EMPTY);
+    Payload proposed = drafted.getOrDefault(answers.getLast().payloadCommitment(), Payload.EMPTY);
     List<Transaction> taken =
         proposed.transactions().stream().filter(it -> pool.contains(it.hash())).toList();
     pool.onDecided(blockAt(view.value()), proposed);
@@ -128,7 +127,7 @@ class DraftRequesterTest extends BlockBuilderScenario {
 
   @Test
   void aHealthyTurnHasOneDraftOfTheWholeBacklog() {
-    throwOn(offer -> false);
+    throwOn(_ -> false);
     for (int count : List.of(1, 300, 2, 400)) {
       assertEquals(submit(count, 0), turn());
       assertEquals(List.of(count), offers);
@@ -138,7 +137,7 @@ class DraftRequesterTest extends BlockBuilderScenario {
   @Test
   void aDraftThatIsTooLargeIsBuiltAgainWithoutTheExcessAndBlamesNothing() {
     List<Transaction> all = submit(20, TENTH);
-    add(any -> TENTH, 0);
+    add(_ -> TENTH, 0);
 
     assertEquals(all.subList(0, 9), turn());
     assertTrue(offers.size() <= 10, offers::toString);
@@ -146,7 +145,7 @@ class DraftRequesterTest extends BlockBuilderScenario {
     assertEquals(Set.copyOf(all.subList(9, 20)), Set.copyOf(turns(2)));
     assertSkipped(List.of());
 
-    throwOn(offer -> false);
+    throwOn(_ -> false);
     assertEquals(submit(10, TENTH), turn());
     assertEquals(List.of(10), offers);
   }
@@ -159,7 +158,7 @@ class DraftRequesterTest extends BlockBuilderScenario {
     turn();
     assertTrue(offers.size() <= 2, offers::toString);
     assertFalse(turn().isEmpty());
-    assertTrue(offers.get(0) <= 5, offers::toString);
+    assertTrue(offers.getFirst() <= 5, offers::toString);
     turns(all.size());
     assertEquals(0, pool.size());
     assertSkipped(List.of());
@@ -178,7 +177,7 @@ class DraftRequesterTest extends BlockBuilderScenario {
 
     assertSkipped(large);
     assertEquals(count, pool.size());
-    String line = "skipping transaction " + large.get(0).hash();
+    String line = "skipping transaction " + large.getFirst().hash();
     assertTrue(troubles.stream().anyMatch(it -> it.contains(line)), troubles::toString);
   }
 
@@ -214,10 +213,10 @@ class DraftRequesterTest extends BlockBuilderScenario {
   @Test
   void aDraftThatEndsAfterTheProposalStillLimitsTheNextOffer() {
     submit(20, 0);
-    throwOn(offer -> false);
+    throwOn(_ -> false);
     var timely = build;
     var resumed = new CompletableFuture<Void>();
-    build = (context, stamp) -> timely.apply(context, stamp).thenCombine(resumed, (it, any) -> it);
+    build = (context, stamp) -> timely.apply(context, stamp).thenCombine(resumed, (it, _) -> it);
     BlockBuilder.Job job = job();
     start(job);
     build = timely;
@@ -230,7 +229,7 @@ class DraftRequesterTest extends BlockBuilderScenario {
 
     turn();
 
-    assertEquals(1, offers.get(0));
+    assertEquals(1, offers.getFirst());
   }
 
   @Test
@@ -267,13 +266,13 @@ class DraftRequesterTest extends BlockBuilderScenario {
   @Test
   void anOutageSkipsNothingAndEndsWithTheFirstDraftThatSucceeds() {
     List<Transaction> all = submit(20, 0);
-    throwOn(offer -> true);
+    throwOn(_ -> true);
     turns(3);
     assertTrue(offers.size() <= 2, offers::toString);
     assertTrue(builder.drafts.outage.reason(false).orElseThrow().contains("build failed"));
     assertEquals(20, pool.proposable());
 
-    throwOn(offer -> false);
+    throwOn(_ -> false);
 
     assertEquals(all, turn());
     assertEquals(List.of(20), offers);
@@ -301,7 +300,7 @@ class DraftRequesterTest extends BlockBuilderScenario {
     assertTrue(offers.size() <= (failsAfterwards ? 3 : 1), offers::toString);
     turns(2);
     assertSkipped(List.of(bad));
-    assertTrue(troubles.get(troubles.size() - 1).contains("out of gas"), troubles::toString);
+    assertTrue(troubles.getLast().contains("out of gas"), troubles::toString);
   }
 
   @Test
@@ -320,14 +319,14 @@ class DraftRequesterTest extends BlockBuilderScenario {
   void theTargetTimeGrowsWithValidationUpToAThirdOfTheDeadline() {
     List<Long> targets = new ArrayList<>();
     build =
-        (context, stamp) -> {
+        (_, stamp) -> {
           targets.add(stamp.targetTime().toMillis());
           return completedStage(new BlockDraft(Payload.EMPTY, stateAt(7), Bytes.EMPTY));
         };
     initial = Hash.ZERO;
     for (long millis : List.of(0, 300, 4_000)) {
       builder.drafts.size.validations.add(10, millis * 1_000_000);
-      start(builder.job(new Effect.Build(view, parent().block(), 15_000_000_000L), any -> {}));
+      start(builder.job(new Effect.Build(view, parent().block(), 15_000_000_000L), _ -> {}));
     }
 
     assertEquals(List.of(400L, 1_000L, 5_000L), targets);
@@ -336,7 +335,7 @@ class DraftRequesterTest extends BlockBuilderScenario {
   @Test
   void anOverrunLimitsOffersUntilTheBacklogHasEnded() {
     builder.drafts.size.onOverrun();
-    buildWith((offer, stamp) -> {
+    buildWith((offer, _) -> {
       now += 5L * offer.size();
       return offer;
     });
@@ -356,10 +355,10 @@ class DraftRequesterTest extends BlockBuilderScenario {
   void aDraftAfterASlowFailureGetsOnlyWhatIsLeftOfTheLimit() {
     List<Transaction> own = IntStream.range(0, 300).mapToObj(i -> filler(i, 0)).toList();
     List<Integer> sizes = new ArrayList<>();
-    buildWith((none, stamp) -> {
+    buildWith((_, stamp) -> {
       List<Transaction> offer = stamp.withoutUndecided(own);
       sizes.add(offer.size());
-      if (offer.contains(own.get(0))) {
+      if (offer.contains(own.getFirst())) {
         now += 400;
         throw new IllegalArgumentException("malformed");
       }
@@ -431,7 +430,7 @@ class DraftRequesterTest extends BlockBuilderScenario {
     assertSkipped(List.of());
     assertTrue(all.stream().allMatch(each -> pool.contains(each.hash())));
     assertTrue(pool.size() <= POOL_SIZE * 5 / 4 + 1, pool.size() + " transactions");
-    throwOn(offer -> false);
+    throwOn(_ -> false);
     turns(3);
     assertEquals(0, pool.size());
   }
@@ -447,7 +446,7 @@ class DraftRequesterTest extends BlockBuilderScenario {
 
   @Test
   void aBlamedTransactionThatIsSubmittedAgainCanBeEvicted() {
-    Transaction bad = submit(5, 0).get(0);
+    Transaction bad = submit(5, 0).getFirst();
     throwOnAnyOf(List.of(bad));
     turns(3);
     pool.withdraw(bad.hash());
@@ -464,7 +463,7 @@ class DraftRequesterTest extends BlockBuilderScenario {
     throwOnAnyOf(early);
     turns(40);
     assertSkipped(early);
-    throwOn(offer -> false);
+    throwOn(_ -> false);
 
     for (int i = 0; i < 60 && pool.size() == early.size(); i++) {
       turns(1);
@@ -481,7 +480,7 @@ class DraftRequesterTest extends BlockBuilderScenario {
       submit(20, 0);
       turns(1);
     }
-    throwOn(offer -> false);
+    throwOn(_ -> false);
 
     submit(1, 0);
 

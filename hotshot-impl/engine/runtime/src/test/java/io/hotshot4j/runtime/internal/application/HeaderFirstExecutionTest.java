@@ -33,7 +33,7 @@ class HeaderFirstExecutionTest {
         Proxy.newProxyInstance(
             type.getClassLoader(),
             new Class<?>[] {type},
-            (proxy, method, arguments) -> {
+            (_, method, _) -> {
               calls.add(method.getName());
               return new CompletableFuture<>();
             }));
@@ -44,13 +44,13 @@ class HeaderFirstExecutionTest {
     BlockExecutionStrategy execution =
         new HeaderFirstExecution(
             recording(DispersedApplication.class),
-            any -> true,
-            any -> {},
-            any -> {},
+            _ -> true,
+            _ -> {},
+            _ -> {},
             true,
-            any -> false,
-            any -> {},
-            (block, decided) -> {},
+            _ -> false,
+            _ -> {},
+            (_, _) -> {},
             recording(Lane.class));
     Payload payload = Payload.of(List.of(Transaction.ofUtf8("needed")));
     BlockHeader header =

@@ -83,7 +83,7 @@ class PeerClockEstimatorTest {
   void whateverTheClocksShowNobodyStopsTheNetworkByTimestamps() {
     forAll((world, dice) -> {
       int members = world.clocks.length;
-      Arrays.setAll(world.clocks, i -> anyClock(dice));
+      Arrays.setAll(world.clocks, _ -> anyClock(dice));
       while (world.liars.size() < third(world)) {
         world.liars.add(dice.nextInt(members));
       }
@@ -102,7 +102,7 @@ class PeerClockEstimatorTest {
   void membersWithWrongClocksVoteAndLeadLikeOthers() {
     forAll((world, dice) -> {
       int members = world.clocks.length;
-      Arrays.setAll(world.clocks, i -> (dice.nextInt(61) - 30) * MINUTE);
+      Arrays.setAll(world.clocks, _ -> (dice.nextInt(61) - 30) * MINUTE);
       while (world.dead.size() < third(world)) {
         world.dead.add(dice.nextInt(members));
       }

@@ -34,8 +34,8 @@ class PoolRecheckTest {
           REMEMBERED,
           genesis,
           List.of(),
-          transaction -> 0,
-          any -> Optional.empty(),
+          _ -> 0,
+          _ -> Optional.empty(),
           true,
           true,
           () -> 0);
@@ -77,7 +77,7 @@ class PoolRecheckTest {
               new PendingReceipts(),
               troubles::add,
               () -> changes++,
-              any -> {}));
+              _ -> {}));
 
   /** In the pool, and a leader has had them. */
   private static List<Transaction> numbered(int from, int to) {

@@ -91,8 +91,8 @@ class RestoreTest {
           REMEMBERED,
           genesis,
           List.of(),
-          any -> 0,
-          any -> Optional.empty(),
+          _ -> 0,
+          _ -> Optional.empty(),
           true,
           true,
           () -> 0);
@@ -107,11 +107,11 @@ class RestoreTest {
           tasks,
           tasks,
           () -> 0,
-          text -> {});
+          _ -> {});
   private final ApplicationLane lane =
       new ApplicationLane(
           new ApplicationCallDependencies(
-              application, tasks, pool, new PendingReceipts(), text -> {}, () -> {}, any -> {}),
+              application, tasks, pool, new PendingReceipts(), _ -> {}, () -> {}, _ -> {}),
           new FullReplicationBlockExecution(
               application, snapshots, states, tasks, Optional.empty()),
           Membership.of(genesis),
@@ -143,7 +143,7 @@ class RestoreTest {
         new Effect.Build(parent.view().next(), parent, 1_000_000),
         Membership.of(genesis).rootCertificate(),
         new EmptyBlocksAfterDaFailure(Duration.ZERO, () -> 0),
-        built -> {});
+        _ -> {});
   }
 
   private CompletableFuture<Void> suspend() {

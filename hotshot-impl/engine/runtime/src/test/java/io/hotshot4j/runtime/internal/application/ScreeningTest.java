@@ -51,8 +51,8 @@ class ScreeningTest {
           REMEMBERED,
           Genesis.of(Committee.ofEqualStake(List.of(new PublicKey(Bytes.ofUtf8("only"))))),
           List.of(ONE, TWO),
-          transaction -> 0,
-          any -> Optional.empty(),
+          _ -> 0,
+          _ -> Optional.empty(),
           true,
           true,
           () -> nanos.addAndGet(10 * SlowLinkTransitTime.MAX_NANOS)); // Nothing stays in transit.
@@ -163,7 +163,7 @@ class ScreeningTest {
   void aCopyIsDroppedOnceItHasBeenSkippedOften() {
     var context =
         new ApplicationCallDependencies(
-            application, lane, pool, new PendingReceipts(), done::add, () -> {}, any -> {});
+            application, lane, pool, new PendingReceipts(), done::add, () -> {}, _ -> {});
     PoolRecheck recheck = new PoolRecheck(context);
     pool.submit(Transaction.ofUtf8("own"));
     pool.addForwarded(ONE, forwardOf(payload("copy").transactions()));

@@ -88,29 +88,29 @@ class WaitingDecisionsTest {
                 new Inline(),
                 node.components().newPool(node.epochs().current(), node.scheduling()),
                 new PendingReceipts(),
-                trouble -> {},
+                _ -> {},
                 () -> {},
-                any -> {}),
+                _ -> {}),
             new FullReplicationBlockExecution(none, null, null, null, Optional.empty()),
             Membership.of(GENESIS),
             new OneEpoch(GENESIS),
             node.scheduling(),
             memory,
             new ApplicationStatesByBlock(GENESIS.block(), BlockHeight.GENESIS),
-            answer -> {});
+            _ -> {});
     return new BlockLogWriter(
         node,
         new BlockLogReader(storage, GENESIS.block()),
         memory,
         application,
         null,
-        (height, again, why) -> {
+        (height, _, _) -> {
           asked.add(height);
           return given;
         },
         Runnable::run,
         () -> 0,
-        (block, proof) -> {});
+        (_, _) -> {});
   }
 
   @BeforeEach

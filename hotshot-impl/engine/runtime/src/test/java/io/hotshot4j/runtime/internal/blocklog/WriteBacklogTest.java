@@ -53,10 +53,10 @@ class WriteBacklogTest {
 
   @Test
   void emptyBlocksCountToo() {
-    IntStream.rangeClosed(0, 2 * WriteBacklog.MAX_BATCHES).forEach(any -> backlog.begin(0));
+    IntStream.rangeClosed(0, 2 * WriteBacklog.MAX_BATCHES).forEach(_ -> backlog.begin(0));
     assertTrue(backlog.isFull());
     ask("a");
-    IntStream.range(0, WriteBacklog.MAX_BATCHES).forEach(any -> backlog.end(0));
+    IntStream.range(0, WriteBacklog.MAX_BATCHES).forEach(_ -> backlog.end(0));
     assertFalse(backlog.isFull());
     assertEquals(List.of(), asked);
     backlog.end(0);

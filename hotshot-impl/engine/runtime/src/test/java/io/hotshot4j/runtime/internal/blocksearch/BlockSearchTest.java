@@ -39,8 +39,8 @@ class BlockSearchTest {
   private long now;
   private final RangeFetcher fetcher =
       new RangeFetcher(
-          (to, any) -> asked.add(to),
-          (from, range) -> Optional.empty(),
+          (to, _) -> asked.add(to),
+          (_, _) -> Optional.empty(),
           peer -> !absent.contains(peer),
           1 << 20,
           () -> now);
@@ -81,7 +81,7 @@ class BlockSearchTest {
   @Test
   void aMemberThatHasSentAnInvalidRangeIsNotAskedAgain() {
     search.poll(0);
-    PeerId liar = asked.get(0);
+    PeerId liar = asked.getFirst();
     Leaf like = Samples.BLOCK.leaf();
     var leaf = new Leaf(like.view(), like.epoch(), HEIGHT, like.parent(), like.header());
     var entry = new RangeResponse.Entry(new Block(leaf, Samples.BLOCK.header()), Bytes.EMPTY);
@@ -100,7 +100,7 @@ class BlockSearchTest {
   void absentMembersAreAskedLast() {
     absent.addAll(members.subList(0, 98));
     search.poll(0);
-    assertEquals(members.get(98), asked.get(0));
+    assertEquals(members.get(98), asked.getFirst());
     assertEquals(2, asked.size());
   }
 

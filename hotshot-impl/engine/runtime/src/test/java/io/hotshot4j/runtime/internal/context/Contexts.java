@@ -29,7 +29,7 @@ public final class Contexts {
             NodeOptions.defaults());
     var scheduling = new SystemScheduling("test");
     var lifecycle = new Lifecycle(scheduling);
-    var unused = lifecycle.failure().whenComplete((never, cause) -> onFailure.accept(cause));
+    var _ = lifecycle.failure().whenComplete((_, cause) -> onFailure.accept(cause));
     return NodeContext.open(
         components, scheduling, lifecycle, new StepTimer("test", scheduling::nanoTime));
   }

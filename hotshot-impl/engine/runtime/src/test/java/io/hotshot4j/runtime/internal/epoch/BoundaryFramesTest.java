@@ -87,7 +87,7 @@ class BoundaryFramesTest {
                   public void onForward(PeerId from, ReceivedForward forward) {}
                 },
                 new EpochChangeMessageSink() {}),
-            max -> List.of());
+            _ -> List.of());
   }
 
   private QuorumScheme counting() {
@@ -95,7 +95,7 @@ class BoundaryFramesTest {
         Proxy.newProxyInstance(
             getClass().getClassLoader(),
             new Class<?>[] {QuorumScheme.class},
-            (proxy, method, arguments) -> {
+            (_, method, arguments) -> {
               certificatesChecked += method.getName().equals("isProven") ? 1 : 0;
               return method.invoke(CRYPTO.quorums(), arguments);
             });
@@ -120,7 +120,7 @@ class BoundaryFramesTest {
 
   @Test
   void aFrameThatEndsNoEpochCostsOneCertificate() {
-    new EpochEndExchange(epochs, (to, message) -> {}, (from, why) -> {}, () -> 0)
+    new EpochEndExchange(epochs, (_, _) -> {}, (_, _) -> {}, () -> 0)
         .onEnds(
             peer(7), new Ends(new Epoch(2), Collections.nCopies(Ends.MAX_PIECES, unsigned(top()))));
     assertEquals(1, certificatesChecked);

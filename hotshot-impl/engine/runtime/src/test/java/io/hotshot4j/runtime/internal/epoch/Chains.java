@@ -32,7 +32,7 @@ import java.util.stream.IntStream;
 final class Chains {
   private static final List<KeyPair> KEYS =
       IntStream.range(0, 8).mapToObj(Ed25519::insecureKeyPair).toList();
-  static final CryptoSuite CRYPTO = Ed25519.suite(KEYS.get(0));
+  static final CryptoSuite CRYPTO = Ed25519.suite(KEYS.getFirst());
   static final Genesis GENESIS = Genesis.of(committee(0, 1, 2, 3)).withProtocolVersion(1);
   static final Membership FIRST = Membership.of(GENESIS);
 

@@ -57,8 +57,8 @@ class EpochEndExchangeTest {
       exchange =
           new EpochEndExchange(
               epochs,
-              (to, message) -> sent.add(EpochChangeMessageCodec.encode(message)),
-              (from, why) -> rejections.add(why),
+              (_, message) -> sent.add(EpochChangeMessageCodec.encode(message)),
+              (_, why) -> rejections.add(why),
               () -> now);
     }
 
@@ -159,7 +159,7 @@ class EpochEndExchangeTest {
     Piece forged = EpochEndProofChunker.piece(end(impostors, committee(4), 1), BlockHeight.GENESIS);
     behind.take(EpochChangeMessageCodec.encode(new Ends(new Epoch(2), List.of(forged))));
     assertEquals(Epoch.FIRST, behind.epochs.latest());
-    assertTrue(behind.rejections.get(0).contains("not from a quorum"));
+    assertTrue(behind.rejections.getFirst().contains("not from a quorum"));
   }
 
   @Test

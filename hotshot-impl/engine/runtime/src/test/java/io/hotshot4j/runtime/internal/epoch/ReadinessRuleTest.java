@@ -59,7 +59,7 @@ class ReadinessRuleTest {
   private final EpochEndVotingPolicy rules =
       new EpochEndVotingPolicy(
           new Epochs(GENESIS, Chains.CRYPTO.quorums()),
-          new NextCommitteeQuery(new Naming(), Chains.CRYPTO.verifier(), trouble -> {}),
+          new NextCommitteeQuery(new Naming(), Chains.CRYPTO.verifier(), _ -> {}),
           () -> book,
           broadcast::add);
 
@@ -171,7 +171,7 @@ class ReadinessRuleTest {
     Membership dispersed = Membership.of(GENESIS.withAvailability(Availability.committee(2)));
     EpochChangeReadiness own =
         new EpochChangeReadiness(
-            dispersed, Chains.CRYPTO.verifier(), Duration.ZERO, () -> now, any -> Map.of());
+            dispersed, Chains.CRYPTO.verifier(), Duration.ZERO, () -> now, _ -> Map.of());
     NextEpoch missingKeeper = NextEpoch.of(1, committee(5, 0, 1, 2));
     NextEpoch missingOther = NextEpoch.of(1, committee(0, 1, 2, 5));
     for (int member = 0; member < 4; member++) {
@@ -271,7 +271,7 @@ class ReadinessRuleTest {
     book.setDue(Optional.of(NextEpoch.of(3, NAMED)));
     announce(NextEpoch.of(3, NAMED), 0, 2, 3, 4);
     announce(NextEpoch.of(2, NAMED), 5);
-    Announcement own = ready(5, NEXT).announcements().get(0);
+    Announcement own = ready(5, NEXT).announcements().getFirst();
     var raised = new Announcement(own.signer(), own.committee(), 3, own.signature());
     assertFalse(book.add(peer(0), new Ready(new Epoch(2), List.of(raised))));
     assertTrue(book.add(peer(0), ready(5, NEXT))); // A replay does not lower it either.
@@ -326,10 +326,10 @@ class ReadinessRuleTest {
     announce(NEXT, 0, 2, 3, 4, 5);
     List<Integer> ending =
         IntStream.range(0, 16)
-            .filter(turn -> rules.endToPropose(Epoch.FIRST, STATE).isPresent())
+            .filter(_ -> rules.endToPropose(Epoch.FIRST, STATE).isPresent())
             .boxed()
             .toList();
     assertEquals(List.of(0, 2, 6, 14), ending);
-    assertEquals(5, ((Ready) broadcast.get(0)).announcements().size());
+    assertEquals(5, ((Ready) broadcast.getFirst()).announcements().size());
   }
 }

@@ -35,25 +35,23 @@ class RoundTripProbeTest {
   private final Set<PeerId> present = new HashSet<>(others);
 
   /** When a member answers a request that is sent now, in milliseconds. By default none does. */
-  private ToLongFunction<PeerId> answerMillis = peer -> Long.MAX_VALUE;
+  private ToLongFunction<PeerId> answerMillis = _ -> Long.MAX_VALUE;
 
   private final TreeMap<Long, Set<PeerId>> answers = new TreeMap<>();
   private long now;
   private long resultMillis;
   private final RoundTripProbe probe =
       new RoundTripProbe(
-          keys.get(0).toPeerId(),
+          keys.getFirst().toPeerId(),
           () -> membership,
           present::contains,
-          (to, request) -> send(to),
+          (to, _) -> send(to),
           () -> now);
 
   private void send(Recipients to) {
     requests.add(to);
     for (PeerId peer : to instanceof Recipients.Only only ? List.of(only.peer()) : others) {
-      answers
-          .computeIfAbsent(answerMillis.applyAsLong(peer), at -> new LinkedHashSet<>())
-          .add(peer);
+      answers.computeIfAbsent(answerMillis.applyAsLong(peer), _ -> new LinkedHashSet<>()).add(peer);
     }
   }
 
@@ -63,14 +61,14 @@ class RoundTripProbeTest {
       while (!answers.isEmpty() && answers.firstKey() <= now / MILLI) {
         answers.pollFirstEntry().getValue().forEach(probe::onPeer);
       }
-      probe.flush(at -> {}, nanos -> resultMillis = nanos / MILLI);
+      probe.flush(_ -> {}, nanos -> resultMillis = nanos / MILLI);
     }
   }
 
   private void askAll() {
     probe.onOverdue();
     pass(250);
-    assertEquals(Recipients.EVERYONE, requests.get(requests.size() - 1));
+    assertEquals(Recipients.EVERYONE, requests.getLast());
     requests.clear();
   }
 
@@ -114,7 +112,7 @@ class RoundTripProbeTest {
   /** Delivers nothing for a time, and then everything within 50 ms. */
   private void pause(long millis) {
     long end = now / MILLI + millis;
-    answerMillis = peer -> Math.max(end, now / MILLI + 50);
+    answerMillis = _ -> Math.max(end, now / MILLI + 50);
     probe.onOverdue();
     pass(millis);
     assertTrue(resultMillis >= Math.min(millis - 350, 4_000), "result " + resultMillis);
@@ -159,7 +157,7 @@ class RoundTripProbeTest {
   void soTheyDoAfterAPauseThatLosesAllRequests() {
     askAll();
     pass(5_000);
-    answerMillis = peer -> now / MILLI + 50;
+    answerMillis = _ -> now / MILLI + 50;
     view(0);
     pass(2_500);
     assertEquals(50, resultMillis);
@@ -171,8 +169,8 @@ class RoundTripProbeTest {
     view(0);
     answerMillis = peer -> others.indexOf(peer) < 7 ? Long.MAX_VALUE : now / MILLI + 50;
     pass(1_600);
-    present.remove(others.get(0));
-    probe.onPeer(others.get(0));
+    present.remove(others.getFirst());
+    probe.onPeer(others.getFirst());
     pass(10_000);
     assertEquals(2_700, resultMillis);
   }
@@ -181,7 +179,7 @@ class RoundTripProbeTest {
   void answersToEarlierRequestsDoNotLowerTheResult() {
     for (long millis = 400; millis <= 4_000; millis += 50) {
       long slow = millis;
-      answerMillis = peer -> Long.MAX_VALUE;
+      answerMillis = _ -> Long.MAX_VALUE;
       probe.onOverdue();
       answerMillis = peer -> now / MILLI + (others.indexOf(peer) < 6 ? 0 : slow);
       pass(250 + slow);
@@ -201,7 +199,7 @@ class RoundTripProbeTest {
   void anOverdueViewRaisesTheResultWhileTheMembersAreAskedAgain() {
     pause(1_000);
     view(0);
-    answerMillis = peer -> Long.MAX_VALUE;
+    answerMillis = _ -> Long.MAX_VALUE;
     pass(3_500);
     assertEquals(700, resultMillis);
     probe.onOverdue();

@@ -16,8 +16,7 @@ class SourcesTest {
   void formerMembersAreAskedForSnapshotsButTheirWordHasNoWeight() throws IOException {
     MemoryStorage storage = MemoryStorage.create();
     storage.recover();
-    NodeContext node =
-        Contexts.of(Chains.GENESIS, Ed25519.insecureKeyPair(0), storage, failure -> {});
+    NodeContext node = Contexts.of(Chains.GENESIS, Ed25519.insecureKeyPair(0), storage, _ -> {});
     try {
       node.epochs().addDecided(Chains.end(Chains.FIRST, Chains.committee(0, 3, 4), 1));
       assertEquals(

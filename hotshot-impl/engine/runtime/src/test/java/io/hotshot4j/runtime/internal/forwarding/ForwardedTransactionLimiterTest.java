@@ -71,7 +71,7 @@ class ForwardedTransactionLimiterTest {
       admitted(members.subList(3, 4), 1_000, SHORTEST);
       assertTrue(admission.admit(members.get(1), of(5_000, 8)), "in view " + i);
       assertTrue(admission.admit(members.get(2), of(1, 1_000_000)), "in view " + i);
-      assertTrue(admission.admit(nonMembers.get(0), of(250, 250)), "in view " + i);
+      assertTrue(admission.admit(nonMembers.getFirst(), of(250, 250)), "in view " + i);
     }
   }
 
@@ -95,7 +95,7 @@ class ForwardedTransactionLimiterTest {
     for (int i = 1; i <= 50; i++) {
       view = new View((long) i * every);
       admitted(nonMembers.subList(1, 1 + flooders), 100, SHORTEST);
-      assertTrue(admission.admit(nonMembers.get(0), honest), "in view " + view);
+      assertTrue(admission.admit(nonMembers.getFirst(), honest), "in view " + view);
     }
   }
 
@@ -113,7 +113,7 @@ class ForwardedTransactionLimiterTest {
         PeerId fresh = PeerId.of(ByteBuffer.allocate(4).putInt(key++).array());
         work += admission.admit(fresh, flood) ? flood.length() * 65L : 0;
       }
-      assertTrue(admission.admit(nonMembers.get(0), honest) || i <= 10, "in view " + i);
+      assertTrue(admission.admit(nonMembers.getFirst(), honest) || i <= 10, "in view " + i);
     }
     assertTrue(work <= 55 * ForwardedTransactionLimiter.WORK_OF_A_VIEW, work + " in 50 views");
   }
@@ -121,8 +121,8 @@ class ForwardedTransactionLimiterTest {
   @Test
   void transactionsThatAreOnlyClaimedCostNothing() throws DecodeException {
     Bytes hollow = SHORTEST.slice(0, SHORTEST.length() - 1);
-    assertThrows(DecodeException.class, () -> admission.admit(nonMembers.get(0), hollow));
-    assertTrue(admission.admit(nonMembers.get(0), SHORTEST));
+    assertThrows(DecodeException.class, () -> admission.admit(nonMembers.getFirst(), hollow));
+    assertTrue(admission.admit(nonMembers.getFirst(), SHORTEST));
   }
 
   @Test

@@ -67,8 +67,8 @@ class LaterLeaderForwarderTest {
               REMEMBERED,
               genesis,
               PEERS,
-              any -> 0,
-              any -> Optional.empty(),
+              _ -> 0,
+              _ -> Optional.empty(),
               true,
               true,
               () -> now);
@@ -114,7 +114,7 @@ class LaterLeaderForwarderTest {
       for (Timers.Timer due = timers.pollDue(now); due != null; due = timers.pollDue(now)) {
         due.fire();
       }
-      forwarder.flush(input -> {}, timers);
+      forwarder.flush(_ -> {}, timers);
       return frames.stream().map(Frame::to).toList();
     }
 
@@ -127,7 +127,7 @@ class LaterLeaderForwarderTest {
     void overdraw() {
       for (int i = 0; i < 15; i++) {
         Transaction full = submit(WireLimits.FORWARD_BYTES - 8);
-        forwarder.onNextProposer(new View(1), PEERS.get(0)); // Renews the view's budget.
+        forwarder.onNextProposer(new View(1), PEERS.getFirst()); // Renews the view's budget.
         assertEquals(List.of(1, 2, 3), forwardsIn(1));
         pool.onDecided(blockAt(1), Payload.of(List.of(full)));
       }
@@ -270,12 +270,12 @@ class LaterLeaderForwarderTest {
       three.add(node.submit(16));
       assertEquals(List.of(4), node.after(2));
     }
-    node.pool.onDecided(blockAt(2), Payload.of(List.of(three.remove(0))));
+    node.pool.onDecided(blockAt(2), Payload.of(List.of(three.removeFirst())));
     assertEquals(List.of(), node.after(2));
     long wait = node.timers.untilNext(node.now) / MILLI + 1;
     assertTrue(wait < 110, wait + " ms");
     assertEquals(List.of(5, 6), node.after(wait));
-    assertEquals(three, node.frames.get(0).transactions());
+    assertEquals(three, node.frames.getFirst().transactions());
   }
 
   @Test
@@ -297,11 +297,11 @@ class LaterLeaderForwarderTest {
     long forwarded = 0;
     long copied = 0;
     for (int view = 1; view <= views; view++) {
-      List<Transaction> block = IntStream.range(0, 4).mapToObj(i -> node.submit(16_000)).toList();
+      List<Transaction> block = IntStream.range(0, 4).mapToObj(_ -> node.submit(16_000)).toList();
       node.open(view);
       assertFalse(node.after(viewMillis).isEmpty());
       node.frames.forEach(frame -> assertTrue(frame.bytes() <= WireLimits.FORWARD_BYTES));
-      forwarded += node.frames.get(0).bytes();
+      forwarded += node.frames.getFirst().bytes();
       copied += node.frames.stream().skip(1).mapToLong(Frame::bytes).sum();
       node.pool.onDecided(blockAt(view), Payload.of(block));
     }
@@ -327,7 +327,7 @@ class LaterLeaderForwarderTest {
   @CsvSource({"24, 100", "25, 100", "25, 3000", "25, 60000"})
   void aMemberWhoseViewHasFailedGetsLittleUntilItProposesTransactions(int view, int length) {
     Node node = new Node(EQUAL, OBSERVER);
-    IntStream.range(0, (view == 24 ? 200_000 : 800_000) / length).forEach(i -> node.submit(length));
+    IntStream.range(0, (view == 24 ? 200_000 : 800_000) / length).forEach(_ -> node.submit(length));
     node.forwarder.onViewsFailed(new View(5), new View(6));
     long limited = bytesForMember5(node, view);
     assertTrue(limited > 0 && limited <= 2 * WireLimits.FORWARD_BYTES, limited + " bytes");
@@ -340,7 +340,7 @@ class LaterLeaderForwarderTest {
   @Test
   void aFailedViewDoesNotLimitALeaderWhoseTransactionsHaveArrived() {
     Node node = new Node(EQUAL, OBSERVER);
-    IntStream.range(0, 300).forEach(i -> node.submit(3_000));
+    IntStream.range(0, 300).forEach(_ -> node.submit(3_000));
     node.pool.onDecided(blockAt(5), Payload.of(List.of(Transaction.ofUtf8("other"))));
     node.forwarder.onViewsFailed(new View(5), new View(6));
     assertTrue(bytesForMember5(node, 25) > 4 * WireLimits.FORWARD_BYTES);
@@ -362,6 +362,6 @@ class LaterLeaderForwarderTest {
       assertEquals(List.of(), node.after(1_000));
     }
     assertEquals(List.of(5), node.after(1_000));
-    assertEquals(List.of(next), node.frames.get(0).transactions());
+    assertEquals(List.of(next), node.frames.getFirst().transactions());
   }
 }

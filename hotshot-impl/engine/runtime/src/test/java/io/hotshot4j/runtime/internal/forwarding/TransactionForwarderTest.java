@@ -59,8 +59,8 @@ class TransactionForwarderTest {
         REMEMBERED,
         GENESIS,
         List.of(NEXT, OTHER),
-        transaction -> 0,
-        any -> Optional.empty(),
+        _ -> 0,
+        _ -> Optional.empty(),
         true,
         true,
         () -> now);

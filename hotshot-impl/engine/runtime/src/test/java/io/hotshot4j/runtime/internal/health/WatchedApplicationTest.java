@@ -29,7 +29,7 @@ class WatchedApplicationTest {
   @ValueSource(strings = {"null", "throws", "fails"})
   void anErrorNamesItsCallback(String fault) {
     InvocationHandler broken =
-        (proxy, method, arguments) ->
+        (_, _, _) ->
             switch (fault) {
               case "throws" -> throw new IllegalStateException("boom");
               case "fails" -> CompletableFuture.failedStage(new IOException("boom"));
@@ -64,7 +64,7 @@ class WatchedApplicationTest {
   void anExceptionThatIsThrownAgainNamesItsLatestTransaction() {
     RuntimeException shared = new IllegalStateException("boom");
     InvocationHandler broken =
-        (proxy, method, arguments) -> {
+        (_, _, _) -> {
           throw shared;
         };
     Class<?>[] kinds = {Application.class};
@@ -92,7 +92,7 @@ class WatchedApplicationTest {
             .orElseThrow();
     for (Error error : List.of(new OutOfMemoryError(), new LinkageError(), new AssertionError())) {
       InvocationHandler broken =
-          (proxy, called, arguments) -> {
+          (_, _, _) -> {
             throw error;
           };
       Class<?>[] kinds = {Application.class};

@@ -142,12 +142,12 @@ class MessageInboxTest {
         inbox.offer(
             peers.get(random.nextInt(4)), action == 0 ? range(content) : Bytes.ofUtf8(content));
       } else if (action == 2 && !inbox.isEmpty()) {
-        Bytes next = inbox.peek(4).get(0);
+        Bytes next = inbox.peek(4).getFirst();
         InboxFrame frame = Objects.requireNonNull(inbox.poll());
         assertEquals(next, frame.bytes());
         taken.add(frame);
       } else if (!taken.isEmpty()) {
-        inbox.release(taken.remove(0));
+        inbox.release(taken.removeFirst());
       }
     }
   }

@@ -25,7 +25,7 @@ class CompletionStagesTest {
 
   @Test
   void aCallWithoutAStageIsAFailedStage() {
-    assertInstanceOf(NullPointerException.class, outcome(() -> null).get(0));
+    assertInstanceOf(NullPointerException.class, outcome(() -> null).getFirst());
   }
 
   @Test

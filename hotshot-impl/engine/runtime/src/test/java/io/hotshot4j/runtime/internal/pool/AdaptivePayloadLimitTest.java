@@ -32,8 +32,8 @@ class AdaptivePayloadLimitTest {
           REMEMBERED,
           genesis,
           List.of(),
-          any -> 0,
-          any -> Optional.empty(),
+          _ -> 0,
+          _ -> Optional.empty(),
           true,
           true,
           () -> 0);

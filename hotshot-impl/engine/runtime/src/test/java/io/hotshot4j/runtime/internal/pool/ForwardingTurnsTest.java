@@ -39,8 +39,8 @@ class ForwardingTurnsTest {
         REMEMBERED,
         genesis(4),
         List.of(),
-        each -> 0,
-        each -> Optional.empty(),
+        _ -> 0,
+        _ -> Optional.empty(),
         true,
         true,
         () -> nanos);
@@ -130,7 +130,7 @@ class ForwardingTurnsTest {
     pool.submit(huge(0));
     forwardedAtOnce(pool, 1);
     List<Transaction> small = List.of(Transaction.ofUtf8("small"));
-    pool.submit(small.get(0));
+    pool.submit(small.getFirst());
     for (int turn = 0; turn < 8; turn++) {
       assertEquals(turn < 4 ? small : List.of(), forwardedAtOnce(pool, 2 + 3 * turn));
     }
@@ -178,7 +178,7 @@ class ForwardingTurnsTest {
   void anOwnEmptyBlockPassesATransactionOnAtOnceButOnlyThreeTimes() {
     TransactionPool pool = observer();
     List<Transaction> one = List.of(Transaction.ofUtf8("one"));
-    pool.submit(one.get(0));
+    pool.submit(one.getFirst());
     for (int turn = 1; turn <= 4; turn++) {
       View own = new View(4L * turn);
       pool.onNextProposer(own, false);

@@ -48,8 +48,8 @@ class NoRepeatsTest {
           3,
           GENESIS,
           List.of(PEER),
-          any -> 0,
-          any -> Optional.empty(),
+          _ -> 0,
+          _ -> Optional.empty(),
           true,
           true,
           () -> 0);
@@ -102,7 +102,7 @@ class NoRepeatsTest {
   @Test
   void aSnapshotDropsWhatHasLeftTheNodeAndReportsItsOwnTransactionsAsInDoubt() {
     List<Hash> reported = new ArrayList<>();
-    pool.onInDoubt((hashes, height) -> reported.addAll(hashes));
+    pool.onInDoubt((hashes, _) -> reported.addAll(hashes));
     pool.submit(tx(1));
     pool.onNextProposer(new View(1), true);
     pool.takeForwards();

@@ -43,7 +43,7 @@ class ObjectionsTest {
           REMEMBERED,
           GENESIS,
           List.of(PEER),
-          each -> 0,
+          _ -> 0,
           ObjectionsTest::objection,
           true,
           true,

@@ -44,8 +44,8 @@ class TransactionPoolTest {
         REMEMBERED,
         GENESIS,
         List.of(PEER),
-        transaction -> 0,
-        any -> Optional.empty(),
+        _ -> 0,
+        _ -> Optional.empty(),
         true,
         true,
         () -> 0);
@@ -100,7 +100,7 @@ class TransactionPoolTest {
     byte[] frame = new byte[100_000];
     Transaction part = Transaction.of(Bytes.wrap(frame, 5, 10));
     pool.addForwarded(PEER, forwardOf(List.of(part)));
-    Transaction kept = pool.select(VIEW, ROOT, 1, 100_000).get(0);
+    Transaction kept = pool.select(VIEW, ROOT, 1, 100_000).getFirst();
     assertEquals(part, kept);
     Arrays.fill(frame, (byte) 1);
     assertEquals(Bytes.wrap(new byte[10]), kept.bytes());
@@ -159,7 +159,7 @@ class TransactionPoolTest {
         GENESIS,
         List.of(PEER),
         transaction -> transaction.utf8().startsWith("nobody") ? 0 : transaction.utf8().charAt(0),
-        any -> Optional.empty(),
+        _ -> Optional.empty(),
         true,
         true,
         () -> 0);
@@ -393,6 +393,6 @@ class TransactionPoolTest {
   void aForwardedTransactionIsHashedOnce() {
     Transaction forwarded = tx(1);
     pool.addForwarded(PEER, forwardOf(List.of(forwarded)));
-    assertSame(forwarded.hash(), pool.select(VIEW, ROOT, 1, 100_000).get(0).hash());
+    assertSame(forwarded.hash(), pool.select(VIEW, ROOT, 1, 100_000).getFirst().hash());
   }
 }

@@ -52,8 +52,8 @@ class UnretrievedPayloadsTest {
         REMEMBERED,
         GENESIS,
         List.of(PEER),
-        each -> 0,
-        each -> Optional.empty(),
+        _ -> 0,
+        _ -> Optional.empty(),
         keeper,
         retrieval,
         () -> nanos);
@@ -324,7 +324,7 @@ class UnretrievedPayloadsTest {
     TransactionPool pool = overdueAt(9_000);
     int perBlock = pool.remembered() / 5_000;
     List<Long> searched = search(pool, 9_000, perBlock);
-    assertEquals(9_000, searched.get(0));
+    assertEquals(9_000, searched.getFirst());
     assertEquals(5_000 + OverdueTransactionChainScan.WINDOW - 1, searched.size());
     assertTrue(pool.contains(ONE.hash()), "it stays unless it is found");
 
@@ -353,7 +353,7 @@ class UnretrievedPayloadsTest {
     assertEquals(List.of(), needed(pool, 9_000 + OverdueTransactionChainScan.TIMEOUT_BLOCKS - 1));
     assertEquals(
         9_000 - OverdueTransactionChainScan.WINDOW,
-        needed(pool, 9_000 + OverdueTransactionChainScan.TIMEOUT_BLOCKS).get(0));
+        needed(pool, 9_000 + OverdueTransactionChainScan.TIMEOUT_BLOCKS).getFirst());
   }
 
   @Test

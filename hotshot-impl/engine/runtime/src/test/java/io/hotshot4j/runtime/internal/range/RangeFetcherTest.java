@@ -28,9 +28,9 @@ class RangeFetcherTest {
   private long now;
   private final RangeFetcher fetcher =
       new RangeFetcher(
-          (to, request) -> asked.add(request.from().value()),
-          (from, range) -> Optional.of(range),
-          peer -> true,
+          (_, request) -> asked.add(request.from().value()),
+          (_, range) -> Optional.of(range),
+          _ -> true,
           1 << 20,
           () -> now);
   private final RangeFetchSession search =
@@ -117,7 +117,7 @@ class RangeFetcherTest {
     askForReplica(900);
     want(100, 200);
     asked.clear();
-    LongStream.range(0, 3).forEach(any -> assertFalse(deny()));
+    LongStream.range(0, 3).forEach(_ -> assertFalse(deny()));
     poll();
     assertEquals(List.of(900L), asked);
     assertTrue(deny());

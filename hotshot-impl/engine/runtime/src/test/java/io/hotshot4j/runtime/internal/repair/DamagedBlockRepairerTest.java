@@ -14,9 +14,9 @@ class DamagedBlockRepairerTest {
   private long now;
   private final DamagedBlockRepairer damaged =
       new DamagedBlockRepairer(
-          (height, why) -> {
+          (_, _) -> {
             attempts.add(new CompletableFuture<>());
-            return attempts.get(attempts.size() - 1);
+            return attempts.getLast();
           },
           () -> now,
           Runnable::run);

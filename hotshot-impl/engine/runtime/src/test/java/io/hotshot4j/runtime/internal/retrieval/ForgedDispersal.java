@@ -28,7 +28,7 @@ record ForgedDispersal(Hash commitment, VidCommon common, List<VidShare> shares)
   }
 
   private static Hash root(List<Hash> level) {
-    return level.size() == 1 ? level.get(0) : root(above(level));
+    return level.size() == 1 ? level.getFirst() : root(above(level));
   }
 
   private static List<Hash> path(List<Hash> level, int index) {
@@ -49,7 +49,7 @@ record ForgedDispersal(Hash commitment, VidCommon common, List<VidShare> shares)
       above.add(new CanonicalWriter(65).u8(1).hash(level.get(i)).hash(level.get(i + 1)).sha256());
     }
     if (level.size() % 2 == 1) {
-      above.add(level.get(level.size() - 1));
+      above.add(level.getLast());
     }
     return above;
   }

@@ -44,13 +44,13 @@ class PayloadHolderSelectorTest {
   @ParameterizedTest
   @ValueSource(longs = {50, 499, Long.MAX_VALUE})
   void slowAndSilentKeepersTakeOnlyTheirShareOfTheTime(long delay) {
-    assertFaultyTakeOnlyTheirShare(fetch(keeper -> true, delay));
+    assertFaultyTakeOnlyTheirShare(fetch(_ -> true, delay));
   }
 
   @Test
   void aKeeperSavesUpNoTimeWhileItIsOffline() {
     fetch(keeper -> keeper >= 2, Long.MAX_VALUE);
-    assertFaultyTakeOnlyTheirShare(fetch(keeper -> true, Long.MAX_VALUE));
+    assertFaultyTakeOnlyTheirShare(fetch(_ -> true, Long.MAX_VALUE));
   }
 
   @Test

@@ -79,7 +79,9 @@ class PersistThenSignQueueTest implements ConsensusStorage, Signer, PersistThenS
     SafetyRecord after = vote(initial, 1);
     assertEquals(List.of(), signed);
     assertEquals(
-        Optional.of(after), StoredSafety.decode(records.get(0)).record(), "what is made durable");
+        Optional.of(after),
+        StoredSafety.decode(records.getFirst()).record(),
+        "what is made durable");
     appends.get(0).complete(null);
     assertEquals(List.of(new View(1)), signed);
     assertEquals(1, sent.size());
@@ -124,7 +126,7 @@ class PersistThenSignQueueTest implements ConsensusStorage, Signer, PersistThenS
   void anObjectionOfTheGuardIsFatal() {
     vote(vote(initial, 2), 1);
     assertEquals(1, fatal.size());
-    assertTrue(String.valueOf(fatal.get(0).getMessage()).contains("safety guard refuses"));
+    assertTrue(String.valueOf(fatal.getFirst().getMessage()).contains("safety guard refuses"));
     assertEquals(1, appends.size(), "the contradicting record is not stored");
     appends.get(0).complete(null);
     assertEquals(List.of(), signed);
@@ -164,7 +166,7 @@ class PersistThenSignQueueTest implements ConsensusStorage, Signer, PersistThenS
     lane = lane(SafetyGuard.withoutRecord(initial));
     SafetyRecord after = initial.withFloor(new View(8));
     lane.rejoin(new Effect.Return(after, List.of(report(1), report(2), report(3))));
-    assertEquals(Optional.of(after), StoredSafety.decode(records.get(0)).record());
+    assertEquals(Optional.of(after), StoredSafety.decode(records.getFirst()).record());
     assertEquals(0, returned);
     appends.get(0).complete(null);
     assertEquals(1, returned);

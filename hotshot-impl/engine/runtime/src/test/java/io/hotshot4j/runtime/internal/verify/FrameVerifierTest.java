@@ -92,7 +92,7 @@ class FrameVerifierTest {
                       FIRST, View.GENESIS, View.GENESIS, BlockHeight.GENESIS),
               NOBODY,
               new EpochChangeMessageSink() {}),
-          max -> List.of());
+          _ -> List.of());
 
   private static PeerId leader(View view) {
     return KEYS.get(LeaderSchedule.of(GENESIS).leader(view)).toPeerId();

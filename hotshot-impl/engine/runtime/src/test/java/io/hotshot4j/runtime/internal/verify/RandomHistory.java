@@ -102,7 +102,7 @@ final class RandomHistory {
     if (oneIn(3)) {
       return;
     }
-    Block parent = blocks.get(blocks.size() - 1);
+    Block parent = blocks.getLast();
     Block block = child(parent, view);
     boolean direct = block.view().follows(parent.view());
     Optional<TimeoutCertificate> tc =

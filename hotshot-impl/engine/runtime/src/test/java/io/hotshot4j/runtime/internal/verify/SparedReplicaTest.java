@@ -64,7 +64,7 @@ class SparedReplicaTest {
                 Membership.of(GENESIS),
                 Ruleset.of(GENESIS.committee()).thresholds(),
                 RandomHistory.CREDULOUS),
-            (header, payload) -> true);
+            (_, _) -> true);
 
     private final Optional<ObsoleteCertificateFilter> old;
     private int spared;

@@ -64,7 +64,7 @@ class WireCodecTest {
     byte[] frame = codec.frame(range).array();
     RangeResponse decoded = (RangeResponse) codec.decode(Bytes.wrap(frame));
     Arrays.fill(frame, (byte) 0);
-    assertEquals(Samples.PAYLOAD.encoded(), decoded.blocks().get(0).payload());
+    assertEquals(Samples.PAYLOAD.encoded(), decoded.blocks().getFirst().payload());
   }
 
   /** B-17: random bytes. */

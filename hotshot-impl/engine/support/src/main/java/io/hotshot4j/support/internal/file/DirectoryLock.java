@@ -55,7 +55,7 @@ public final class DirectoryLock implements Closeable {
     try {
       isHeld = channel.tryLock() != null;
       return isHeld ? channel : null;
-    } catch (OverlappingFileLockException e) {
+    } catch (OverlappingFileLockException _) {
       return null;
     } finally {
       if (!isHeld) {
@@ -84,7 +84,7 @@ public final class DirectoryLock implements Closeable {
       try (FileChannel lock = openIfPresent(file)) {
         return lock != null && lock.tryLock(0, Long.MAX_VALUE, true) == null;
       }
-    } catch (OverlappingFileLockException e) {
+    } catch (OverlappingFileLockException _) {
       return true;
     }
   }

@@ -81,7 +81,7 @@ public final class DurableFiles {
         Files.createLink(file, draft.path);
       } catch (FileAlreadyExistsException e) {
         throw e;
-      } catch (UnsupportedOperationException | FileSystemException e) {
+      } catch (UnsupportedOperationException | FileSystemException _) {
         // Falls back to a move: network shares and USB sticks have no hard links, and each reports
         // that with a different exception.
         moveUnlessTaken(draft.path, file);

@@ -28,7 +28,7 @@ public record FileDescriptorBudget(int limit) {
       Matcher line = LINE.matcher(Files.readString(Path.of("/proc/self/limits")));
       return new FileDescriptorBudget(
           line.find() ? Integer.parseInt(line.group(1)) : Integer.MAX_VALUE);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return new FileDescriptorBudget(ASSUMED);
     }
   }

@@ -41,7 +41,7 @@ public final class PrivateFiles {
   public static Path prepare(Path file) throws IOException {
     try {
       Files.createFile(file, attributes(file, "rw-------"));
-    } catch (FileAlreadyExistsException e) {
+    } catch (FileAlreadyExistsException _) {
       restrict(file);
     }
     return file;
@@ -73,7 +73,7 @@ public final class PrivateFiles {
       }
       Files.setPosixFilePermissions(path, permissions);
       return OWNER.containsAll(Files.getPosixFilePermissions(path));
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }
@@ -99,7 +99,7 @@ public final class PrivateFiles {
         }
       }
       return restrict(directory);
-    } catch (IOException | UncheckedIOException e) {
+    } catch (IOException | UncheckedIOException _) {
       return false;
     }
   }
@@ -127,7 +127,7 @@ public final class PrivateFiles {
   private static void restrictTree(Path root) {
     try (Stream<Path> tree = Files.walk(root)) {
       tree.filter(path -> !Files.isSymbolicLink(path)).forEach(PrivateFiles::restrict);
-    } catch (IOException | UncheckedIOException e) {
+    } catch (IOException | UncheckedIOException _) {
       // It has been deleted meanwhile, or its user reports that it cannot be read.
     }
   }

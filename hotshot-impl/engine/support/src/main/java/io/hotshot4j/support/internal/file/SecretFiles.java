@@ -97,7 +97,7 @@ public final class SecretFiles {
         chmod.set(file, permissions);
       }
       return true;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }
@@ -116,7 +116,7 @@ public final class SecretFiles {
   private static boolean hasFixedMode(Path file) {
     try {
       return WITHOUT_PERMISSIONS.contains(Files.getFileStore(file).type());
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false; // A container may not show the mount.
     }
   }

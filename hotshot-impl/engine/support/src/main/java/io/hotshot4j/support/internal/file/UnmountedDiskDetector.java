@@ -61,7 +61,7 @@ public record UnmountedDiskDetector(Path configured, Path mounted) {
   private static String target(Path link) {
     try {
       return Files.readSymbolicLink(link).toString();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return "a path";
     }
   }
@@ -70,7 +70,7 @@ public record UnmountedDiskDetector(Path configured, Path mounted) {
   private static Path real(Path path) {
     try {
       return path.toRealPath();
-    } catch (IOException e) {
+    } catch (IOException _) {
       Path parent = path.getParent();
       return parent == null ? path : real(parent).resolve(path.getFileName());
     }
@@ -87,7 +87,7 @@ public record UnmountedDiskDetector(Path configured, Path mounted) {
         }
       }
       return points;
-    } catch (IOException | InvalidPathException e) {
+    } catch (IOException | InvalidPathException _) {
       return List.of();
     }
   }

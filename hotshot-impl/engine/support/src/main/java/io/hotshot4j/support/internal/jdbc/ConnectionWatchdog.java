@@ -75,11 +75,11 @@ public final class ConnectionWatchdog {
         throw failure;
       }
       throw e.getCause() instanceof RuntimeException it ? it : new IllegalStateException(e);
-    } catch (TimeoutException e) {
-      var unused = result.thenAccept(ConnectionWatchdog::release);
+    } catch (TimeoutException _) {
+      var _ = result.thenAccept(ConnectionWatchdog::release);
       throw new SQLTimeoutException("no connection within " + millis / 1000 + " s", "08001");
     } catch (InterruptedException e) {
-      var unused = result.thenAccept(ConnectionWatchdog::release);
+      var _ = result.thenAccept(ConnectionWatchdog::release);
       throw e;
     }
   }
@@ -99,7 +99,7 @@ public final class ConnectionWatchdog {
   public static void release(Connection connection) {
     try {
       connection.close();
-    } catch (SQLException e) {
+    } catch (SQLException _) {
       // Ignored: the connection's work is done, so a failure to close it changes no result.
     }
   }
@@ -113,7 +113,7 @@ public final class ConnectionWatchdog {
     Runnable expire = () -> DaemonThreads.start("hotshot-database-abort", () -> abort(connection));
     return proxy(
         Connection.class,
-        (self, method, arguments) -> {
+        (_, method, arguments) -> {
           Object result = call(connection, method, arguments);
           return result instanceof Statement statement
               ? proxy(method.getReturnType(), timed(statement, limit, expire))
@@ -122,7 +122,7 @@ public final class ConnectionWatchdog {
   }
 
   private static InvocationHandler timed(Statement statement, long limit, Runnable expire) {
-    return (self, method, arguments) -> {
+    return (_, method, arguments) -> {
       if (!method.getName().startsWith("execute")) {
         return call(statement, method, arguments);
       }
@@ -139,7 +139,7 @@ public final class ConnectionWatchdog {
   public static void abort(Connection connection) {
     try {
       connection.abort(Runnable::run);
-    } catch (SQLException e) {
+    } catch (SQLException _) {
       // Ignored: the connection is closed already, or its pool does not allow aborting it.
     }
   }

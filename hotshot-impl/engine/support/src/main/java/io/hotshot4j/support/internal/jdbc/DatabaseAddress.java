@@ -105,7 +105,7 @@ public final class DatabaseAddress {
     return Stream.of(url.substring(url.indexOf('?') + 1).split("&"))
         .filter(each -> each.startsWith(name + "="))
         .map(each -> decoded(each.substring(name.length() + 1)))
-        .reduce((first, last) -> last);
+        .reduce((_, last) -> last);
   }
 
   private static String decoded(String text) {

@@ -67,7 +67,7 @@ public final class PgDriverAccess {
                   type.getMethod("getPrepareThreshold"),
                   type.getMethod("setPrepareThreshold", int.class)));
         }
-      } catch (ClassNotFoundException | SQLFeatureNotSupportedException e) {
+      } catch (ClassNotFoundException | SQLFeatureNotSupportedException _) {
         // Ignored: the next class loader may have the driver.
       } catch (NoSuchMethodException e) {
         throw unsupported(e);

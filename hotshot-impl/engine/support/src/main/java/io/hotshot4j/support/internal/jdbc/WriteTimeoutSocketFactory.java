@@ -35,7 +35,7 @@ public final class WriteTimeoutSocketFactory extends SocketFactory {
     try {
       return own.getModule().isExported(own.getPackageName(), driver.getClass().getModule())
           && driver.getClass().getClassLoader().loadClass(own.getName()).equals(own);
-    } catch (ClassNotFoundException e) {
+    } catch (ClassNotFoundException _) {
       return false;
     }
   }
@@ -112,7 +112,7 @@ public final class WriteTimeoutSocketFactory extends SocketFactory {
       hasExpired = true;
       try {
         close();
-      } catch (IOException e) {
+      } catch (IOException _) {
         // Ignores a failure to close the socket: the blocked write reports the timeout.
       }
     }

@@ -76,7 +76,7 @@ public final class Json {
 
   /** Parses a document. Error messages refer to it by {@code name}. */
   public static Json parse(String name, byte[] document) throws JsonException {
-    return parse(name, document, key -> true);
+    return parse(name, document, _ -> true);
   }
 
   /** Parses a large document, and keeps only these fields of its top level. */
@@ -94,7 +94,7 @@ public final class Json {
           return parsed;
         }
       }
-    } catch (JacksonIOException e) {
+    } catch (JacksonIOException _) {
       throw new JsonException(name + " is not valid JSON text");
     } catch (JacksonException e) {
       throw invalid(name, e);
@@ -176,13 +176,13 @@ public final class Json {
         if (parser.nextToken() == null) {
           throw notJson(parser.currentLocation(), "Unexpected end-of-input; expected a value");
         }
-        Object value = new Reader(parser, maxValues).read(any -> true);
+        Object value = new Reader(parser, maxValues).read(_ -> true);
         if (parser.nextToken() != null) {
           throw notJson(
               parser.currentTokenLocation(), "Trailing token; expected the end of the text");
         }
         return value;
-      } catch (StreamConstraintsException e) {
+      } catch (StreamConstraintsException _) {
         throw notJson(parser.currentLocation(), "Too large, or too many levels of nesting");
       }
     } catch (JacksonIOException e) {
@@ -233,7 +233,7 @@ public final class Json {
     private Object decimal() {
       try {
         return parser.getDecimalValue();
-      } catch (StreamReadException e) {
+      } catch (StreamReadException _) {
         throw new StreamConstraintsException("an exponent is too large");
       }
     }
@@ -243,7 +243,7 @@ public final class Json {
       for (String key = parser.nextName(); key != null; key = parser.nextName()) {
         parser.nextToken();
         if (keeps.test(key)) {
-          fields.put(key, read(any -> true));
+          fields.put(key, read(_ -> true));
         } else {
           parser.skipChildren();
         }
@@ -254,7 +254,7 @@ public final class Json {
     private Object array() {
       List<@Nullable Object> items = new ArrayList<>();
       while (parser.nextToken() != JsonToken.END_ARRAY) {
-        items.add(read(any -> true));
+        items.add(read(_ -> true));
       }
       return items;
     }
@@ -434,7 +434,7 @@ public final class Json {
       if (value instanceof String text && text.startsWith("0x")) {
         return Bytes.ofHex(text);
       }
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       // Invalid hexadecimal digits are reported by the exception below.
     }
     throw expected("hexadecimal bytes");

@@ -94,7 +94,7 @@ public final class CallbackFailureTagger {
     try {
       Reference.reachabilityFence(new byte[64][1 << 17]);
       return true;
-    } catch (OutOfMemoryError e) {
+    } catch (OutOfMemoryError _) {
       return false;
     }
   }

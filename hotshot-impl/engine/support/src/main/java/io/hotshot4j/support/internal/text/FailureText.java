@@ -119,7 +119,7 @@ public final class FailureText {
               part,
               found.owner().getName(),
               PosixFilePermissions.toString(found.permissions()));
-    } catch (IOException | UnsupportedOperationException e) {
+    } catch (IOException | UnsupportedOperationException _) {
       return denied + ": " + path;
     }
   }

@@ -85,7 +85,7 @@ public final class DaemonThreads {
     for (long left = nanos; left > 0 && thread.isAlive(); left = deadline - System.nanoTime()) {
       try {
         TimeUnit.NANOSECONDS.timedJoin(thread, left);
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         interrupted = true;
       }
     }

@@ -30,8 +30,8 @@ public final class FutureTimeouts implements AutoCloseable {
     try {
       Future<?> task =
           timer.schedule(end, TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
-      future.whenComplete((result, failure) -> task.cancel(false));
-    } catch (RejectedExecutionException closed) {
+      future.whenComplete((_, _) -> task.cancel(false));
+    } catch (RejectedExecutionException _) {
       end.run();
     }
     return future;

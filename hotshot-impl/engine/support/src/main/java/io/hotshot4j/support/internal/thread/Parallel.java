@@ -38,7 +38,7 @@ public final class Parallel implements AutoCloseable {
               .map(item -> CompletableFuture.supplyAsync(() -> function.apply(item), pool))
               .toList();
       CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new))
-          .exceptionally(failure -> null)
+          .exceptionally(_ -> null)
           .join();
       return results.stream().map(CompletableFuture::join).toList();
     } catch (CompletionException e) {

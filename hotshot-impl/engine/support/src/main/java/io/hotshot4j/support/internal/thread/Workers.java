@@ -17,7 +17,7 @@ import java.util.function.BooleanSupplier;
  */
 public record Workers(int threads, Executor executor) {
   /** No threads: {@link #runAll} runs everything on the caller's thread. */
-  public static final Workers NONE = new Workers(0, task -> {});
+  public static final Workers NONE = new Workers(0, _ -> {});
 
   /**
    * A {@code Screening} that uses its node's pools. It is the screening that gets them, because

@@ -73,7 +73,7 @@ public interface Scheduler {
             while (true) {
               sleep(round.run());
             }
-          } catch (InterruptedException e) {
+          } catch (InterruptedException _) {
             // The task has been stopped.
           }
         });

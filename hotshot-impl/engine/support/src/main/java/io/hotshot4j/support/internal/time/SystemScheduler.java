@@ -59,7 +59,7 @@ final class SystemScheduler implements Scheduler {
       thread.interrupt();
       try {
         thread.join();
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       }
     };

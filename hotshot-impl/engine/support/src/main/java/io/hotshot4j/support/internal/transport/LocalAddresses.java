@@ -22,7 +22,7 @@ public final class LocalAddresses {
     try (DatagramSocket probe = new DatagramSocket(null)) {
       probe.connect(new InetSocketAddress(remote, DISCARD_PORT));
       return Optional.of(probe.getLocalAddress()).filter(local -> !local.isAnyLocalAddress());
-    } catch (SocketException | UncheckedIOException e) {
+    } catch (SocketException | UncheckedIOException _) {
       return Optional.empty();
     }
   }
@@ -35,7 +35,7 @@ public final class LocalAddresses {
           .filter(address -> !address.isLinkLocalAddress())
           .sorted(Comparator.comparing(InetAddress::isLoopbackAddress))
           .toList();
-    } catch (SocketException e) {
+    } catch (SocketException _) {
       return List.of(InetAddress.getLoopbackAddress());
     }
   }
@@ -50,7 +50,7 @@ public final class LocalAddresses {
     }
     try {
       return InetAddress.ofLiteral(host).isLoopbackAddress();
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return false;
     }
   }
@@ -69,7 +69,7 @@ public final class LocalAddresses {
     try {
       // This turns an IPv4-mapped address into the IPv4 address that a socket would connect to.
       address = InetAddress.getByAddress(announced.getAddress());
-    } catch (UnknownHostException e) {
+    } catch (UnknownHostException _) {
       return false;
     }
     return !address.isAnyLocalAddress()

@@ -17,7 +17,7 @@ class ForwardingApplicationTest {
         Proxy.newProxyInstance(
             getClass().getClassLoader(),
             new Class<?>[] {Application.class},
-            (proxy, method, arguments) -> {
+            (_, method, _) -> {
               called.add(method);
               return method.getReturnType() == long.class ? 7L : null;
             });

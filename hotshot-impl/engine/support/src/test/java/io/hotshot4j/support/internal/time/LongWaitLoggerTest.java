@@ -34,15 +34,15 @@ class LongWaitLoggerTest {
   @Test
   void warnsSoonerOnceTheNodeHasWorked() {
     assertFalse(log.end());
-    waitUntil(20, now -> "down");
+    waitUntil(20, _ -> "down");
     assertTrue(log.end());
-    waitUntil(25, now -> "down");
+    waitUntil(25, _ -> "down");
     assertEquals(List.of("0 INFO down", "10 WARN down", "20 INFO down"), lines);
   }
 
   @Test
   void logsANewCauseButDoesNotFlood() {
-    waitUntil(70, now -> "down");
+    waitUntil(70, _ -> "down");
     waitUntil(80, now -> now % 2 == 0 ? "refused" : "reset");
     assertEquals(List.of("0 INFO down", "60 WARN down", "70 WARN refused", "75 WARN reset"), lines);
   }

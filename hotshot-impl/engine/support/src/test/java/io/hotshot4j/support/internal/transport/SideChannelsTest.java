@@ -23,14 +23,14 @@ class SideChannelsTest {
   private final List<Object> arguments = new ArrayList<>();
   private final List<String> calls = new ArrayList<>();
   private final SideChannels router =
-      SideChannels.register(recording(Transport.class), A, 0xE5, (from, frame) -> calls.add("a"));
+      SideChannels.register(recording(Transport.class), A, 0xE5, (_, _) -> calls.add("a"));
 
   private <T> T recording(Class<T> type) {
     return type.cast(
         Proxy.newProxyInstance(
             type.getClassLoader(),
             new Class<?>[] {type},
-            (proxy, method, given) -> {
+            (_, method, given) -> {
               calls.add(method.getName());
               arguments.addAll(List.of(given));
               return null;
@@ -39,7 +39,7 @@ class SideChannelsTest {
 
   @Test
   void oneRouterSortsFramesByTheirMarkUnlessThePeerIsDenied() {
-    assertSame(router, SideChannels.register(router, B, 0xE6, (from, frame) -> calls.add("b")));
+    assertSame(router, SideChannels.register(router, B, 0xE6, (_, _) -> calls.add("b")));
     router.start(Set.of(), recording(InboundHandler.class));
     assertEquals(Set.of(A, B), arguments.get(0));
     InboundHandler handler = (InboundHandler) arguments.get(1);
@@ -56,7 +56,6 @@ class SideChannelsTest {
   @Test
   void aMarkIsRegisteredOnce() {
     assertThrows(
-        IllegalStateException.class,
-        () -> SideChannels.register(router, B, 0xE5, (from, frame) -> {}));
+        IllegalStateException.class, () -> SideChannels.register(router, B, 0xE5, (_, _) -> {}));
   }
 }

@@ -43,6 +43,6 @@ public final class ContainerHosts {
     String address = InetAddress.getByName(request.uri().getUserInfo()).getHostAddress();
     String host = address.contains(":") ? "[" + address + "]" : address;
     URI url = URI.create(request.uri().toString().replaceFirst("[^/]+@" + PLACEHOLDER, host));
-    return HttpRequest.newBuilder(request, (name, value) -> true).uri(url).build();
+    return HttpRequest.newBuilder(request, (_, _) -> true).uri(url).build();
   }
 }

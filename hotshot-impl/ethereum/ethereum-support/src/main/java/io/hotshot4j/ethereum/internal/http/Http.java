@@ -156,7 +156,7 @@ public final class Http implements AutoCloseable {
     String problem;
     try {
       problem = Json.excerpt(Json.parse("the response", response.body()).field("message").text());
-    } catch (JsonException e) {
+    } catch (JsonException _) {
       problem = "HTTP status " + response.status();
     }
     throw new RpcException(problem).withStatus(response.status(), response.retryAfter());
@@ -245,12 +245,12 @@ public final class Http implements AutoCloseable {
     try {
       // On another thread, so that the timeout and close() also end a lookup of the host.
       return await(threads.submit(exchange), timeout);
-    } catch (CancellationException | RejectedExecutionException e) {
+    } catch (CancellationException | RejectedExecutionException _) {
       throw closed();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw closed();
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       throw new RpcException("no response within " + timeout.toMillis() + " ms", Kind.TIMEOUT);
     } catch (ExecutionException e) {
       throw closed ? closed() : describe(e.getCause() == null ? e : e.getCause(), url);
@@ -304,7 +304,7 @@ public final class Http implements AutoCloseable {
     own.end(List.of(threads));
     try {
       client.awaitTermination(END_TIMEOUT);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -120,7 +120,7 @@ public final class JsonRpc implements Rpc {
     List<Object> requests = new ArrayList<>();
     calls.forEach(call -> requests.add(request(first + requests.size(), call)));
     List<Json> results = new ArrayList<>();
-    Http.Response raw = send(calls.get(0).method(), requests);
+    Http.Response raw = send(calls.getFirst().method(), requests);
     try {
       Map<Long, Json> responses = byId(calls, parse(raw));
       for (Call call : calls) {
@@ -142,7 +142,7 @@ public final class JsonRpc implements Rpc {
    */
   private Map<Long, Json> byId(List<Call> calls, Json batch) throws JsonException {
     if (batch.has("error")) {
-      throw error(calls.get(0).method(), batch.field("error"));
+      throw error(calls.getFirst().method(), batch.field("error"));
     }
     Map<Long, Json> responses = new HashMap<>();
     for (Json response : batch.items()) {

@@ -59,7 +59,7 @@ public final class ProviderUrls {
     // URLs with commas between them are not always a URI, for example with IPv6 addresses.
     String list = urls.stream().map(URI::toString).collect(Collectors.joining(","));
     return urls.size() == 1
-        ? urls.get(0)
+        ? urls.getFirst()
         : URI.create(LIST + URLEncoder.encode(list, StandardCharsets.UTF_8));
   }
 
@@ -96,7 +96,7 @@ public final class ProviderUrls {
     try {
       return Optional.of(new URI(text))
           .filter(url -> isHttp(url) && !SECOND_URL.matcher(text).find());
-    } catch (URISyntaxException e) {
+    } catch (URISyntaxException _) {
       return Optional.empty();
     }
   }

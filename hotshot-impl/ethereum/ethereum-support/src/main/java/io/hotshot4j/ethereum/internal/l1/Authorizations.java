@@ -74,7 +74,7 @@ final class Authorizations {
               authorization.field("s").quantity(),
               parity.intValue())
           .signer(Keccak.hash(signed));
-    } catch (IllegalArgumentException outOfRange) {
+    } catch (IllegalArgumentException _) {
       return Optional.empty();
     }
   }

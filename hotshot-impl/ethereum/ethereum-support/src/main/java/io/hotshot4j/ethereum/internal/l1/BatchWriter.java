@@ -333,7 +333,7 @@ public final class BatchWriter implements AutoCloseable {
     standby
         .awaited()
         .filter(it -> (next.isEmpty() || it <= writtenUntil) && !destination.isUnconfirmed(it))
-        .ifPresent(any -> standby.stopWaiting(WriterStandby.Duty.POST));
+        .ifPresent(_ -> standby.stopWaiting(WriterStandby.Duty.POST));
     if (next.isEmpty()) {
       if (posting.failure.filter(it -> it.kind() == Kind.REVERTED).isPresent()) {
         standby.claim(writtenUntil - 1); // Another writer has done the work.
@@ -366,7 +366,7 @@ public final class BatchWriter implements AutoCloseable {
       long height = heightAt(provider, "pending");
       return height > Math.max(writtenUntil, standby.own())
           && (hasReceipt || nonceAt(provider, "pending") <= lastNonce);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false; // Not every provider has a pending block.
     }
   }
@@ -416,7 +416,7 @@ public final class BatchWriter implements AutoCloseable {
     if (standby.isStandby()) {
       posting.end();
     }
-    return Optional.of(Duration.ZERO).filter(any -> succeeded && batch.isFull());
+    return Optional.of(Duration.ZERO).filter(_ -> succeeded && batch.isFull());
   }
 
   /**
@@ -462,7 +462,7 @@ public final class BatchWriter implements AutoCloseable {
       Duration limit =
           Duration.ofSeconds(Math.max(1, inbox.window().toSeconds() / INTERVALS_PER_WINDOW));
       return limit.compareTo(configured) < 0 && inbox.exit().isPresent() ? limit : configured;
-    } catch (Contract.Refused e) {
+    } catch (Contract.Refused _) {
       return interval; // If the address is wrong, building the confirm call reports it.
     }
   }
@@ -524,7 +524,7 @@ public final class BatchWriter implements AutoCloseable {
     }
 
     void end() {
-      failure.ifPresent(any -> LOG.info("writing batches has resumed"));
+      failure.ifPresent(_ -> LOG.info("writing batches has resumed"));
       failure = Optional.empty();
     }
   }

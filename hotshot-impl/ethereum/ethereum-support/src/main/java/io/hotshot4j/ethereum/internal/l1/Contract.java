@@ -115,7 +115,7 @@ public record Contract(Rpc provider, EthereumAddress address) {
       long age = L1Client.timeOf(provider).currentTimeMillis() / 1000 - head.timeSeconds();
       return "its latest block, %d, is %d s old; if the contract is newer, try again later"
           .formatted(head.number(), Math.max(0, age));
-    } catch (IOException e) {
+    } catch (IOException _) {
       return "if the contract is new, try again later";
     }
   }

@@ -121,7 +121,7 @@ final class Endpoint {
                           .toEpochSecond()
                   - time.currentTimeMillis();
       return Duration.ofMillis(Math.clamp((long) millis, 0, LONGEST_RETRY_AFTER.toMillis()));
-    } catch (DateTimeException e) {
+    } catch (DateTimeException _) {
       return Duration.ZERO;
     }
   }
@@ -133,7 +133,7 @@ final class Endpoint {
   private void sleep(Duration length) throws RpcException {
     try {
       time.sleep(length);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new RpcException("interrupted while waiting for " + server());
     }

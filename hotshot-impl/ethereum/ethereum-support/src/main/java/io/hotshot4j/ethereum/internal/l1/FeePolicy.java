@@ -20,7 +20,7 @@ record FeePolicy(
   static BigInteger suggestedTip(Rpc l1, BigInteger baseFee) throws IOException {
     try {
       return l1.call("eth_maxPriorityFeePerGas").quantity();
-    } catch (RpcErrorException e) {
+    } catch (RpcErrorException _) {
       return l1.call("eth_gasPrice").quantity().subtract(baseFee);
     }
   }

@@ -140,7 +140,7 @@ public final class FinalityPoller implements AutoCloseable {
           finalizedUntil.get(),
           height -> finalizedUntil.accumulateAndGet(height, Math::max));
       return finalizedUntil.get();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException();
     } catch (RpcException | Contract.Refused e) {

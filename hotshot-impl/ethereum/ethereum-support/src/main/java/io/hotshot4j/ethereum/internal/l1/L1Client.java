@@ -283,11 +283,11 @@ public final class L1Client implements Rpc, L1Connection, AutoCloseable {
     Scheduler.Task task = scheduler.start("hotshot-l1-check", result);
     try {
       return scheduler.await(result, limit);
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       throw new RpcException(
           "%s: no response within %d ms".formatted(this, limit.toMillis()),
           RpcException.Kind.TIMEOUT);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new RpcException("interrupted while waiting for " + this);
     } catch (ExecutionException e) {
@@ -356,7 +356,7 @@ public final class L1Client implements Rpc, L1Connection, AutoCloseable {
         return failure;
       }
     }
-    return ((RpcException) failures.get(0))
+    return ((RpcException) failures.getFirst())
         .withMessage(failures.stream().map(FailureText::text).collect(Collectors.joining("; ")));
   }
 

@@ -128,7 +128,7 @@ record NonceSearch(L1Client l1, long chainId, EthereumAddress account, long nonc
         return Optional.of(new Use(last, sponsor, Way.MAY_HAVE_CALLED));
       }
     }
-    return Optional.of(new Use(last, seen.sponsors.get(0), Way.AUTHORIZATION));
+    return Optional.of(new Use(last, seen.sponsors.getFirst(), Way.AUTHORIZATION));
   }
 
   /**
@@ -205,7 +205,7 @@ record NonceSearch(L1Client l1, long chainId, EthereumAddress account, long nonc
       for (Json mined : all) {
         try {
           seen.add(mined);
-        } catch (JsonException unknownFormat) {
+        } catch (JsonException _) {
           seen.hasGap = true;
         }
       }

@@ -244,7 +244,7 @@ final class NonceTransactions {
   private static Optional<Json> lookUp(Rpc l1, String method, Hash hash) throws IOException {
     try {
       return Optional.of(l1.call(method, hash.toString())).filter(Json::isObject);
-    } catch (RpcErrorException e) {
+    } catch (RpcErrorException _) {
       return Optional.empty();
     }
   }

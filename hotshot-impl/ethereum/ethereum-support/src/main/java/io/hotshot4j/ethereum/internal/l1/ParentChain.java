@@ -41,7 +41,7 @@ public final class ParentChain {
     try {
       Json client = l1.call("web3_clientVersion");
       return client.isText() && client.text().startsWith("anvil") ? ANVIL_STEP : 1;
-    } catch (RpcErrorException e) {
+    } catch (RpcErrorException _) {
       return 1;
     }
   }

@@ -98,7 +98,7 @@ public final class Payer {
   private static Optional<Bytes> unchecked(String words) {
     try {
       return Optional.of(Mnemonic.secret(words, 0));
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return Optional.empty();
     }
   }

@@ -71,7 +71,7 @@ public final class PaymentJournal {
           "%s has journals of several chains with the id %d, and %s does not show block 0; use another provider"
               .formatted(root, chainId, l1.server()));
     }
-    return new PaymentJournal(Optional.of(found.isEmpty() ? anyChain : found.get(0)));
+    return new PaymentJournal(Optional.of(found.isEmpty() ? anyChain : found.getFirst()));
   }
 
   private static Optional<String> start(L1Client l1) throws IOException {
@@ -80,7 +80,7 @@ public final class PaymentJournal {
       return block.isNull()
           ? Optional.empty()
           : Optional.of(block.field("hash").bytes(Hash.LENGTH).slice(0, 8).toHex());
-    } catch (RpcErrorException e) {
+    } catch (RpcErrorException _) {
       return Optional.empty();
     }
   }
@@ -102,7 +102,7 @@ public final class PaymentJournal {
       PaymentJournal journal = new PaymentJournal(Optional.of(each));
       journal.load(each);
       if (journal.attempts.stream().anyMatch(it -> it.has(transaction))) {
-        Closeable lock = journal.lock(time, line -> {});
+        Closeable lock = journal.lock(time, _ -> {});
         try (lock) {
           journal.complete(it -> it.has(transaction));
         }
@@ -168,7 +168,7 @@ public final class PaymentJournal {
         into.add(NonceTransactions.of(entry));
       }
       return content.field("next").integer();
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return 0;
     } catch (IOException e) {
       throw new IOException(

@@ -54,7 +54,7 @@ final class ProviderChoice {
   ProviderChoice(List<Endpoint> all, Scheduler time) {
     this.all = all;
     this.time = time;
-    current = all.get(0);
+    current = all.getFirst();
     nextCheck = new AtomicLong(time.nanoTime());
   }
 

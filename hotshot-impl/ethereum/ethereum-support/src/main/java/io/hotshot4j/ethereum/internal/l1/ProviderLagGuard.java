@@ -118,7 +118,7 @@ final class ProviderLagGuard {
   }
 
   private int attemptsIfEmpty(String method, List<@Nullable Object> parameters, boolean atLatest) {
-    Object first = parameters.isEmpty() ? "" : parameters.get(0);
+    Object first = parameters.isEmpty() ? "" : parameters.getFirst();
     if (method.equals(BLOCK) && first instanceof String tag && tag.matches("0x[0-9a-f]{1,15}")) {
       return Long.decode(tag) <= highest().number() ? RpcFailureKind.LAGGING.attempts : 1;
     }

@@ -226,7 +226,7 @@ public final class Sender {
     NonceTransactions attempt = new NonceTransactions(call, nonce, gas, origin("", head), pooled);
     posted = Optional.of(attempt);
     Optional<Json> receipt = send(attempt, NonceSearch::recent).receipt();
-    posted = posted.filter(it -> receipt.isEmpty());
+    posted = posted.filter(_ -> receipt.isEmpty());
     return receipt;
   }
 
@@ -462,7 +462,7 @@ public final class Sender {
         long next = count("latest");
         if (next > attempt.nonce) {
           Optional<Outcome> outcome =
-              outcome(attempt, ++misses == 3 || isOver ? search : any -> Optional.empty(), isOver);
+              outcome(attempt, ++misses == 3 || isOver ? search : _ -> Optional.empty(), isOver);
           if (outcome.isPresent()) {
             return outcome;
           }

@@ -162,7 +162,7 @@ public record EthereumCommittee(SortedMap<EthereumAddress, Long> stakes) {
                   .toList())
           .filter(all -> equals(ofAddresses(genesis.committee(), all)))
           .isPresent();
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       return false;
     }
   }

@@ -76,7 +76,7 @@ public final class EthereumKey {
 
     @Override
     protected ECMultiplier createBasePointMultiplier() {
-      return (generator, nonce) -> {
+      return (_, nonce) -> {
         ECPoint point = multiply(nonce);
         isOdd = point.getAffineYCoord().testBitZero();
         return point;

@@ -23,7 +23,7 @@ final class Secp256k1 {
     Words.word(x).write(compressed, 1);
     try {
       return CURVE.getCurve().decodePoint(compressed);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return null;
     }
   }

@@ -83,7 +83,7 @@ public final class SignerCache {
   }
 
   private synchronized Entry add(EthereumAddress account) {
-    Entry entry = accounts.computeIfAbsent(keyOf(account), any -> new Entry());
+    Entry entry = accounts.computeIfAbsent(keyOf(account), _ -> new Entry());
     if (accounts.size() > capacity) {
       accounts.pollFirstEntry();
     }

@@ -254,7 +254,7 @@ class JsonRpcTest {
                 try (Socket socket = other.accept()) {
                   socket.getOutputStream().write(new byte[] {0, 1, 2, '\r', '\n'});
                   socket.getInputStream().readAllBytes();
-                } catch (IOException e) {
+                } catch (IOException _) {
                   // The client has closed the connection.
                 }
               })
@@ -293,13 +293,13 @@ class JsonRpcTest {
 
   @Test
   void closeAbortsACall() {
-    failure(exchange -> http.close(), "the connection is closed");
+    failure(_ -> http.close(), "the connection is closed");
   }
 
   @Test
   void aMalformedResultIsQuotedWithoutTheSecret() throws Exception {
     handler = body(200, "{'id':1,'result':[{'a':'%s made-up-key'}]}".formatted("x".repeat(390)));
-    var field = rpc().call("m").items().get(0).field("a");
+    var field = rpc().call("m").items().getFirst().field("a");
     String message = assertThrows(IOException.class, field::counter).toString();
     assertTrue(message.endsWith("x ..."), message);
   }

@@ -44,7 +44,7 @@ class PayerTest {
         return Json.parse(
             "the answer",
             method.equals("down") ? new byte[] {'?'} : Json.write(isUsed ? "0x1" : "0x0"));
-      } catch (IOException e) {
+      } catch (IOException _) {
         throw new RpcException("no answer");
       }
     }

@@ -96,7 +96,7 @@ public final class Converters {
     public InetAddress convert(String value) {
       try {
         return InetAddress.getByName(value);
-      } catch (UnknownHostException e) {
+      } catch (UnknownHostException _) {
         throw new TypeConversionException(
             "'" + value + "' is not a known host name or an IP address such as 127.0.0.1");
       }
@@ -287,7 +287,7 @@ public final class Converters {
           .filter(url -> String.valueOf(url.getScheme()).matches("https?"))
           .filter(url ->
               io.hotshot4j.ethereum.internal.http.Http.hasHost(url) && url.getPort() <= 65_535);
-    } catch (URISyntaxException e) {
+    } catch (URISyntaxException _) {
       return Optional.empty();
     }
   }
@@ -299,7 +299,7 @@ public final class Converters {
   public static <T> T parse(String value, Supplier<T> parser, String expected) {
     try {
       return parser.get();
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw new TypeConversionException("'" + value + "' is not " + expected);
     }
   }
@@ -326,7 +326,7 @@ public final class Converters {
       if (number >= least && number <= most) {
         return number;
       }
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       // Reported below, with the range.
     }
     throw new TypeConversionException(

@@ -117,7 +117,7 @@ public final class DefaultDirectories {
   private static boolean holdsState(Path directory) {
     try (Stream<Path> nodes = Files.list(directory)) {
       return Directories.holdsState(directory) || nodes.anyMatch(Directories::holdsState);
-    } catch (IOException e) {
+    } catch (IOException _) {
       // One that cannot be read may belong to another user, or be a link to an unmounted disk.
       return exists(directory);
     }

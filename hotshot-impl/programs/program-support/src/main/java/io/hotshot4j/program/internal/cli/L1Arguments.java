@@ -67,7 +67,7 @@ public final class L1Arguments {
 
   /** Returns the paying wallet's mnemonic, if one is given, after checking its form. */
   public Optional<String> mnemonic() {
-    return payer().map(valid -> mnemonic);
+    return payer().map(_ -> mnemonic);
   }
 
   /**

@@ -70,7 +70,7 @@ public final class PaymentArguments {
     Optional<Path> directory;
     try {
       directory = journal();
-    } catch (ProgramException e) {
+    } catch (ProgramException _) {
       return; // The other command cannot have used it either.
     }
     directory.ifPresent(root ->

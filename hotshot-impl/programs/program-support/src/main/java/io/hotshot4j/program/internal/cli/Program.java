@@ -52,10 +52,10 @@ public abstract class Program implements Callable<Integer> {
   /** Returns the usage error for arguments that do not begin with a known subcommand. */
   protected final ParameterException noSuchCommand(List<String> words, String expected) {
     // Echo only a plain word, because anything else may be an option with a secret.
-    boolean isWord = !words.isEmpty() && words.get(0).matches("[a-zA-Z-]{1,20}");
+    boolean isWord = !words.isEmpty() && words.getFirst().matches("[a-zA-Z-]{1,20}");
     return new ParameterException(
         program(),
-        (isWord ? "unknown command '" + words.get(0) + "'" : "missing command")
+        (isWord ? "unknown command '" + words.getFirst() + "'" : "missing command")
             + ": expected "
             + expected);
   }

@@ -74,7 +74,7 @@ public final class Programs {
         .setDefaultValueProvider(sources)
         .setExecutionStrategy(Programs::execute)
         .setParameterExceptionHandler((error, arguments) -> programs.explain(error, arguments))
-        .setExecutionExceptionHandler((failure, commandLine, parsed) -> fail(commandLine, failure));
+        .setExecutionExceptionHandler((failure, commandLine, _) -> fail(commandLine, failure));
   }
 
   private static int execute(CommandLine.ParseResult parsed) {
@@ -176,7 +176,7 @@ public final class Programs {
     Thread thread = DaemonThreads.start("closing", closing);
     try {
       closing.get(CLOSE_SECONDS, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException e) {
       LoggerFactory.getLogger(Programs.class)

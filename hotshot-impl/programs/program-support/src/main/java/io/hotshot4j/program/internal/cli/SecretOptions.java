@@ -78,7 +78,7 @@ final class SecretOptions {
             .noneMatch(it -> KEY.matcher(it.replaceFirst("^[\\w-]+=", "")).matches())) {
       return String.valueOf(error.getMessage());
     }
-    String first = unknown.get(0).split("[=\\s]", 2)[0];
+    String first = unknown.getFirst().split("[=\\s]", 2)[0];
     return "unknown %s; the rest is not shown, because it looks like a secret"
         .formatted(first.matches("--[a-z1-]{1,40}") ? "option " + first : "argument");
   }
@@ -91,7 +91,7 @@ final class SecretOptions {
     boolean isKey = KEY.matcher(value.text()).matches();
     try {
       return !Files.exists(paths.path(value)) && isKey;
-    } catch (TypeConversionException e) {
+    } catch (TypeConversionException _) {
       return isKey || (isPasswordFile(option) && !value.text().isBlank());
     }
   }

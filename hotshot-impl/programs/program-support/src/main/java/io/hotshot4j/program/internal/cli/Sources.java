@@ -230,7 +230,7 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
   /** Describes the environment variable or configuration line that sets an option, if any. */
   Optional<String> place(ArgSpec argument) {
     return fromEnvironment(argument)
-        .map(value -> "the environment variable " + variable(argument))
+        .map(_ -> "the environment variable " + variable(argument))
         .or(() -> fromFile(argument).map(ConfigFile.Setting::place));
   }
 
@@ -267,7 +267,7 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
                 : fromEnvironment(option).isPresent()
                     ? ENVIRONMENT
                     : fromFile(option).map(ConfigFile.Setting::file).map(Path::toString).orElse("");
-        said.computeIfAbsent(source, key -> new ArrayList<>())
+        said.computeIfAbsent(source, _ -> new ArrayList<>())
             .add(option.longestName() + " " + shown(option, value));
       }
     }

@@ -50,7 +50,7 @@ public final class SqliteLibrary {
       try {
         DriverManager.getConnection("jdbc:sqlite::memory:").close();
       } finally {
-        properties.compute(DIRECTORY, (name, temporary) -> chosen);
+        properties.compute(DIRECTORY, (_, _) -> chosen);
         FileTrees.delete(own);
       }
     } catch (IOException | SQLException e) {
@@ -111,7 +111,7 @@ public final class SqliteLibrary {
       } finally {
         Files.delete(probe);
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

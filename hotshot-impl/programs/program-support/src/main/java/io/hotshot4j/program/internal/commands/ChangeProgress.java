@@ -85,7 +85,7 @@ public final class ChangeProgress {
     }
     return Optional.ofNullable(status.held())
         .filter(held -> held.hash().equals(hash))
-        .map(held ->
+        .map(_ ->
             unlessStale(
                 status, waiting("waiting for the node's turn to put the change into a block")));
   }

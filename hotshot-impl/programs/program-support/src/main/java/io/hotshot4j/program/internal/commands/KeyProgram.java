@@ -83,7 +83,7 @@ public final class KeyProgram extends Program {
           target + " is a directory: name a file, such as " + target.resolve("key.pem"));
     }
     KeyPair pair = Ed25519.generate();
-    password.filter(KeyProgram::hasSpaceAround).ifPresent(characters -> warn());
+    password.filter(KeyProgram::hasSpaceAround).ifPresent(_ -> warn());
     try {
       Path parent = target.toAbsolutePath().getParent();
       if (parent != null) {

@@ -74,7 +74,7 @@ public final class MembersNode {
     try {
       long height = send(request("status/l1")).at("/settlement/finalized_height").asLong(0);
       return height > 0 ? OptionalLong.of(height) : OptionalLong.empty();
-    } catch (ProgramException e) {
+    } catch (ProgramException _) {
       return OptionalLong.empty(); // Only a node that reads L1 has this status.
     }
   }
@@ -176,7 +176,7 @@ public final class MembersNode {
     JsonNode body;
     try {
       body = JSON.readTree(answer.body());
-    } catch (JacksonException e) {
+    } catch (JacksonException _) {
       body = JSON.missingNode();
     }
     String message =

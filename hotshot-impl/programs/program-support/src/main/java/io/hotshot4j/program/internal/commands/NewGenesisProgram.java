@@ -49,7 +49,7 @@ public abstract class NewGenesisProgram extends StateProgram {
           GenesisFile.format(genesis),
           StandardOpenOption.CREATE_NEW,
           StandardOpenOption.SYNC);
-    } catch (FileAlreadyExistsException e) {
+    } catch (FileAlreadyExistsException _) {
       throw new ProgramException(
           file
               + " already exists, and a network has only one genesis: for another network, use --out");

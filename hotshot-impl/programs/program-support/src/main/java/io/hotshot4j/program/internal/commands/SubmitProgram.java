@@ -81,13 +81,13 @@ final class SubmitProgram extends StateProgram {
   }
 
   private Change merged() {
-    Change change = ChangeFile.read(files.get(0));
+    Change change = ChangeFile.read(files.getFirst());
     for (Path file : files.subList(1, files.size())) {
       Change copy = ChangeFile.read(file);
       if (!copy.isCopyOf(change)) {
         throw new ProgramException(
             "%s and %s are different changes: all members must approve copies of one proposal"
-                .formatted(files.get(0), file));
+                .formatted(files.getFirst(), file));
       }
       change = change.merge(copy);
     }

@@ -42,7 +42,7 @@ public final class Directories {
   public static boolean isSame(Path one, Path other) {
     try {
       return Files.isSameFile(one, other);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

@@ -58,7 +58,7 @@ final class AcceptedSockets implements SelectorManager.AcceptListener, LifeCycle
       IO.close(listening);
       try {
         listening.accept(); // Waits for the pending call, because both take the channel's lock.
-      } catch (IOException expected) {
+      } catch (IOException _) {
         // The channel is closed.
       }
     }

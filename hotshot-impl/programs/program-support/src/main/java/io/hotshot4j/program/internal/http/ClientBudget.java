@@ -43,6 +43,6 @@ public final class ClientBudget {
   /** Releases an amount that the client has taken. */
   public synchronized void release(AddressRange client, long amount) {
     held -= amount;
-    byClient.computeIfPresent(client, (key, had) -> had == amount ? null : had - amount);
+    byClient.computeIfPresent(client, (_, had) -> had == amount ? null : had - amount);
   }
 }

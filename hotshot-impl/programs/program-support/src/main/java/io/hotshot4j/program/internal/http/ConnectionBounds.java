@@ -97,7 +97,7 @@ final class ConnectionBounds implements Connection.Listener {
       if (connection instanceof ConnectionMetaData && !(socket instanceof EndPoint.Wrapper)) {
         socket.flush(ByteBuffer.wrap(REFUSAL));
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The client has gone.
     }
     ProxySafety.abort(socket);
@@ -137,7 +137,7 @@ final class ConnectionBounds implements Connection.Listener {
     AddressRange client = idle.remove(connection);
     if (client != null) {
       streams -= connection instanceof WebSocketConnection ? 1 : 0;
-      byClient.computeIfPresent(client, (key, count) -> count == 1 ? null : count - 1);
+      byClient.computeIfPresent(client, (_, count) -> count == 1 ? null : count - 1);
     }
   }
 }

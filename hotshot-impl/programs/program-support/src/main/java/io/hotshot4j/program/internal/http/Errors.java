@@ -39,7 +39,7 @@ public final class Errors {
           }
           answer(c, ofRouting(e, c));
         });
-    routes.exception(EOFException.class, (e, c) -> answer(c, incomplete()));
+    routes.exception(EOFException.class, (_, c) -> answer(c, incomplete()));
     routes.exception(
         IOException.class,
         (e, c) -> {
@@ -63,7 +63,7 @@ public final class Errors {
   static void registerFatal(RouterConfig router) {
     ClassLoader loader = RouterConfig.class.getClassLoader();
     InvocationHandler handle =
-        (proxy, method, arguments) -> {
+        (_, _, arguments) -> {
           fatal((HttpServletResponse) arguments[0], (Error) arguments[1]);
           return null;
         };

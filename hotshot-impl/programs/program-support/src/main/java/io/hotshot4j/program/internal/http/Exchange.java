@@ -187,7 +187,7 @@ public final class Exchange {
 
   /** Runs an action once the response has ended or failed. */
   public void onEnd(Runnable action) {
-    Request.addCompletionListener(request, failure -> action.run());
+    Request.addCompletionListener(request, _ -> action.run());
   }
 
   /**
@@ -227,7 +227,7 @@ public final class Exchange {
    */
   public <T> void after(CompletableFuture<T> result, Consumer<T> last) {
     boolean wasDone = result.isDone();
-    var unused =
+    var _ =
         result.whenComplete((value, failure) -> {
           Runnable step =
               failure == null ? () -> attempt(() -> last.accept(value)) : () -> refuse(failure);

@@ -85,9 +85,7 @@ public final class HttpBounds {
    */
   public static Quota connections(Quota posts, List<Quota> lasting) {
     Quota sum = lasting.stream().reduce(posts.plus(READS).plus(SPARE), Quota::plus);
-    return RequestBounds.PROBES.stream()
-        .map(path -> RequestBounds.OF_PROBE)
-        .reduce(sum, Quota::plus);
+    return RequestBounds.PROBES.stream().map(_ -> RequestBounds.OF_PROBE).reduce(sum, Quota::plus);
   }
 
   /** Reduces a limit on connections to what the limit on open files allows. */
@@ -145,7 +143,7 @@ public final class HttpBounds {
     config.jetty.modifyHttpConfiguration(HttpBounds::limit);
     config.jetty.modifyServletContextHandler(context -> {
       forgetSessions(context.getSessionHandler());
-      config.jetty.modifyWebSocketServletFactory(factory -> leaveUncompressed(context));
+      config.jetty.modifyWebSocketServletFactory(_ -> leaveUncompressed(context));
     });
   }
 

@@ -30,7 +30,7 @@ public final class Parameters {
     String text = context.pathParam("hash");
     try {
       return Hash.parse(text);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw ApiError.badRequest(
           "invalid_hash",
           "'" + ApiError.echo(text) + "' is not a hash; expected 0x and 64 hex digits");
@@ -49,7 +49,7 @@ public final class Parameters {
     if (text.matches("[0-9]{1,20}")) {
       try {
         return Long.parseUnsignedLong(text);
-      } catch (NumberFormatException e) {
+      } catch (NumberFormatException _) {
         // Twenty digits may exceed 64 bits; reported below.
       }
     }
@@ -71,7 +71,7 @@ public final class Parameters {
         if (value <= limit) {
           return value;
         }
-      } catch (NumberFormatException e) {
+      } catch (NumberFormatException _) {
         // Nineteen digits may exceed a long; reported below.
       }
     }

@@ -83,13 +83,13 @@ public record PemPair(List<X509Certificate> chain, PrivateKey key) {
               + " is encrypted; use a key without a password, in a file that only the node's"
               + " user can read");
     }
-    return new PemPair(inOrder(chain), key(files, chain.get(0), key));
+    return new PemPair(inOrder(chain), key(files, chain.getFirst(), key));
   }
 
   /** Returns the first certificate, followed by its chain of issuers. Clients need no others. */
   private static List<X509Certificate> inOrder(List<X509Certificate> all) {
     List<X509Certificate> chain = new ArrayList<>();
-    Optional<X509Certificate> next = Optional.of(all.get(0));
+    Optional<X509Certificate> next = Optional.of(all.getFirst());
     while (next.isPresent()) {
       X509Certificate last = next.get();
       chain.add(last);

@@ -78,7 +78,7 @@ public final class PortFault {
   private static Stream<String> lines(Path file) {
     try {
       return Files.readAllLines(file).stream();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Stream.empty();
     }
   }

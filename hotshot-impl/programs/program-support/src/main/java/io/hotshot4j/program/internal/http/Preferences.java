@@ -26,7 +26,7 @@ public final class Preferences {
       QuotedQualityCSV values = new QuotedQualityCSV();
       try {
         values.addValue(line.toLowerCase(Locale.ROOT));
-      } catch (IllegalArgumentException malformed) {
+      } catch (IllegalArgumentException _) {
         continue;
       }
       for (QuotedQualityCSV.QualityValue value : values.getQualityValues()) {

@@ -34,7 +34,7 @@ final class RequestBounds extends Handler.Wrapper {
   private final ClientBudget posts;
   private final ClientBudget reads;
   private final Map<String, ClientBudget> probes =
-      PROBES.stream().collect(Collectors.toMap(path -> path, path -> new ClientBudget(OF_PROBE)));
+      PROBES.stream().collect(Collectors.toMap(path -> path, _ -> new ClientBudget(OF_PROBE)));
 
   RequestBounds(Quota posts, Quota reads, ConnectionBounds connections, TrustedProxies proxies) {
     this.posts = new ClientBudget(posts);

@@ -67,7 +67,7 @@ public final class StreamBounds {
   /** Stops counting one of a client's streams, which {@link #enter} has admitted. */
   public synchronized void leave(AddressRange client) {
     open--;
-    byClient.computeIfPresent(client, (key, count) -> count == 1 ? null : count - 1);
+    byClient.computeIfPresent(client, (_, count) -> count == 1 ? null : count - 1);
     notifyAll();
   }
 
@@ -81,7 +81,7 @@ public final class StreamBounds {
           left = (end - System.nanoTime()) / 1_000_000) {
         wait(left);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -61,7 +61,7 @@ public final class SubmitTokens implements AutoCloseable {
     public void take(List<String> contents) {
       List<Submitter> read = new ArrayList<>();
       List<String> faults = new ArrayList<>();
-      List<String> lines = contents.get(0).lines().toList();
+      List<String> lines = contents.getFirst().lines().toList();
       for (int i = 0; i < lines.size(); i++) {
         String line = lines.get(i).replace('\u00a0', ' ').strip();
         try {
@@ -73,7 +73,7 @@ public final class SubmitTokens implements AutoCloseable {
         }
       }
       if (!faults.isEmpty() && !started) {
-        throw new IllegalArgumentException(faults.get(0));
+        throw new IllegalArgumentException(faults.getFirst());
       }
       started = true;
       submitters = List.copyOf(read);
@@ -82,7 +82,7 @@ public final class SubmitTokens implements AutoCloseable {
             "ignoring {} invalid lines of the token file: {}. Their tokens are not accepted"
                 + " until you fix the lines",
             faults.size(),
-            faults.get(0));
+            faults.getFirst());
       }
       if (read.isEmpty()) {
         LOG.warn("{} contains no tokens, so nobody can submit; add lines of 'NAME TOKEN'", file);

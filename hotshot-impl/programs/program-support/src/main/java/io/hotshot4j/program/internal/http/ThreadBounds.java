@@ -27,7 +27,7 @@ final class ThreadBounds extends Handler.Wrapper {
   private final TrustedProxies proxies;
   private final Map<String, ClientBudget> probes =
       RequestBounds.PROBES.stream()
-          .collect(Collectors.toMap(path -> path, path -> new ClientBudget(OF_PROBE)));
+          .collect(Collectors.toMap(path -> path, _ -> new ClientBudget(OF_PROBE)));
 
   /** The requests that wait for a thread, in order of arrival. Guarded by this. */
   private final Set<Turn> waiting = new LinkedHashSet<>();

@@ -39,7 +39,7 @@ public final class Throttle {
   public <T> T call(Supplier<T> read) {
     try {
       acquire();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw ApiError.unavailable("not_running", "the node is shutting down");
     }

@@ -59,7 +59,7 @@ public final class TlsConnector implements AutoCloseable {
   }
 
   private void use(PemPair pair) {
-    X509Certificate own = pair.chain().get(0);
+    X509Certificate own = pair.chain().getFirst();
     var store = pair.toKeyStore(PASSWORD);
     try {
       // Existing connections stay open.

@@ -71,7 +71,7 @@ public record TrustedProxies(List<AddressRange> ranges) {
       int comma = lastComma(hops, end);
       try {
         client = address(hops.substring(comma + 1, end));
-      } catch (IllegalArgumentException e) {
+      } catch (IllegalArgumentException _) {
         return client; // The proxy names no valid address, so it counts as the client.
       }
       end = comma;

@@ -84,7 +84,7 @@ public final class WebServer implements AutoCloseable {
       if (!address.isAnyLocalAddress() && NetworkInterface.getByInetAddress(address) == null) {
         return "this machine has no address " + host + ": choose another with --host";
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       return "the address '" + host + "' cannot be resolved: choose another with --host";
     }
     return PortFault.describe(settings.port(), cause) + ": choose another with --port";

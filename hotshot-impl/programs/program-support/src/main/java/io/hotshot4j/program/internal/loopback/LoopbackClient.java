@@ -56,7 +56,7 @@ public final class LoopbackClient implements AutoCloseable {
 
   /** Waits until the server answers with any status. */
   public void awaitListening() throws IOException, InterruptedException {
-    await("/", any -> true);
+    await("/", _ -> true);
   }
 
   private void await(String path, Predicate<Optional<String>> isWanted)
@@ -73,7 +73,7 @@ public final class LoopbackClient implements AutoCloseable {
   private boolean answers(String path, Predicate<Optional<String>> isWanted) {
     try {
       return isWanted.test(get(path));
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

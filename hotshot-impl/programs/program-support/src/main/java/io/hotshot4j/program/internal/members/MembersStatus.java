@@ -128,7 +128,7 @@ public record MembersStatus(
         engine.isSupported(),
         root.header()
             .end()
-            .map(end -> new Checkpoint(root.height(), root.commitment()).toString())
+            .map(_ -> new Checkpoint(root.height(), root.commitment()).toString())
             .orElse(null),
         state.time().toEpochMilli(),
         Entry.of(state.roster()),
@@ -145,7 +145,7 @@ public record MembersStatus(
     Optional<EpochStatus.Change> change =
         engine
             .change()
-            .filter(found -> engine.membership().equals(state.membership()))
+            .filter(_ -> engine.membership().equals(state.membership()))
             .filter(found -> found.committee().equals(next.committee()));
     if (state.due().isEmpty() && change.isEmpty()) {
       return Optional.empty();

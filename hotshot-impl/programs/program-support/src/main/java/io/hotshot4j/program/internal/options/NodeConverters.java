@@ -119,7 +119,7 @@ public final class NodeConverters {
       if (duration.compareTo(least) >= 0 && duration.compareTo(Duration.ofDays(365)) <= 0) {
         return duration;
       }
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       // Reported below.
     }
     throw new TypeConversionException(

@@ -48,7 +48,7 @@ public record Retain(long blocks, Optional<Duration> age) {
             return new Retain(NodeOptions.RETAIN_ALL, Optional.of(age));
           }
         }
-      } catch (IllegalArgumentException e) {
+      } catch (IllegalArgumentException _) {
         // Reported below, with all that is allowed.
       }
       throw new TypeConversionException(

@@ -63,7 +63,7 @@ record AdviceText(Diagnosis facts, List<String> failures, Steps steps, ExternalS
           case CHAINS_DIFFER, TOO_FEW_KEYS, NO_BLOCKS -> facts.nodes().stream();
           default ->
               facts.nodes().stream()
-                  .filter(any -> advice.plan().filter(Plan::fromBackups).isPresent());
+                  .filter(_ -> advice.plan().filter(Plan::fromBackups).isPresent());
         };
     return affected
         .map(it -> Objects.requireNonNullElse(it.externalState(), possible))

@@ -48,7 +48,7 @@ record Diagnosis(
       return Optional.of(runs() ? Situation.NO_OWN_ANSWER : Situation.RUNS_ELSEWHERE);
     }
     // Even a copy without a usable record may hold a new key, or a recovery that is over.
-    return ofChain().or(() -> Optional.of(Situation.COPIED).filter(any -> isCopy));
+    return ofChain().or(() -> Optional.of(Situation.COPIED).filter(_ -> isCopy));
   }
 
   /**
@@ -70,7 +70,7 @@ record Diagnosis(
     boolean isConfirmed =
         answers.stream().filter(recovered).anyMatch(it -> stored.decided().equals(it.asked()));
     return Optional.of(Situation.MISSED_RECOVERY)
-        .filter(any -> !isConfirmed && stake(recovered) >= third());
+        .filter(_ -> !isConfirmed && stake(recovered) >= third());
   }
 
   /** Returns whether a node and the local data directory have different blocks at one height. */
@@ -126,7 +126,7 @@ record Diagnosis(
    * record of their votes are not a quorum.
    */
   private Advice jointly() {
-    if (stake(any -> true) < committee().quorum()) {
+    if (stake(_ -> true) < committee().quorum()) {
       return Advice.about(Situation.TOO_FEW_KEYS, silent());
     }
     NodeReport highest =
@@ -186,7 +186,7 @@ record Diagnosis(
     Map<String, NodeReport> byKey = new LinkedHashMap<>();
     answers.forEach(it ->
         byKey.merge(it.key(), it, BinaryOperator.minBy(Comparator.comparing(NodeReport::safety))));
-    directory.stored().filter(any -> !runs()).ifPresent(it -> byKey.putIfAbsent(it.key(), it));
+    directory.stored().filter(_ -> !runs()).ifPresent(it -> byKey.putIfAbsent(it.key(), it));
     return List.copyOf(byKey.values());
   }
 
@@ -194,7 +194,7 @@ record Diagnosis(
   Optional<NodeReport> latest() {
     List<NodeReport> active = answers.stream().filter(NodeReport::isActive).toList();
     return Stream.concat(
-            directory.stored().filter(any -> active.stream().noneMatch(this::differs)).stream(),
+            directory.stored().filter(_ -> active.stream().noneMatch(this::differs)).stream(),
             answers.stream())
         .filter(it -> active.stream().noneMatch(other -> other.hasJumpedFrom(it)))
         .max(Comparator.comparingLong(NodeReport::epoch));
@@ -210,7 +210,7 @@ record Diagnosis(
 
   /** Returns the keys of the members, other than the local node, that have sent no report. */
   List<String> silent() {
-    List<String> known = keys(any -> true);
+    List<String> known = keys(_ -> true);
     return members().stream()
         .map(Seat::key)
         .filter(it -> !known.contains(it) && !directory.key().equals(Optional.of(it)))

@@ -79,7 +79,7 @@ record Directory(
                     condition, key.map(PublicKey::toString), Optional.empty(), "", Set.of()));
       }
       if (condition == Condition.STOPPED) {
-        tools.check(repair -> {});
+        tools.check(_ -> {});
       }
       return readStorage(home, condition, tools.epochs().latest(), keys);
     } catch (NodeException | IOException | UncheckedIOException | DecodeException e) {
@@ -124,7 +124,7 @@ record Directory(
       Directory read =
           of(
               condition,
-              keys.apply(signed.key().filter(any -> runs || !signed.lost())),
+              keys.apply(signed.key().filter(_ -> runs || !signed.lost())),
               latest,
               last,
               safety);
@@ -172,7 +172,7 @@ record Directory(
           found.add(node.key());
         }
       }
-    } catch (IOException | UncheckedIOException | DecodeException e) {
+    } catch (IOException | UncheckedIOException | DecodeException _) {
       // A running node may prune meanwhile. A recovery still shows as a jump in views.
     }
     return new Directory(condition, key, stored, problem, found, rejoins);

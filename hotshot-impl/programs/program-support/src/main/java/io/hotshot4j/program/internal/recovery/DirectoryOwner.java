@@ -20,7 +20,7 @@ final class DirectoryOwner {
           ? "setpriv --reuid %s --regid %s --clear-groups"
               .formatted(user, Files.getAttribute(home, "unix:gid"))
           : "";
-    } catch (IOException | UnsupportedOperationException e) {
+    } catch (IOException | UnsupportedOperationException _) {
       return ""; // Only Linux has that command.
     }
   }

@@ -128,7 +128,7 @@ public final class RecoverProgram extends ChainProgram {
         try {
           NodeReport answer = ask(http, url, found.height());
           answers.add(answer);
-          if (!answer.genesis().equals(found.stored().orElse(answers.get(0)).genesis())) {
+          if (!answer.genesis().equals(found.stored().orElse(answers.getFirst()).genesis())) {
             throw new ProgramException(
                 Http.origin(url)
                     + " belongs to another network than the directory or the URLs before it");
@@ -168,7 +168,7 @@ public final class RecoverProgram extends ChainProgram {
   private Optional<PublicKey> key(NodeHome home, Path file, Optional<PublicKey> known) {
     return Files.exists(file)
         ? known.or(() -> Optional.of(MemberKey.read(file, passwordFile, this).publicKey()))
-        : known.filter(any -> home.isInUse());
+        : known.filter(_ -> home.isInUse());
   }
 
   private static NodeReport ask(Http http, URI url, long height) throws IOException {

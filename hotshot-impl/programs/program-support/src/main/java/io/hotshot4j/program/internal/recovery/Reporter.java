@@ -77,7 +77,7 @@ public record Reporter(PublicKey key, ExternalState externalState) {
               .decided(new BlockHeight(height))
               .map(it -> NodeReport.name(it.block()).toString())
               .orElse(null);
-    } catch (UncheckedIOException e) {
+    } catch (UncheckedIOException _) {
       return null; // A damaged block must not make a survivor look unreachable.
     }
   }

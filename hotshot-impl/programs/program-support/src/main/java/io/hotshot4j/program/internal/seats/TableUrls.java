@@ -103,7 +103,7 @@ public final class TableUrls implements Supplier<List<URI>>, AutoCloseable {
     }
     // A DNS lookup cannot be interrupted, so an unfinished probe is kept instead of repeated.
     probes.entrySet().removeIf(it -> it.getValue().isDone() || !registered.contains(it.getKey()));
-    registered.forEach(url -> probes.computeIfAbsent(url, any -> threads.submit(() -> probe(url))));
+    registered.forEach(url -> probes.computeIfAbsent(url, _ -> threads.submit(() -> probe(url))));
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
     Set<URI> found = new LinkedHashSet<>();
     String example = "";

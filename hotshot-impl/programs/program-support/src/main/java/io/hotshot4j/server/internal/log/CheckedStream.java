@@ -37,7 +37,7 @@ final class CheckedStream extends FilterOutputStream {
         out.write(line, offset, length);
       }
       hasSucceeded = true;
-    } catch (IOException e) {
+    } catch (IOException _) {
       hasSucceeded = false;
     }
   }

@@ -31,7 +31,7 @@ final class Hangup {
                   MethodHandleProxies.asInterfaceInstance(
                       handler, MethodHandles.dropArguments(run, 0, signal)));
       return !handler.getField("SIG_IGN").get(null).equals(previous);
-    } catch (ReflectiveOperationException e) {
+    } catch (ReflectiveOperationException _) {
       return false;
     }
   }

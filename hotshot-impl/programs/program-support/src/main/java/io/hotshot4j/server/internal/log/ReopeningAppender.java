@@ -44,7 +44,7 @@ final class ReopeningAppender extends RollingFileAppender<ILoggingEvent> {
     if (getOutputStream() == null || (followsName && !opened.equals(named()))) {
       try {
         reopen();
-      } catch (IOException e) {
+      } catch (IOException _) {
         // The line goes to the previous file, if there is one, and the next line tries again.
       }
     }
@@ -55,7 +55,7 @@ final class ReopeningAppender extends RollingFileAppender<ILoggingEvent> {
     try {
       return Optional.ofNullable(
           Files.readAttributes(Path.of(getFile()), BasicFileAttributes.class).fileKey());
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Optional.empty();
     }
   }

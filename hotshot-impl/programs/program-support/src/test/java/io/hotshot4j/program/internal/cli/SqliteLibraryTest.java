@@ -30,7 +30,7 @@ class SqliteLibraryTest {
 
   @Test
   void theStateDirectoryStandsInForANoexecTemporaryDirectory() throws IOException {
-    SqliteLibrary.place(Optional.of(state), properties, path -> true);
+    SqliteLibrary.place(Optional.of(state), properties, _ -> true);
     assertNull(properties.getProperty(PROPERTY));
     Path stale = Files.createFile(Files.createDirectory(state.resolve(".native")).resolve("old"));
     SqliteLibrary.place(Optional.of(state), properties, path -> path.startsWith(state));
@@ -40,8 +40,8 @@ class SqliteLibraryTest {
 
   @Test
   void withoutAUsableDirectoryTheCauseIsNamed() {
-    assertRefused("/temporary", Optional.empty(), path -> false);
-    assertRefused(".native", Optional.of(state), path -> false);
+    assertRefused("/temporary", Optional.empty(), _ -> false);
+    assertRefused(".native", Optional.of(state), _ -> false);
     properties.setProperty(PROPERTY, "/chosen");
     assertRefused("/chosen", Optional.of(state), path -> path.startsWith(state));
     assertFalse(SqliteLibrary.allowsExecution(state.resolve("missing")));

@@ -59,7 +59,7 @@ class AcceptedSocketsTest {
         while (stop.isAlive() && clients.size() < 200) {
           clients.add(new Socket(InetAddress.getLoopbackAddress(), port));
         }
-      } catch (SocketException refused) {
+      } catch (SocketException _) {
         // The server has stopped listening.
       }
       stop.join();
@@ -74,7 +74,7 @@ class AcceptedSocketsTest {
       client.setSoTimeout(10_000);
       client.getOutputStream().write('G'); // Provokes a reset if the server has no such socket.
       client.getInputStream().read();
-    } catch (SocketException reset) {
+    } catch (SocketException _) {
       // A reset is an end too.
     }
   }

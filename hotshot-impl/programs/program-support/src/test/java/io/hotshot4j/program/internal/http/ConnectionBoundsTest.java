@@ -47,7 +47,7 @@ class ConnectionBoundsTest {
       bounds.hold(each);
     }
     assertTrue(bounds.isCrowded());
-    bounds.release(six.get(0));
+    bounds.release(six.getFirst());
     assertFalse(bounds.isCrowded());
   }
 }

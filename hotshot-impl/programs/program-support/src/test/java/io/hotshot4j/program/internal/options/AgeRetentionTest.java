@@ -32,7 +32,7 @@ class AgeRetentionTest {
 
   @Test
   void keepsTheBlocksThatAShortLogStillLacks() {
-    retention.update(10_000, height -> Optional.of(1_000 * height).filter(any -> height > 8_000));
+    retention.update(10_000, height -> Optional.of(1_000 * height).filter(_ -> height > 8_000));
     assertEquals(0, prune(9_000));
   }
 

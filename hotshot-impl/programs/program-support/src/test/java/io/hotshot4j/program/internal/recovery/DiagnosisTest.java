@@ -184,7 +184,7 @@ class DiagnosisTest {
   void aReportHasOnlyBlocksAndKeysInTheValuesOfCommands() {
     assertThrows(
         IllegalArgumentException.class, () -> new Plan(true, block(9, false) + " x", List.of()));
-    assertThrows(IllegalArgumentException.class, () -> new Seat(KEYS.get(0) + " x", 1));
+    assertThrows(IllegalArgumentException.class, () -> new Seat(KEYS.getFirst() + " x", 1));
   }
 
   private static Situation situation(
@@ -209,10 +209,10 @@ class DiagnosisTest {
       if (nodes.get(i).equals("-")) {
         absent.add(KEYS.get(i));
       } else if (!nodes.get(i).equals("?")) {
-        reports.add(report(KEYS.get(i), nodes.get(i), members, height(nodes.get(0))));
+        reports.add(report(KEYS.get(i), nodes.get(i), members, height(nodes.getFirst())));
       }
     }
-    String own = nodes.get(0);
+    String own = nodes.getFirst();
     Set<String> conflicts =
         reports.stream()
             .filter(it -> it.height() < height(own) && !own.contains("p"))
@@ -221,7 +221,11 @@ class DiagnosisTest {
             .collect(Collectors.toSet());
     Directory directory =
         new Directory(
-            condition, Optional.of(KEYS.get(0)), Optional.of(reports.get(0)), "", conflicts);
+            condition,
+            Optional.of(KEYS.getFirst()),
+            Optional.of(reports.getFirst()),
+            "",
+            conflicts);
     return new Diagnosis(
         directory,
         reports.subList(condition == Condition.RUNNING ? 0 : 1, reports.size()),

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Nothing here connects or asks a name server: the resolver only parses literals. */
 class ReachTest {
   private static Reach.Resolver resolvingTo(String... literals) {
-    return host -> {
+    return _ -> {
       InetAddress[] all = new InetAddress[literals.length];
       for (int i = 0; i < all.length; i++) {
         all[i] = InetAddress.getByName(literals[i]);
@@ -37,7 +37,7 @@ class ReachTest {
     try {
       reach.check(url, resolvingTo(addresses));
       return true;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

@@ -81,16 +81,16 @@ final class EventPage {
     EventPage page = new EventPage(from);
     try (Subscription receipts =
         node.subscribe(new BlockHeight(from.height()), block -> page.add(block, last))) {
-      var unused =
+      var _ =
           receipts
               .ended()
-              .whenComplete((any, failure) -> page.end(failure == null ? unavailable() : failure));
+              .whenComplete((_, failure) -> page.end(failure == null ? unavailable() : failure));
       return page.whole.get(WAIT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
       throw refusal(Objects.requireNonNull(e.getCause()), from.height());
     } catch (HotShotException | TimeoutException e) {
       throw refusal(e, from.height());
-    } catch (IllegalStateException e) {
+    } catch (IllegalStateException _) {
       throw ApiError.notFound("no_receipts", "this node keeps no receipts; ask another node");
     }
   }

@@ -28,7 +28,7 @@ final class LooseJson {
   static <T> T decode(Codec<T> codec, String json) {
     try {
       return codec.decode(Bytes.ofUtf8(json));
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return codec.decode(Bytes.ofUtf8(canonical(schema(codec), parse(json))));
     }
   }

@@ -31,7 +31,7 @@ public final class RequestBodies {
   public static Request hex(Bytes body) {
     try {
       return binary(Bytes.ofHex(body.utf8().strip()));
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw malformed("expected pairs of hexadecimal digits, optionally after 0x");
     }
   }

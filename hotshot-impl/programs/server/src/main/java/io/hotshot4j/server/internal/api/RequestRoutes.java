@@ -64,7 +64,7 @@ record RequestRoutes(ReplicatedState<?> node, MachineTypes types, Optional<Submi
           var replies = requests.stream().map(request -> execute(exchange, request)).toList();
           exchange.after(
               CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new)),
-              all ->
+              _ ->
                   exchange.send(
                       200,
                       Json.bytes(

@@ -103,7 +103,7 @@ final class Responses {
       if (types.result().isPresent()) {
         return typed(types.result().get(), value);
       }
-    } catch (ClassCastException | IllegalArgumentException e) {
+    } catch (ClassCastException | IllegalArgumentException _) {
       // The call has taken effect, so it must not be answered with an error.
     }
     return result(value);
@@ -120,7 +120,7 @@ final class Responses {
       }
       Class<?> type = typeOf(value);
       return IS_TEXT.get(type) ? String.valueOf(value) : typed(type, value);
-    } catch (UnsupportedOperationException | IllegalArgumentException e) {
+    } catch (UnsupportedOperationException | IllegalArgumentException _) {
       return String.valueOf(value);
     }
   }

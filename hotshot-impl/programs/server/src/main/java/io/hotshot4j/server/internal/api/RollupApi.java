@@ -95,7 +95,7 @@ public final class RollupApi implements AutoCloseable {
     List<String> names = served.types.tables().stream().map(Table::name).toList();
     routes.get(
         "/v0/tables/{name}",
-        context -> {
+        _ -> {
           throw ApiError.notFound("unknown_table", "this node serves only the tables " + names);
         });
   }
@@ -124,7 +124,7 @@ public final class RollupApi implements AutoCloseable {
     List<String> names = served.types.queries().stream().map(Class::getSimpleName).toList();
     routes.get(
         "/v0/queries/{name}",
-        context -> {
+        _ -> {
           throw ApiError.notFound("unknown_query", "this node answers only the queries " + names);
         });
   }

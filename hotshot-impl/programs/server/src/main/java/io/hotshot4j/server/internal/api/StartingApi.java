@@ -26,9 +26,9 @@ public final class StartingApi implements AutoCloseable {
             List.of(),
             config -> {
               config.routes.get("/healthz", it -> Json.write(it, Map.of("status", "alive")));
-              config.routes.get("/readyz", it -> refuse("not_ready"));
-              config.routes.get("/*", it -> refuse("unavailable"));
-              config.routes.post("/*", it -> refuse("unavailable"));
+              config.routes.get("/readyz", _ -> refuse("not_ready"));
+              config.routes.get("/*", _ -> refuse("unavailable"));
+              config.routes.post("/*", _ -> refuse("unavailable"));
               Errors.register(config.routes);
             });
   }

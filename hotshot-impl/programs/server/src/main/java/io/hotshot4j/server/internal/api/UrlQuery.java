@@ -36,7 +36,7 @@ public final class UrlQuery {
       }
       try {
         values.put(parts[0], URLDecoder.decode(parts[1], StandardCharsets.UTF_8));
-      } catch (IllegalArgumentException e) {
+      } catch (IllegalArgumentException _) {
         throw invalid(parts[0], parts[1], "2 hexadecimal digits after each %");
       }
     }

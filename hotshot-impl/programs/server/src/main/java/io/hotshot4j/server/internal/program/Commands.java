@@ -76,7 +76,7 @@ public final class Commands extends Program {
       Map<String, String> environment,
       UnaryOperator<CommandLine> streams) {
     ProgramNames names = rollup.names();
-    String name = arguments.isEmpty() ? "" : arguments.get(0);
+    String name = arguments.isEmpty() ? "" : arguments.getFirst();
     List<String> rest = arguments.stream().skip(1).toList();
     if (name.equals("members")) {
       return MembersProgram.run(names, rest, environment, streams);

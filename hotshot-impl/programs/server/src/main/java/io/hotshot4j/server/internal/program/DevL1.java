@@ -60,7 +60,7 @@ record DevL1(Process process, URI url, Path log, boolean isKept) implements Auto
   boolean isListening() {
     try (Socket socket = new Socket(url.getHost(), url.getPort())) {
       return socket.isConnected();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }
@@ -79,8 +79,7 @@ record DevL1(Process process, URI url, Path log, boolean isKept) implements Auto
   public void close() {
     List<ProcessHandle> children = process.descendants().toList();
     if (isKept) {
-      ProcessHandle server =
-          children.isEmpty() ? process.toHandle() : children.get(children.size() - 1);
+      ProcessHandle server = children.isEmpty() ? process.toHandle() : children.getLast();
       server.destroy(); // It saves its chain as it exits.
       awaitExit(server);
     }

@@ -236,7 +236,7 @@ final class DevProgram extends Subcommand {
         "resumed  machine version "
             + version
             + " at height "
-            + members.get(0).state().summary().height());
+            + members.getFirst().state().summary().height());
     return bridge;
   }
 
@@ -299,8 +299,8 @@ final class DevProgram extends Subcommand {
     }
     String next =
         rollup.page().filter(Files::isDirectory).isPresent() || rollup.packagedPage().isPresent()
-            ? "import a test key into your wallet, and open " + urls.get(0)
-            : "try curl " + urls.get(0) + "/v0/info";
+            ? "import a test key into your wallet, and open " + urls.getFirst()
+            : "try curl " + urls.getFirst() + "/v0/info";
     String fate =
         l1.isKept() ? "keeps its state" : rehearses ? "deletes the copy" : "deletes its state";
     say("ready: " + next + " (Ctrl-C stops the rollup and " + fate + ")");

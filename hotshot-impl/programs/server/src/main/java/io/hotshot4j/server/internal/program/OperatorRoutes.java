@@ -131,7 +131,7 @@ record OperatorRoutes(Rollup<?> rollup, KeyPair key, String nonce) implements Me
     var height = rollup.state().engine().takeSnapshot().thenApply(Object::toString);
     try {
       Json.write(context, height.toCompletableFuture().get(10, SECONDS));
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       Json.write(context, "");
     } catch (ExecutionException e) {
       throw ApiError.of(409, "refused", FailureText.describe(e.getCause()));
@@ -149,7 +149,7 @@ record OperatorRoutes(Rollup<?> rollup, KeyPair key, String nonce) implements Me
     }
     try {
       Json.write(context, digest.get(15, SECONDS).toString());
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       throw ApiError.of(
           409, "refused", "the node cannot read so many blocks in 15 s; split the range");
     } catch (ExecutionException e) {

@@ -120,7 +120,7 @@ class QuestionsTest {
       }
       long scans = how.equals("endless") ? Long.MAX_VALUE : 0;
       return "x".repeat(how.equals("large") ? 1 << 20 : 0)
-          + LongStream.range(0, scans).map(any -> NAMES.scan(state).count()).sum();
+          + LongStream.range(0, scans).map(_ -> NAMES.scan(state).count()).sum();
     }
   }
 
@@ -276,7 +276,7 @@ class QuestionsTest {
       assertEquals(new Paid(PRICE, "é"), RollupClient.result(each, Paid.class));
       assertEquals(
           Optional.of(new Owned(account("di"), "é")),
-          Events.decode(Owned.class, each.events().get(0)));
+          Events.decode(Owned.class, each.events().getFirst()));
     }
     assertFails(Reason.REFUSED, "taken", () -> reader.simulate(account("di"), call("é")));
     assertFails(Reason.NOT_ADMITTED, "no name", () -> reader.simulate(account("di"), call("")));
@@ -325,7 +325,8 @@ class QuestionsTest {
           requests.stream().map(it -> node.execute(it).join().height()).toList();
 
       CallPage page =
-          node.findCalls(Consistency.LOCAL, requests.get(0).client().encoded(), Optional.empty(), 9)
+          node.findCalls(
+                  Consistency.LOCAL, requests.getFirst().client().encoded(), Optional.empty(), 9)
               .join()
               .value();
 

@@ -242,7 +242,7 @@ class RollupApiTest {
   @Test
   void aProofHasOnlyTheEndsThatTheClientLacks() throws DecodeException {
     StateMachine<Long> machine =
-        (state, call, block) -> {
+        (state, _, block) -> {
           state.nameCommittee(Committee.of(List.of(new Member(block.client(), 2))));
           return Outcome.done(0L);
         };
@@ -359,7 +359,7 @@ class RollupApiTest {
 
           private void emit(Store state) {
             LongStream.range(0, state.getLong("events"))
-                .forEach(i -> state.emit("\1".repeat(64), Bytes.EMPTY));
+                .forEach(_ -> state.emit("\1".repeat(64), Bytes.EMPTY));
           }
         };
     try (var own = LocalCluster.start(1, machine);

@@ -74,7 +74,7 @@ import picocli.CommandLine;
 class CommandsTest {
   private static final String SECRET = "5ec2e7".repeat(10) + "abcd";
   private static final StateMachine<String> MACHINE =
-      (state, call, block) -> Outcome.done("call " + state.add("calls", 1));
+      (state, _, _) -> Outcome.done("call " + state.add("calls", 1));
   private static final Definition BANK =
       new Definition("bank", MACHINE, MachineTypes.NONE, Optional.empty());
 
@@ -352,7 +352,7 @@ class CommandsTest {
           http.getJson(URI.create(url(operator)), "/v0/state-signature/epoch/1", Eventually.LIMIT)
               .field("committee")
               .items()
-              .get(0);
+              .getFirst();
       assertEquals(
           ChangeFile.readEntry(directory.resolve("a?b.json")).address().orElseThrow(),
           seat.field("address").bytes());

@@ -85,7 +85,7 @@ class RollupWorkloadTest {
   @ValueSource(booleans = {false, true})
   void theWarmUpDecidesWithoutTheNodesMachine(boolean overHttp, @TempDir Path home) {
     AtomicInteger calls = new AtomicInteger();
-    StateMachine<Integer> machine = (state, call, block) -> Outcome.done(calls.incrementAndGet());
+    StateMachine<Integer> machine = (_, _, _) -> Outcome.done(calls.incrementAndGet());
     StateBuilder<Integer> builder =
         ReplicatedState.builder(machine, Backend.memory())
             .home(home)

@@ -78,7 +78,7 @@ final class ClientPool {
   private void subscribe() throws JsonException {
     try {
       filter = rpc.call("eth_newPendingTransactionFilter").text();
-    } catch (RpcErrorException e) {
+    } catch (RpcErrorException _) {
       filter = null;
     }
     subscribed = true;
@@ -106,7 +106,7 @@ final class ClientPool {
     List<Json> hashes;
     try {
       hashes = rpc.call("eth_getFilterChanges", id).items();
-    } catch (RpcErrorException e) {
+    } catch (RpcErrorException _) {
       subscribe(); // The filter has expired, or the client has restarted.
       return;
     }
@@ -122,7 +122,7 @@ final class ClientPool {
     Json transaction;
     try {
       transaction = rpc.call("eth_getTransactionByHash", hash);
-    } catch (RpcErrorException e) {
+    } catch (RpcErrorException _) {
       rescan(); // While Geth builds its index, a transaction that has left the pool is an error.
       return;
     }
@@ -160,7 +160,7 @@ final class ClientPool {
   private List<Json> listOnBesu(JsonException original) throws JsonException {
     try {
       return rpc.call("txpool_besuTransactions").items();
-    } catch (RpcErrorException e) {
+    } catch (RpcErrorException _) {
       throw original;
     }
   }

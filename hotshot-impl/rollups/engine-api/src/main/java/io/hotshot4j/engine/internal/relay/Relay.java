@@ -114,7 +114,7 @@ public final class Relay {
             logSkipped(hash, reason, leads.getAsBoolean());
           }
         };
-    var unused =
+    var _ =
         thread.scheduleWithFixedDelay(
             () -> call(() -> poll(receiver, leads.getAsBoolean())),
             0,
@@ -149,7 +149,7 @@ public final class Relay {
    */
   private void submit(
       CompletionStage<SubmitResult> answer, Hash hash, ClientPool.Receiver receiver) {
-    var unused =
+    var _ =
         answer.whenComplete((result, failure) -> {
           Throwable cause = failure == null ? null : FutureFailures.cause(failure);
           if (cause instanceof NotAdmittedException && !refused.getAndSet(true)) {

@@ -77,7 +77,7 @@ class RawTransactionsTest {
       throws IOException, DecodeException {
     Bytes raw = signed(name);
 
-    assertEquals(raw, encode(raw, unchanged -> {}));
+    assertEquals(raw, encode(raw, _ -> {}));
     assertEquals(raw, encode(raw, json -> json.remove("yParity")));
     assertEquals(List.of(), RawTransactions.blobHashes(raw));
     assertFails(
@@ -101,7 +101,7 @@ class RawTransactionsTest {
   void blobAndUnknownTypesAreNotRelayed() throws IOException {
     Bytes raw = signed("blobs");
 
-    assertFails(RpcException.class, "type 3 are not relayed", () -> encode(raw, unchanged -> {}));
+    assertFails(RpcException.class, "type 3 are not relayed", () -> encode(raw, _ -> {}));
     assertFails(
         RpcException.class,
         "type 5 are not relayed",

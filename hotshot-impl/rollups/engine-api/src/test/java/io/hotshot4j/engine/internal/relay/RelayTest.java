@@ -75,7 +75,7 @@ class RelayTest {
 
     void runTasks() {
       while (!tasks.isEmpty()) {
-        tasks.remove(0).run();
+        tasks.removeFirst().run();
       }
     }
   }
@@ -111,12 +111,12 @@ class RelayTest {
   }
 
   private static Hook error(String message) {
-    return (call, usual) -> Answer.error(call, -32000, message);
+    return (call, _) -> Answer.error(call, -32000, message);
   }
 
   private void disable(String method) {
     client.always(
-        call -> call.is(method), (call, usual) -> Answer.error(call, -32601, "no such method"));
+        call -> call.is(method), (call, _) -> Answer.error(call, -32601, "no such method"));
   }
 
   @ParameterizedTest
@@ -208,7 +208,7 @@ class RelayTest {
     disable("txpool_content");
     var listed = Transactions.toJson(A).arrayNode();
     listed.addObject().put("hash", client.send(A).toString());
-    client.once("txpool_besuTransactions", (call, usual) -> Answer.result(call, listed));
+    client.once("txpool_besuTransactions", (call, _) -> Answer.result(call, listed));
     poll(2);
 
     assertEquals(List.of(A), taken);
@@ -262,10 +262,10 @@ class RelayTest {
   void aTransactionThatHasLeftThePoolIsSkipped() {
     poll(1);
     List.of(A, B, C).forEach(client::send);
-    client.once("ByHash", (call, usual) -> Answer.result(call, Transactions.toJson(A).nullNode()));
+    client.once("ByHash", (call, _) -> Answer.result(call, Transactions.toJson(A).nullNode()));
     client.once(
         "ByHash",
-        (call, usual) -> Answer.result(call, Transactions.toJson(B).put("blockNumber", "0x1")));
+        (call, _) -> Answer.result(call, Transactions.toJson(B).put("blockNumber", "0x1")));
     poll(1);
 
     assertEquals(List.of(C), taken);
@@ -315,7 +315,7 @@ class RelayTest {
 
   @Test
   void anUnreachableClientCostsOneCallAndGetsTheTransactionsForTheNextBlock() {
-    client.once("sendRaw", (call, usual) -> Answer.none());
+    client.once("sendRaw", (_, _) -> Answer.none());
     CompletableFuture<Void> sent = relay.offerAll(List.of(hashed(A), hashed(B)));
     thread.runTasks();
     assertTrue(sent.isDone());

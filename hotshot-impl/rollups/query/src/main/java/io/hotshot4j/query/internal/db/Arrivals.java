@@ -38,7 +38,7 @@ final class Arrivals {
     Waiting waiting = new Waiting(height, arrival);
     all.add(waiting);
     CompletableFuture<Void> result =
-        deadlines.orTimeout(arrival, timeout).whenComplete((done, failure) -> all.remove(waiting));
+        deadlines.orTimeout(arrival, timeout).whenComplete((_, _) -> all.remove(waiting));
     // Check the height only after registering the waiter, or a block stored in between would be
     // missed.
     if (latest.getAsLong() >= height) {

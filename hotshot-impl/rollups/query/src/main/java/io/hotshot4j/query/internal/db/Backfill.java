@@ -105,7 +105,7 @@ public final class Backfill {
       QueryDatabase database,
       LongFunction<Optional<DecidedBlock>> log,
       Supplier<Optional<BlockTree>> earlierTree) {
-    this(database, log, height -> Optional.empty(), earlierTree);
+    this(database, log, _ -> Optional.empty(), earlierTree);
   }
 
   /**
@@ -263,7 +263,7 @@ public final class Backfill {
 
   private State insert(Connection connection, List<Entry> blocks) throws SQLException {
     State state = State.read(connection);
-    if (!state.isOpen() || state.oldest() != blocks.get(0).block().height().value() + 1) {
+    if (!state.isOpen() || state.oldest() != blocks.getFirst().block().height().value() + 1) {
       return state;
     }
     // The block of the snapshot is there already, but without its proof and payload.

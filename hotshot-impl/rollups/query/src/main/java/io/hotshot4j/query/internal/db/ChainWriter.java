@@ -118,7 +118,7 @@ final class ChainWriter {
   /** Returns whether the block at a height is stored without its payload. */
   static boolean isMissing(Connection connection, long height) throws SQLException {
     String sql = "SELECT height FROM missing_payloads WHERE height = ?";
-    return Sql.first(connection, sql, row -> true, height).isPresent();
+    return Sql.first(connection, sql, _ -> true, height).isPresent();
   }
 
   /** Stores the namespaces of a payload, unless they are stored or the block has been pruned. */

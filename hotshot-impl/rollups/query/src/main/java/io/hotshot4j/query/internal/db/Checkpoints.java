@@ -53,7 +53,7 @@ final class Checkpoints implements AutoCloseable {
     this.directory = directory;
     this.connection = connection;
     // The first read opens the log, and recovers it.
-    Sql.first(connection, "SELECT COUNT(*) FROM sqlite_master", row -> true);
+    Sql.first(connection, "SELECT COUNT(*) FROM sqlite_master", _ -> true);
     this.identity = identity();
     this.sums = new PageSums(directory, true);
     try {

@@ -51,24 +51,24 @@ public final class EmptyBlockDeferringWriter implements ArchiveWriter {
     if (!held.isEmpty()) {
       List<Entry> blocks = List.copyOf(held);
       held.clear();
-      flushed = flushed.thenCompose(done -> database.write(blocks));
+      flushed = flushed.thenCompose(_ -> database.write(blocks));
     }
     return flushed;
   }
 
   @Override
   public CompletionStage<Void> begin(Block at, BlockTree below) {
-    return flush().thenCompose(done -> database.begin(at, below));
+    return flush().thenCompose(_ -> database.begin(at, below));
   }
 
   @Override
   public CompletionStage<Void> addHeader(Block block, CommitProof proof) {
-    return flush().thenCompose(done -> database.addHeader(block, proof));
+    return flush().thenCompose(_ -> database.addHeader(block, proof));
   }
 
   @Override
   public CompletionStage<Void> addPayload(long height, Payload payload) {
-    return flush().thenCompose(done -> database.addPayload(height, payload));
+    return flush().thenCompose(_ -> database.addPayload(height, payload));
   }
 
   @Override

@@ -43,9 +43,9 @@ final class EpochEnds {
   static void keepRoots(Connection connection, long oldest, long until) throws SQLException {
     Epoch epoch = Schema.number(connection, UNPRUNED).map(Epoch::new).orElse(Epoch.FIRST);
     for (List<EpochEnd> next = read(connection, epoch, 1);
-        !next.isEmpty() && next.get(0).block().height().value() < until;
+        !next.isEmpty() && next.getFirst().block().height().value() < until;
         next = read(connection, epoch, 1)) {
-      long height = next.get(0).block().height().value();
+      long height = next.getFirst().block().height().value();
       if (height >= Math.max(oldest, Schema.number(connection, Backfill.TREE_FROM).orElse(0L))) {
         Hash root = ChainWriter.treeBelow(connection, height).root();
         Schema.putSetting(connection, ROOT_BELOW + height, root.toString());

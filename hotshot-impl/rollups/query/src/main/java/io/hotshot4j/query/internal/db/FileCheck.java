@@ -113,7 +113,7 @@ public final class FileCheck {
           wrong.removeIf(block -> !logged.isEmpty() && block * PageSums.BLOCK_BYTES >= length);
         }
         if (!wrong.isEmpty()) {
-          return Optional.of(PageSums.describe(directory, wrong.get(0)));
+          return Optional.of(PageSums.describe(directory, wrong.getFirst()));
         }
       }
       return Optional.empty();
@@ -124,7 +124,7 @@ public final class FileCheck {
     try (RandomAccessFile file =
         new RandomAccessFile(directory.resolve(PageSums.LOG).toFile(), "r")) {
       return new WriteAheadLog(file).blocks(0, Long.MAX_VALUE, PageSums.BLOCK_BYTES);
-    } catch (FileNotFoundException e) {
+    } catch (FileNotFoundException _) {
       return new TreeSet<>();
     }
   }
@@ -181,7 +181,7 @@ public final class FileCheck {
       throws SQLException, DamagedIndexException {
     try (Connection connection = database.getConnection()) {
       String hasSettings = "SELECT 1 FROM sqlite_master WHERE name = 'settings'";
-      return Sql.first(connection, hasSettings, row -> true).isPresent()
+      return Sql.first(connection, hasSettings, _ -> true).isPresent()
           ? FileIndex.manifest(connection, name)
           : Optional.empty();
     }

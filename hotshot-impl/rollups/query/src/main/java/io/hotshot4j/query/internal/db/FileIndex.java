@@ -247,7 +247,7 @@ final class FileIndex implements TransactionIndex, HashIndex.Owner {
   @Override
   public void postponed(IOException cause) {
     if (cause instanceof DamagedIndexException) {
-      var unused = failure(WRITING, cause);
+      var _ = failure(WRITING, cause);
     } else {
       LOG.warn(
           "cannot write an index file in {}; trying again: {}. Check the disk, or queries"

@@ -29,7 +29,7 @@ final class FormerDatabase {
 
   FormerDatabase(Path directory) {
     this.directory = directory;
-    this.there = Files.exists(directory.resolve(FILES.get(0)));
+    this.there = Files.exists(directory.resolve(FILES.getFirst()));
   }
 
   /**

@@ -30,8 +30,8 @@ public final class Housekeeping implements Pruner {
   private final Dialect dialect;
   private final Compaction compaction = new Compaction();
   private volatile Retention retention = Retention.ALL;
-  private volatile Guard guard = (until, latest) -> true;
-  private volatile Guard copier = (until, latest) -> true;
+  private volatile Guard guard = (_, _) -> true;
+  private volatile Guard copier = (_, _) -> true;
   private volatile boolean hasCopier;
 
   /**
@@ -115,7 +115,7 @@ public final class Housekeeping implements Pruner {
     Map<Long, Long> used = new HashMap<>();
     long from =
         Cutoff.of(
-            retention, oldest, height, at -> used.computeIfAbsent(at, key -> timestamp(known, at)));
+            retention, oldest, height, at -> used.computeIfAbsent(at, _ -> timestamp(known, at)));
     used.values().removeIf(millis -> millis == 0); // Do not cache missing blocks: they may arrive.
     timestamps = used;
     return from;

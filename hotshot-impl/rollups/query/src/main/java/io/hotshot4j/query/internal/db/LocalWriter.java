@@ -105,8 +105,7 @@ public final class LocalWriter implements ArchiveWriter {
   public CompletionStage<Void> addPayload(long height, Payload payload) {
     return logCopier.standsBy()
         ? write(archive -> archive.addPayload(height, payload))
-            .thenCompose(
-                done -> logCopier.standsBy() ? DONE : logCopier.addPayload(height, payload))
+            .thenCompose(_ -> logCopier.standsBy() ? DONE : logCopier.addPayload(height, payload))
         : logCopier.addPayload(height, payload);
   }
 

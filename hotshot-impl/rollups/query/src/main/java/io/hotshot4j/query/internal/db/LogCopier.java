@@ -226,7 +226,7 @@ public final class LogCopier implements ArchiveWriter {
       return log.at(below.size())
           .filter(entry -> entry.block().header().stateCommitment().equals(below.root()))
           .isPresent();
-    } catch (QueryException | UncheckedIOException e) {
+    } catch (QueryException | UncheckedIOException _) {
       return false;
     }
   }
@@ -321,7 +321,7 @@ public final class LogCopier implements ArchiveWriter {
   }
 
   private synchronized Optional<Entry> inMemory(long height) {
-    return Optional.ofNullable(latest).filter(entry -> height == tree.size());
+    return Optional.ofNullable(latest).filter(_ -> height == tree.size());
   }
 
   // ---------------------------------------------------------------- the copying thread
@@ -338,7 +338,7 @@ public final class LogCopier implements ArchiveWriter {
           news.drainPermits();
         }
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

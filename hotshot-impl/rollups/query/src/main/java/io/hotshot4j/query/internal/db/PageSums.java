@@ -112,7 +112,7 @@ final class PageSums implements AutoCloseable {
     if (isWritable && mismatches.isEmpty() && !Arrays.equals(stored.array(), actual.array())) {
       try {
         write(first, actual);
-      } catch (IOException e) {
+      } catch (IOException _) {
         // The disk is full, which is no damage. The next pass records them.
       }
     }

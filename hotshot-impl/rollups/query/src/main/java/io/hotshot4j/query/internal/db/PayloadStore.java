@@ -206,7 +206,7 @@ final class PayloadStore {
         return NamespaceTree.of(Payload.decode(encoded, Integer.MAX_VALUE))
             .commitment()
             .equals(commitment);
-      } catch (DecodeException e) {
+      } catch (DecodeException _) {
         return false;
       }
     }

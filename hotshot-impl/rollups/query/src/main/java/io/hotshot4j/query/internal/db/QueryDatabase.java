@@ -211,7 +211,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
 
   /** Reads the range of blocks that the database has now, and updates the cached heights. */
   Extent refresh() {
-    return update("cannot read the query database", (connection, there) -> there);
+    return update("cannot read the query database", (_, there) -> there);
   }
 
   private Connection toRead() throws SQLException {
@@ -379,7 +379,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
 
   @Override
   public CompletionStage<Void> begin(Block at, BlockTree below) {
-    return begin(at, below, stored -> true);
+    return begin(at, below, _ -> true);
   }
 
   /**
@@ -424,7 +424,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
 
   /** Writes consecutive blocks in one transaction. */
   CompletionStage<Void> write(List<Entry> blocks) {
-    long first = blocks.get(0).block().height().value();
+    long first = blocks.getFirst().block().height().value();
     return run(() -> {
       update(writing(first), (connection, there) -> chain.write(connection, there, blocks));
       for (Entry entry : blocks) {

@@ -190,7 +190,7 @@ final class Reindexer implements AutoCloseable {
             }
             return part;
           });
-      next = part.isEmpty() ? until : part.get(part.size() - 1).height() + 1;
+      next = part.isEmpty() ? until : part.getLast().height() + 1;
     }
   }
 

@@ -107,7 +107,7 @@ final class RetryPolicy implements AutoCloseable {
   private boolean isOver() {
     try {
       return closing.await(pauseMillis, TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return true;
     }

@@ -73,7 +73,7 @@ final class Schema {
    */
   private static final List<Step> STEPS = List.of(new Step(4, TABLES));
 
-  static final String VERSION = "" + STEPS.get(STEPS.size() - 1).version();
+  static final String VERSION = "" + STEPS.getLast().version();
 
   /**
    * The migration to version 5, for SQLite files only. It adds the tables in which each {@link
@@ -122,8 +122,8 @@ final class Schema {
     if (!existing.contains("settings")) {
       execute(connection, dialect.definition(SETTINGS));
     }
-    int first = steps.get(0).version();
-    int last = steps.get(steps.size() - 1).version();
+    int first = steps.getFirst().version();
+    int last = steps.getLast().version();
     Optional<Integer> stored = setting(connection, "schema").map(Integer::parseInt);
     int found = stored.orElse(first - 1);
     if (stored.isPresent() && (found < first || found > last)) {

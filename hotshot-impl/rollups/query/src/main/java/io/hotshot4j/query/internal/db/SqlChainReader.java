@@ -137,7 +137,7 @@ public final class SqlChainReader implements ChainReader {
    */
   private <T> Optional<T> absent(long height) {
     Sql.Row<T> lost =
-        row -> {
+        _ -> {
           throw new SQLDataException("block " + height + " is missing");
         };
     return first(IS_LOST, lost, height, height, height);
@@ -263,7 +263,7 @@ public final class SqlChainReader implements ChainReader {
 
   /** Returns all rows of a query. Use it only for small results. */
   <T> List<T> all(String sql, Sql.Row<T> mapping, Object... parameters) {
-    return read(sql, false, mapping, each -> true, parameters);
+    return read(sql, false, mapping, _ -> true, parameters);
   }
 
   /**

@@ -67,7 +67,7 @@ public final class SqlLatestReader implements LatestReader {
 
   @Override
   public long namespaces(int limit) {
-    return chain.all(COUNT_NAMESPACES, row -> row.getLong(1), limit).get(0);
+    return chain.all(COUNT_NAMESPACES, row -> row.getLong(1), limit).getFirst();
   }
 
   @Override
@@ -86,7 +86,7 @@ public final class SqlLatestReader implements LatestReader {
       if (found.size() == max || read >= ENOUGH_READ) {
         return new Page(found, Optional.of(new TransactionPlace(height, start)));
       }
-      NamespaceReader.Indexed block = chain.namespaces().read(height, height + 1).get(0);
+      NamespaceReader.Indexed block = chain.namespaces().read(height, height + 1).getFirst();
       read += block.block().header().payloadLength();
       int next = add(found, block, start, max, which);
       if (next >= 0) {

@@ -131,10 +131,10 @@ public final class SqlSecondHashes implements SecondHashes {
         request().get(left, TimeUnit.NANOSECONDS);
       }
       return left > 0;
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return false;
-    } catch (ExecutionException | TimeoutException | RejectedExecutionException e) {
+    } catch (ExecutionException | TimeoutException | RejectedExecutionException _) {
       return false;
     }
   }
@@ -254,7 +254,7 @@ public final class SqlSecondHashes implements SecondHashes {
                 Optional.empty()));
       } catch (QueryException e) {
         // Throws if the whole database fails, and not just this payload.
-        var unused = database.served().height();
+        var _ = database.served().height();
         blocks.add(new Read(height, Optional.empty(), Optional.of(String.valueOf(e.getMessage()))));
       }
     }

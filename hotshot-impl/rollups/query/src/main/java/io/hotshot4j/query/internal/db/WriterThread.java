@@ -110,7 +110,7 @@ final class WriterThread implements AutoCloseable {
           isRemote
               ? Uninterruptibles.getUninterruptibly(result, timeout)
               : Uninterruptibles.getUninterruptibly(result));
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       return Optional.empty();
     } catch (ExecutionException e) {
       Throwable cause = e.getCause() == null ? e : e.getCause();

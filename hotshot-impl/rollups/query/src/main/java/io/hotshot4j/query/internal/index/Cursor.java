@@ -43,7 +43,7 @@ abstract class Cursor {
         if (open.isEmpty()) {
           return false;
         }
-        Cursor min = open.get(open.size() - 1);
+        Cursor min = open.getLast();
         for (int i = open.size() - 2; i >= 0; i--) {
           Cursor each = open.get(i);
           min = isBefore(each.high, each.low, min.high, min.low) ? each : min;

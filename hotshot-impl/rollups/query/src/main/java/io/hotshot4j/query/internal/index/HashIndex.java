@@ -426,7 +426,7 @@ public final class HashIndex implements AutoCloseable {
    */
   private void install(Owner owner, List<Run> replaced, Run run) {
     List<Run> next = new ArrayList<>(runs);
-    next.add(replaced.isEmpty() ? runs.size() : runs.indexOf(replaced.get(0)), run);
+    next.add(replaced.isEmpty() ? runs.size() : runs.indexOf(replaced.getFirst()), run);
     next.removeAll(replaced);
     try {
       owner.save(nextManifest(floor, next), replaced.isEmpty() ? frozenEnd : 0, false);
@@ -464,7 +464,7 @@ public final class HashIndex implements AutoCloseable {
   private void startMerge() {
     List<Run> inputs = files.toMerge(runs);
     if (!inputs.isEmpty()) {
-      merge = files.merge(serial++, inputs, inputs.get(0).equals(runs.get(0)) ? floor : 0);
+      merge = files.merge(serial++, inputs, inputs.getFirst().equals(runs.getFirst()) ? floor : 0);
     }
   }
 

@@ -162,7 +162,7 @@ final class RunFiles {
     /** Cancels this job, waits for it to stop, and deletes the file that it wrote, if any. */
     void abandon() {
       isAbandoned = true;
-      delete(result.thenApply(List::of).exceptionally(failure -> List.of()).join());
+      delete(result.thenApply(List::of).exceptionally(_ -> List.of()).join());
     }
   }
 

@@ -98,7 +98,7 @@ class BackfillTest {
     try (QueryDatabase database = begun(kind.fresh())) {
       Housekeeping pruner = database.housekeeping();
       List<Long> asked = new ArrayList<>();
-      pruner.copyWith((until, latest) -> asked.add(until));
+      pruner.copyWith((until, _) -> asked.add(until));
       pruner.retain(Retention.ofBlocks(20));
       LongFunction<Optional<DecidedBlock>> log =
           height -> {
@@ -169,7 +169,7 @@ class BackfillTest {
       Backfill backfill =
           new Backfill(
               database,
-              at -> logFrom(128).apply(at).filter(any -> !missing.contains(at)),
+              at -> logFrom(128).apply(at).filter(_ -> !missing.contains(at)),
               at ->
                   logFrom(128)
                       .apply(at)
@@ -193,7 +193,7 @@ class BackfillTest {
           .begin(unordered.block(), BlockTree.EMPTY.append(unordered.block().leaf().parent()))
           .toCompletableFuture()
           .join();
-      assertEquals(1, new Backfill(database, at -> Optional.of(unordered), Optional::empty).run(1));
+      assertEquals(1, new Backfill(database, _ -> Optional.of(unordered), Optional::empty).run(1));
       assertEquals(Optional.empty(), database.reader().transaction(transaction(1, "a").hash()));
     }
   }

@@ -425,7 +425,7 @@ class DamagedFilesTest {
     Path directory = temporary.resolve("closed");
     try (DatabaseFile file = DatabaseFile.inDirectory(directory);
         Connection connection = file.getConnection()) {
-      String name = FileIndex.NAMES.get(0);
+      String name = FileIndex.NAMES.getFirst();
       Manifest manifest = FileIndex.manifest(connection, name).orElseThrow();
       for (Executable read :
           List.<Executable>of(
@@ -509,7 +509,7 @@ class DamagedFilesTest {
       Backfill backfill =
           new Backfill(
               node.database,
-              height -> log.at(height).map(it -> log.blocks.get((int) height - 1)),
+              height -> log.at(height).map(_ -> log.blocks.get((int) height - 1)),
               () -> Optional.of(earlier));
       backfill.run(20);
       node.database.file.orElseThrow().damage.note("a test says so");

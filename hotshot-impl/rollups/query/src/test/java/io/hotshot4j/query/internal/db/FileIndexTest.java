@@ -53,7 +53,7 @@ class FileIndexTest {
   private final Map<Long, Bytes> log = new HashMap<>();
 
   private QueryDatabase open(String name) {
-    PayloadLog payloads = (height, leaf) -> Optional.ofNullable(log.get(height));
+    PayloadLog payloads = (height, _) -> Optional.ofNullable(log.get(height));
     QueryDatabase database =
         QueryDatabase.inDirectory(
             temporary.resolve(name),
@@ -106,7 +106,7 @@ class FileIndexTest {
               .transactions();
       for (int i = 0; i < all.size(); i++) {
         places
-            .computeIfAbsent(all.get(i).hash(), key -> new ArrayList<>())
+            .computeIfAbsent(all.get(i).hash(), _ -> new ArrayList<>())
             .add(new TransactionPlace(height, i));
       }
     }

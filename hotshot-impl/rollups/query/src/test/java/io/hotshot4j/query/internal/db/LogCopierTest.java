@@ -93,7 +93,7 @@ class LogCopierTest {
       database.add(log.decide()).toCompletableFuture().join();
     }
     List<Long> reported = new CopyOnWriteArrayList<>();
-    database.reader().onTransactions((height, transactions) -> reported.add(height));
+    database.reader().onTransactions((height, _) -> reported.add(height));
     log.blocks.forEach(logCopier::add);
     log.decide(1, logCopier);
     work();

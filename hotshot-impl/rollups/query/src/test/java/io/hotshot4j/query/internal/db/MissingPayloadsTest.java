@@ -179,7 +179,7 @@ class MissingPayloadsTest {
       SyncState state = database.reader().syncState();
       assertEquals(SyncState.NAMED + 5, state.missing());
       assertEquals(SyncState.NAMED, state.lowest().size());
-      assertEquals(1, state.lowest().get(0));
+      assertEquals(1, state.lowest().getFirst());
     }
   }
 

@@ -71,7 +71,7 @@ class NamespaceReaderTest {
     execute("DELETE FROM payloads");
     requireAll();
     SqlNamespaceReader reader = database.reader().namespaces();
-    NamespaceReader.Indexed first = reader.read(1, 2).get(0);
+    NamespaceReader.Indexed first = reader.read(1, 2).getFirst();
     assertEquals(List.of(), reader.transactions(first, 3));
     assertThrows(QueryException.class, () -> reader.transactions(first, 5));
   }

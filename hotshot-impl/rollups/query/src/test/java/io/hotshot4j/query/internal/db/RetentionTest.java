@@ -39,16 +39,16 @@ class RetentionTest {
   private void grow(QueryDatabase database, int until) {
     while (blocks.size() < until) {
       blocks.add(chain.next(transaction(1, "in block " + blocks.size())));
-      database.add(blocks.get(blocks.size() - 1)).toCompletableFuture().join();
+      database.add(blocks.getLast()).toCompletableFuture().join();
     }
   }
 
   @Test
   void theLatestBlocksAreKept() {
-    assertEquals(901, Cutoff.of(Retention.ofBlocks(100), 1, 1_000, height -> 0));
-    assertEquals(950, Cutoff.of(Retention.ofBlocks(100), 950, 1_000, height -> 0));
-    assertEquals(1, Cutoff.of(Retention.ofBlocks(100), 1, 50, height -> 0));
-    assertEquals(1, Cutoff.of(Retention.ALL, 1, 1_000, height -> 0));
+    assertEquals(901, Cutoff.of(Retention.ofBlocks(100), 1, 1_000, _ -> 0));
+    assertEquals(950, Cutoff.of(Retention.ofBlocks(100), 950, 1_000, _ -> 0));
+    assertEquals(1, Cutoff.of(Retention.ofBlocks(100), 1, 50, _ -> 0));
+    assertEquals(1, Cutoff.of(Retention.ALL, 1, 1_000, _ -> 0));
   }
 
   /** By the chain's own time: one block a second. */

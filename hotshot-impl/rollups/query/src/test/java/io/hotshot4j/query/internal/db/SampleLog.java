@@ -36,7 +36,7 @@ final class SampleLog implements DecidedLog {
       for (LogCopier logCopier : backlogs) {
         assertEquals(
             "done",
-            logCopier.add(block).thenApply(x -> "done").toCompletableFuture().getNow("not"));
+            logCopier.add(block).thenApply(_ -> "done").toCompletableFuture().getNow("not"));
       }
     }
   }
@@ -73,7 +73,7 @@ final class SampleLog implements DecidedLog {
                 new Entry(
                     block.block(),
                     block.proof(),
-                    Optional.of(block.payload()).filter(payload -> hasPayloads)));
+                    Optional.of(block.payload()).filter(_ -> hasPayloads)));
   }
 
   @Override

@@ -116,7 +116,7 @@ class SecondHashesTest {
     Transaction large = transaction(1, "x".repeat(PayloadStore.MAX_COPIED_BYTES));
     AtomicBoolean isReadable = new AtomicBoolean();
     PayloadLog log =
-        (height, leaf) -> {
+        (_, _) -> {
           if (!isReadable.get()) {
             throw new QueryException("it is damaged");
           }
@@ -145,7 +145,7 @@ class SecondHashesTest {
     try (QueryDatabase database = QueryDatabase.inMemory()) {
       database.bind(GENESIS);
       add(database, A);
-      SqlSecondHashes hashes = database.reader().bySecondHash(transaction -> slow.join());
+      SqlSecondHashes hashes = database.reader().bySecondHash(_ -> slow.join());
       assertEquals(new SecondHashes.Indexing(1), hashes.find(Hash.ZERO));
       slow.complete(Hash.ZERO);
       assertEquals(at(1, 0), find(database, Hash.ZERO));

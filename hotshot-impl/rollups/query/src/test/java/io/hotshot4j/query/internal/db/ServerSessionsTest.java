@@ -69,7 +69,7 @@ class ServerSessionsTest {
             i + 1,
             second
                 .reader()
-                .some("SELECT height FROM blocks", row -> row.getLong(1), h -> true)
+                .some("SELECT height FROM blocks", row -> row.getLong(1), _ -> true)
                 .size());
       }
     }

@@ -95,8 +95,8 @@ class SharedDatabaseTest {
         QueryStore reading = QueryStore.onServer(server)) {
       writing.bind(GENESIS);
       writing.application().onStart(new BlockHeight(0));
-      writing.application().onDecide(blocks.get(0)).toCompletableFuture().join();
-      assertEquals(Optional.of(blocks.get(0).block()), reading.chain().headerAt(1));
+      writing.application().onDecide(blocks.getFirst()).toCompletableFuture().join();
+      assertEquals(Optional.of(blocks.getFirst().block()), reading.chain().headerAt(1));
     }
   }
 

@@ -56,13 +56,13 @@ public final class StoreBenchmark {
   private void run(Path directory, int blocks) {
     FileIndex.Tuning tuning =
         new FileIndex.Tuning(FileIndex.Tuning.defaults().tableEntries(), this::inBackground);
-    PayloadLog log = (height, leaf) -> Optional.empty();
+    PayloadLog log = (_, _) -> Optional.empty();
     try (QueryDatabase database = QueryDatabase.inDirectory(directory, Optional.of(log), tuning)) {
       database.bind(SampleChain.GENESIS);
       for (int part = 0; part < 10; part++) {
         long writer = -database.housekeeping().onWriter(StoreBenchmark::cpuNanos);
         long[] times = new long[blocks / 10];
-        Arrays.setAll(times, i -> write(database));
+        Arrays.setAll(times, _ -> write(database));
         writer += database.housekeeping().onWriter(StoreBenchmark::cpuNanos);
         Arrays.sort(times);
         double micros = 1e3 * times.length * perBlock;
@@ -86,7 +86,7 @@ public final class StoreBenchmark {
 
   private long write(QueryDatabase database) {
     Transaction[] transactions = new Transaction[perBlock];
-    Arrays.setAll(transactions, i -> transaction(count++));
+    Arrays.setAll(transactions, _ -> transaction(count++));
     DecidedBlock block = chain.next(transactions);
     long start = System.nanoTime();
     database.add(block).toCompletableFuture().join();
@@ -95,7 +95,7 @@ public final class StoreBenchmark {
 
   private double lookUp(QueryDatabase database) {
     Hash[] hashes = new Hash[20_000];
-    Arrays.setAll(hashes, i -> transaction(random.nextLong(count)).hash());
+    Arrays.setAll(hashes, _ -> transaction(random.nextLong(count)).hash());
     long start = cpuNanos();
     for (Hash hash : hashes) {
       database.reader().transaction(hash).orElseThrow();

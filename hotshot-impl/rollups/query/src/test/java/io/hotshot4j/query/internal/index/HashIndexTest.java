@@ -59,7 +59,7 @@ class HashIndexTest implements HashIndex.Owner {
   }
 
   private Commit last() {
-    return commits.get(commits.size() - 1);
+    return commits.getLast();
   }
 
   @Override
@@ -232,7 +232,7 @@ class HashIndexTest implements HashIndex.Owner {
       append(index, 1, HASHES.subList(0, 40));
       index.maintain(this);
     }
-    Path file = files().get(0);
+    Path file = files().getFirst();
     byte[] content = Files.readAllBytes(file);
     // The header, a bucket's checksum and start, and entries.
     for (int at : new int[] {0, 9, 17, 25, 64, 71, 132, content.length - 30, content.length - 1}) {
@@ -252,7 +252,7 @@ class HashIndexTest implements HashIndex.Owner {
       append(index, 1, HASHES.subList(0, 40));
       index.maintain(this);
     }
-    Path file = files().get(0);
+    Path file = files().getFirst();
     byte[] content = Files.readAllBytes(file);
     byte[] zeroed = content.clone();
     Arrays.fill(zeroed, Run.LINE_BYTES + Long.BYTES, 2 * Run.LINE_BYTES, (byte) 0);
@@ -272,7 +272,7 @@ class HashIndexTest implements HashIndex.Owner {
     try (HashIndex index = open(Runnable::run)) {
       append(index, 1, HASHES.subList(0, 40));
       index.maintain(this);
-      Files.delete(files().get(0));
+      Files.delete(files().getFirst());
       Files.delete(directory);
       append(index, 2, HASHES.subList(40, 80));
       assertThrows(IOException.class, () -> append(index, 3, HASHES.subList(80, 120)));

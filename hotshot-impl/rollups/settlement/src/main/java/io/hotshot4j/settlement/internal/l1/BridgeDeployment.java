@@ -58,14 +58,15 @@ public final class BridgeDeployment {
       requireUnfunded(l1, epochs, step, window);
     }
     List<Membership> trusted = epochs.subList((int) first - 1, epochs.size());
-    try (HttpCertificates network = new HttpCertificates(epochs.get(0).genesis(), () -> nodes)) {
+    try (HttpCertificates network =
+        new HttpCertificates(epochs.getFirst().genesis(), () -> nodes)) {
       for (Membership each : trusted) {
         if (network.members(each).stakes().containsKey(EthereumAddress.ZERO)) {
           throw new IOException(BridgeCheck.noAddress());
         }
       }
     }
-    BridgeCreation contracts = BridgeKind.EVM.startingWith(trusted.get(0), step, window);
+    BridgeCreation contracts = BridgeKind.EVM.startingWith(trusted.getFirst(), step, window);
     BridgeCreation.requireUsable(l1);
     requireUnopened(l1, contracts.bridge());
     EthereumAddress lightClient = contracts.lightClient();
@@ -132,7 +133,7 @@ public final class BridgeDeployment {
       EthereumAddress bridge;
       try {
         bridge = BridgeKind.EVM.startingWith(earlier, step, window).bridge();
-      } catch (IllegalArgumentException e) {
+      } catch (IllegalArgumentException _) {
         continue; // That epoch lacked the addresses for a bridge.
       }
       if (l1.balance(bridge.toString()).signum() > 0) {

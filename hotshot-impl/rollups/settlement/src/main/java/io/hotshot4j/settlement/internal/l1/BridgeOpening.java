@@ -42,7 +42,7 @@ public final class BridgeOpening {
   public static boolean isFinal(L1Client l1, Contract bridge) throws IOException {
     try {
       return isOpen(bridge, "finalized");
-    } catch (RpcErrorException e) {
+    } catch (RpcErrorException _) {
       return wasOpenIn(l1.finalized(), l1, bridge);
     }
   }

@@ -97,7 +97,7 @@ public final class ChainGuard implements SigningHold {
   public synchronized void recordSignedState() throws IOException {
     Optional<Path> file = run.flatMap(it -> it.file(HomeFileNames.SIGNED_STATES));
     if (!hasSigned && file.isPresent()) {
-      DurableFiles.rewrite(file.get(), out -> {});
+      DurableFiles.rewrite(file.get(), _ -> {});
       hasSigned = true;
     }
   }
@@ -107,7 +107,7 @@ public final class ChainGuard implements SigningHold {
    * client to compare with before it may sign again. Empty if it has signed none.
    */
   Optional<String> needForLightClient() {
-    return run.filter(any -> hasSigned)
+    return run.filter(_ -> hasSigned)
         .flatMap(it -> it.file(HomeFileNames.SIGNED_STATES))
         .map(file ->
             ("it has signed states for a writer such as an adaptor, so start it with its L1 options (%s and that writer's light client)."
@@ -135,7 +135,7 @@ public final class ChainGuard implements SigningHold {
       if (!hasProvider) {
         explain(
             needForLightClient()
-                .filter(any -> known.matched().isEmpty())
+                .filter(_ -> known.matched().isEmpty())
                 .orElse(
                     "it has settled before, so start it with its L1 options (%s and the contracts)"
                         .formatted(L1AdviceNames.L1_PROVIDER)));

@@ -91,7 +91,7 @@ public record CommitteeSearch(
     if (logs.isEmpty()) {
       return Optional.empty();
     }
-    String hash = logs.get(logs.size() - 1).field("transactionHash").hash().toString();
+    String hash = logs.getLast().field("transactionHash").hash().toString();
     return Optional.of(provider.call("eth_getTransactionByHash", hash).field("input").bytes());
   }
 

@@ -60,8 +60,8 @@ public record Comparison(
     return new Comparison(
         genesis,
         undecided.height().value(),
-        any -> Optional.of(undecided),
-        any -> Optional.empty(),
+        _ -> Optional.of(undecided),
+        _ -> Optional.empty(),
         new KnownLightClients(),
         nowMillis);
   }
@@ -183,7 +183,7 @@ public record Comparison(
   private Optional<Block> block(long at) {
     try {
       return blocks.apply(at);
-    } catch (UncheckedIOException e) {
+    } catch (UncheckedIOException _) {
       return Optional.empty(); // A damaged block must not stop settlement for good.
     }
   }

@@ -103,7 +103,7 @@ public final class GuardRounds {
   private boolean awaitsNewBlock() {
     try {
       return !highest.isEmpty() && node.comparison().height() <= guard.restoredHeight().orElse(-1);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return true; // The node is restarting.
     }
   }
@@ -186,7 +186,7 @@ public final class GuardRounds {
     for (LightClientContract contract : all) {
       try {
         note(contract, "pending");
-      } catch (IOException e) {
+      } catch (IOException _) {
         note(contract, "latest"); // Not every provider has a pending block.
       }
     }
@@ -236,7 +236,7 @@ public final class GuardRounds {
     for (Map.Entry<EthereumAddress, Newest> each : highest.entrySet()) {
       Newest state = each.getValue();
       Comparison chain = comparisonFor(state);
-      chain.require(each.getKey(), state, block -> true);
+      chain.require(each.getKey(), state, _ -> true);
       Epoch own = node.chain().epochs().at(new BlockHeight(chain.height() + 1)).epoch();
       if (state.height() == 0 && state.epoch() > own.value()) {
         throw new L1Fault(

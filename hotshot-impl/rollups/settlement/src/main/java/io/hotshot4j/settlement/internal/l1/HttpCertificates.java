@@ -156,7 +156,7 @@ public final class HttpCertificates implements Certificates, AutoCloseable {
       public AbiWriter atEnd(Signers signers) throws IOException {
         try {
           return first.atEnd(signers);
-        } catch (IOException e) {
+        } catch (IOException _) {
           return HttpCertificates.this.atEnd(signers);
         }
       }
@@ -248,10 +248,10 @@ public final class HttpCertificates implements Certificates, AutoCloseable {
           demote(node);
         }
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       problems.add("interrupted");
-    } catch (RejectedExecutionException e) {
+    } catch (RejectedExecutionException _) {
       problems.add("the connection is closed");
     } finally {
       asked.keySet().forEach(late -> late.cancel(true));

@@ -30,7 +30,7 @@ public record KnownCommittees(
       long epoch, Predicate<EthereumCommittee> test, List<String> problems) {
     Optional<EthereumCommittee> own =
         genesis
-            .filter(any -> epoch == Epoch.FIRST.value())
+            .filter(_ -> epoch == Epoch.FIRST.value())
             .map(Roster::of)
             .or(() -> members.flatMap(node -> node.roster(new Epoch(epoch))))
             .map(Committees::of)

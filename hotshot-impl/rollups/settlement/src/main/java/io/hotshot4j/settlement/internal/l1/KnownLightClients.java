@@ -72,7 +72,7 @@ public final class KnownLightClients {
 
   /** Durably sets whether the node must start barred from signing; see {@link #isHeld}. */
   public void setHeld(boolean isHeld) throws IOException {
-    replace(HELD, Optional.of("").filter(any -> isHeld));
+    replace(HELD, Optional.of("").filter(_ -> isHeld));
   }
 
   /**
@@ -84,7 +84,7 @@ public final class KnownLightClients {
   }
 
   void setSecondChain(boolean isSecond) throws IOException {
-    replace(SECOND_CHAIN, Optional.of("").filter(any -> isSecond));
+    replace(SECOND_CHAIN, Optional.of("").filter(_ -> isSecond));
   }
 
   /** Returns the light clients that this chain has agreed with at least once. */

@@ -39,7 +39,7 @@ public record LightClientCheck(
     String block = provider.call("eth_blockNumber").text();
     long epoch = contract.requireNewest(block).epoch();
     List<String> problems = new ArrayList<>();
-    Optional<EthereumCommittee> current = known.find(epoch, any -> true, problems);
+    Optional<EthereumCommittee> current = known.find(epoch, _ -> true, problems);
     if (current.isPresent() && !current.get().hash().equals(contract.committee(block))) {
       throw new IOException(
           ("the light client %s has other members in epoch %s than your genesis or node: it is"
@@ -88,7 +88,7 @@ public record LightClientCheck(
   }
 
   private boolean startedIn(long epoch) throws IOException {
-    Optional<EthereumCommittee> committee = known.find(epoch, any -> true, new ArrayList<>());
+    Optional<EthereumCommittee> committee = known.find(epoch, _ -> true, new ArrayList<>());
     return committee.isPresent()
         && BridgeCreation.addressOf(
                 ContractCode.lightClient(genesis, new Epoch(epoch), committee.get().hash()))
@@ -106,7 +106,7 @@ public record LightClientCheck(
           Map.of("data", "0x" + ContractCode.lightClient(genesis, Epoch.FIRST, Hash.ZERO).toHex());
       Bytes expected = provider.call("eth_call", call, "latest").bytes();
       return provider.call("eth_getCode", address.toString(), "latest").bytes().equals(expected);
-    } catch (RpcErrorException e) {
+    } catch (RpcErrorException _) {
       return false;
     }
   }

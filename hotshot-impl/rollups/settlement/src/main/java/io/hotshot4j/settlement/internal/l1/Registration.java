@@ -179,7 +179,7 @@ public record Registration(
       return verifier.isValidKey(key)
           && verifier.verify(key, statement(genesis, digest), signature)
           && MemberAddress.decode(provenAddress()).belongsTo(key);
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       return false;
     }
   }
@@ -209,7 +209,7 @@ public record Registration(
       }
       URI url = new URI(text);
       return url.getHost() != null && url.getPort() != 0 && url.getPort() <= 0xffff;
-    } catch (URISyntaxException e) {
+    } catch (URISyntaxException _) {
       return false;
     }
   }

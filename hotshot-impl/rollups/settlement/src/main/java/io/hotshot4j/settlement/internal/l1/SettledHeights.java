@@ -67,7 +67,7 @@ public final class SettledHeights implements FinalityPoller.Reader {
           .require(
               address,
               newer.get(),
-              block -> {
+              _ -> {
                 throw new L1Fault(
                     L1Fault.Kind.NODE_BEHIND,
                     "this node cannot check the state at height %d yet: it lacks the root"

@@ -110,7 +110,7 @@ public final class StakeTableContract {
     EthereumAddress lightClient = named;
     try {
       lightClient = LightClientContract.usedBy(provider, named).address();
-    } catch (Contract.Refused e) {
+    } catch (Contract.Refused _) {
       // A light client has no such function.
     }
     try {
@@ -299,7 +299,7 @@ public final class StakeTableContract {
       }
       reader.end();
       return all;
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       throw malformed();
     }
   }

@@ -215,7 +215,7 @@ public final class StateBridgeCalls implements Destination, ConfirmCalls {
       throws IOException, InterruptedException {
     try {
       return Optional.of(updates.scheduler().await(proving, Duration.ofSeconds(PROOF_SECONDS)));
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       unproved =
           Optional.of(
               "no proof in "

@@ -77,7 +77,7 @@ public final class StateBridgeContract extends MessageQueue {
     Terms known = verified;
     if (known == null) {
       try {
-        known = contract().provider().fromOne(one -> readConstants());
+        known = contract().provider().fromOne(_ -> readConstants());
       } catch (Contract.Refused e) {
         // The genuine contract's getters never revert. Missing code may only mean a lagging server.
         throw e.hasNoCode() ? e : new NotGenuineException(address());

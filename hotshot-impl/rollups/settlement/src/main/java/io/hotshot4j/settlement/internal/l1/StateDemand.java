@@ -84,7 +84,7 @@ public final class StateDemand {
     try {
       Optional<Payload> payload = chain.payloads().apply(height);
       return payload.isPresent() && idle.test(payload.get());
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       return false;
     }
   }

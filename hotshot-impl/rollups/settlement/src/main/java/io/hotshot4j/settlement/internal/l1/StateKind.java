@@ -57,10 +57,10 @@ public final class StateKind implements ChainKind {
   @Override
   public void checkAtStart(Duration limit) {
     try {
-      l1.within(limit, one -> contract.terms());
+      l1.within(limit, _ -> contract.terms());
     } catch (StateBridgeContract.NotGenuineException e) {
       throw new HotShotException(String.valueOf(e.getMessage()), e);
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The bridge is checked when a provider answers.
     }
   }

@@ -112,7 +112,7 @@ public final class StateUpdates implements Destination {
       return chain().decidedHeight().getAsLong() > restored.getAsLong()
           ? Urgency.NOW
           : Urgency.EXPECTED;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Urgency.EXPECTED; // The node is held, or restarts.
     }
   }
@@ -129,7 +129,7 @@ public final class StateUpdates implements Destination {
 
   @Override
   public Optional<Batch> next(Contract contract) throws IOException, InterruptedException {
-    return next(contract, OptionalLong.empty(), newest -> false);
+    return next(contract, OptionalLong.empty(), _ -> false);
   }
 
   /**
@@ -191,7 +191,7 @@ public final class StateUpdates implements Destination {
               && queue.lightClient().equals(Optional.of(lightClient.address()))
           ? Optional.of(StateDemand.heartbeat(queue.window()))
           : Optional.empty();
-    } catch (Contract.Refused e) {
+    } catch (Contract.Refused _) {
       return Optional.empty(); // The confirm call reports a wrong address.
     }
   }

@@ -151,7 +151,7 @@ public final class Agreement {
     Membership in = chain.membership();
     long number = sealed.map(SealAtPosition::number).orElse(0L);
     boolean continues = in.epoch().equals(epoch) && number == seal;
-    announced = announced.filter(any -> in.epoch().equals(epoch));
+    announced = announced.filter(_ -> in.epoch().equals(epoch));
     listened = continues && chain.staleReason().isEmpty() ? listened : 0;
     listened = Math.min(listened + 1, 2 * Readiness.SPREAD_ROUNDS);
     epoch = in.epoch();
@@ -360,7 +360,7 @@ public final class Agreement {
                 .formatted(sealed.get().expires(), sealed.get().l1Time()));
       }
       return plans.computeIfAbsent(
-          ready, any -> Plan.of(in.genesis(), chain.roster(), sealed.get(), ready));
+          ready, _ -> Plan.of(in.genesis(), chain.roster(), sealed.get(), ready));
     }
 
     /**
@@ -370,10 +370,10 @@ public final class Agreement {
     private Optional<Change> change(Set<PublicKey> ready) {
       Optional<Roster> next = plan(ready).next();
       if (next.isPresent()) {
-        return next.filter(any -> !next.equals(chain.due()))
+        return next.filter(_ -> !next.equals(chain.due()))
             .map(roster -> change(roster, sealed.orElseThrow().expires()));
       }
-      return chain.dueExpiry().filter(this::isObsolete).map(any -> change(chain.roster(), NEVER));
+      return chain.dueExpiry().filter(this::isObsolete).map(_ -> change(chain.roster(), NEVER));
     }
 
     /**

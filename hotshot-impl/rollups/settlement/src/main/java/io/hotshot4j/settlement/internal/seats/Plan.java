@@ -129,10 +129,10 @@ record Plan(Optional<Roster> next, String reason) {
     }
     Map<PublicKey, Long> target = capped(now, table, ready);
     while (target.containsValue(0L) && sum(target.values()).longValue() <= LARGEST_TOTAL / 4) {
-      table.replaceAll((key, stake) -> Math.min(LARGEST_TOTAL, stake * 2));
+      table.replaceAll((_, stake) -> Math.min(LARGEST_TOTAL, stake * 2));
       target = capped(now, table, ready);
     }
-    target.replaceAll((key, stake) -> Math.max(1, stake));
+    target.replaceAll((_, stake) -> Math.max(1, stake));
     return target;
   }
 

@@ -43,7 +43,7 @@ final class SeatMailbox {
       // Allow for a full table besides the members: the sender may know a different seal.
       int most = isMember ? known.members().size() + StakeTableContract.MAX_SEATS : 0;
       keep(key, isMember, Frame.decode(bytes, most));
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       // A later release may know the frame.
     }
   }

@@ -171,7 +171,7 @@ public final class TableReader {
     }
     try {
       result =
-          l1.fromOne(provider -> {
+          l1.fromOne(_ -> {
             StakeTableContract.Terms terms = terms(source, genesis);
             Optional<String> objection = bridge.flatMap(this::objectionTo);
             if (terms.isOpen() && bridge.isEmpty() && !exit.equals(Optional.of(Bytes.EMPTY))) {

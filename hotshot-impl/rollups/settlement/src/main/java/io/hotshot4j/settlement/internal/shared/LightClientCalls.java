@@ -69,7 +69,7 @@ public final class LightClientCalls implements AutoCloseable {
     this.genesis = genesis.hash();
     this.epochs = epochs;
     signingTarget =
-        Optional.of(new SigningTarget()).filter(any -> genesis.availability().isDispersed());
+        Optional.of(new SigningTarget()).filter(_ -> genesis.availability().isDispersed());
     l1 = L1Client.borrow(connection);
     certificates = new HttpCertificates(genesis, sequencers);
     ends = new EpochEnds(epochs, certificates);
@@ -114,7 +114,7 @@ public final class LightClientCalls implements AutoCloseable {
         decided = state.height();
       }
       long now = l1.scheduler().currentTimeMillis();
-      new Comparison(genesis, decided, this::block, any -> Optional.empty(), known, now)
+      new Comparison(genesis, decided, this::block, _ -> Optional.empty(), known, now)
           .requireBeforePosting(contract, state);
     }
     return call.map(Batches.Batch::call);
@@ -123,9 +123,9 @@ public final class LightClientCalls implements AutoCloseable {
   private Optional<Block> block(long height) {
     try {
       return Optional.of(chain.block(height));
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException _) {
       // Failure policy: the block counts as pruned only if the sequencers answer at all.
-      var unused = epochs.get();
+      var _ = epochs.get();
       return Optional.empty();
     }
   }

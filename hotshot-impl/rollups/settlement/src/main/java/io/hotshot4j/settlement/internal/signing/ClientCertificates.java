@@ -90,7 +90,7 @@ final class ClientCertificates implements SettlementTree {
             new Open(
                 new TreeRound(chain, target, present, key.get(), peers), new CompletableFuture<>());
       }
-      return open.done().thenCompose(done -> certificate(height));
+      return open.done().thenCompose(_ -> certificate(height));
     } catch (IOException e) {
       return CompletableFuture.failedStage(e);
     }

@@ -201,7 +201,7 @@ final class EndCollector {
       List.copyOf(open.keySet()).forEach(this::finish);
     }
     receipts
-        .filter(any -> maySign)
+        .filter(_ -> maySign)
         .ifPresent(
             all -> storedFrom().flatMap(from -> all.sign(key, from)).ifPresent(peers::broadcast));
     boolean isCollecting = ticksInEpoch++ < COLLECTING_TICKS && lackingLatest().isPresent();
@@ -295,7 +295,7 @@ final class EndCollector {
     if (!open.containsKey(end)) {
       unsigned(end, root)
           .filter(trial -> signatures.stream().anyMatch(it -> trial.add(it) && enough.test(trial)))
-          .flatMap(any -> unsigned(end, root))
+          .flatMap(_ -> unsigned(end, root))
           .ifPresent(certificate -> open(end, certificate));
     }
   }

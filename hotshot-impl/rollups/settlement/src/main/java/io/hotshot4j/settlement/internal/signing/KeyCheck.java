@@ -103,7 +103,7 @@ public final class KeyCheck {
     if (known.isEmpty()) {
       return unable;
     }
-    boolean isCurrent = known.get(0).committee().equals(committee);
+    boolean isCurrent = known.getFirst().committee().equals(committee);
     Roster roster = known.get(isCurrent ? 0 : known.size() - 1);
     long addressed = 0;
     for (Seat seat : roster.seats()) {
@@ -114,7 +114,7 @@ public final class KeyCheck {
         unable.put(seat.key(), "member " + seat.key() + " has no Ethereum address");
       }
     }
-    unable.replaceAll((member, why) ->
+    unable.replaceAll((_, why) ->
         why
             + ". Start any member that is down. To go ahead although contracts may then never"
             + " follow the chain again, allow an uncertified end ("
@@ -133,7 +133,7 @@ public final class KeyCheck {
     reports.values().removeIf(report -> ticks - report.tick() >= EXPIRY_TICKS);
     if (ticks++ % REPEAT_TICKS == 0) {
       Optional<String> problem = ownProblem();
-      problem.ifPresent(any -> peers.broadcast(new WrongKey(epoch, own)));
+      problem.ifPresent(_ -> peers.broadcast(new WrongKey(epoch, own)));
       if (!problem.equals(logged)) {
         problem.ifPresent(why -> LOG.error("{}", why));
         logged = problem;

@@ -104,7 +104,7 @@ public final class OwnTree {
   public synchronized void resume(long lastDecided) {
     files.truncate(lastDecided + 1);
     long last = files.size() - 1;
-    Optional<Block> block = files.entry(last).flatMap(any -> readable(log::block, last));
+    Optional<Block> block = files.entry(last).flatMap(_ -> readable(log::block, last));
     if (block.isPresent() && settled(block.get()).isEmpty()) {
       files.reset(BlockTree.EMPTY);
     }
@@ -116,7 +116,7 @@ public final class OwnTree {
       return false;
     }
     if (files.size() < start.getAsLong()) {
-      files.reset(BlockTree.of(start.getAsLong(), (level, index) -> blank(level)));
+      files.reset(BlockTree.of(start.getAsLong(), (level, _) -> blank(level)));
     }
     for (int i = 0; i < STEP; i++) {
       long height = files.size();
@@ -153,7 +153,7 @@ public final class OwnTree {
   static Optional<Block> readable(LongFunction<Optional<Block>> blocks, long height) {
     try {
       return blocks.apply(height);
-    } catch (UncheckedIOException e) {
+    } catch (UncheckedIOException _) {
       return Optional.empty();
     }
   }
@@ -260,7 +260,7 @@ public final class OwnTree {
   private boolean isPruned(long height) {
     try {
       return log.block(height).isEmpty();
-    } catch (UncheckedIOException e) {
+    } catch (UncheckedIOException _) {
       return false;
     }
   }

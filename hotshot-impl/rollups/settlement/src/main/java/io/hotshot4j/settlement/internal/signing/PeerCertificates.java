@@ -83,7 +83,7 @@ final class PeerCertificates implements Certificates {
    * returns the certificate that collects their answers.
    */
   StateCertificate request(Signers signers, long height) throws IOException {
-    Optional<EthereumKey> usable = Optional.of(key).filter(any -> maySign.getAsBoolean());
+    Optional<EthereumKey> usable = Optional.of(key).filter(_ -> maySign.getAsBoolean());
     StateCertificate certificate =
         begin(chain, new Epoch(signers.epoch()), height, committee(signers), usable);
     ask(certificate);

@@ -56,7 +56,7 @@ final class PeerMessageQueue {
     used.merge(account, Math.max(MIN_COST, frame.remaining()), Integer::sum);
     try {
       received.add(new Received(from, account.isPresent(), Message.decode(Bytes.wrap(frame))));
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       // It may be a message of a later release.
     }
   }

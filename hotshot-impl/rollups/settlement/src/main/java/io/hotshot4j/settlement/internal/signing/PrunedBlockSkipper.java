@@ -134,7 +134,7 @@ final class PrunedBlockSkipper {
         offered.verify(block.get(), chain.epochs());
       }
       return block.isPresent();
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       return false;
     }
   }

@@ -65,7 +65,7 @@ public final class RootCheck {
           && answer.height() == open.height()) {
         open.answers().put(from, answer.signature());
       }
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       // It may be a message of a later release.
     }
   }

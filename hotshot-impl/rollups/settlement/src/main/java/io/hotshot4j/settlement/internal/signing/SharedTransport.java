@@ -17,7 +17,7 @@ public final class SharedTransport implements Peers {
 
   private final PeerMessageQueue inbox = new PeerMessageQueue();
   private final SideChannels router;
-  private volatile BiConsumer<PeerId, ByteBuffer> listener = (from, frame) -> {};
+  private volatile BiConsumer<PeerId, ByteBuffer> listener = (_, _) -> {};
 
   /** Creates a channel for {@link Message}s that shares a transport with the consensus engine. */
   public SharedTransport(Transport transport) {

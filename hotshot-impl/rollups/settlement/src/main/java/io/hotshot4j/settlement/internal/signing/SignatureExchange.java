@@ -65,10 +65,9 @@ public final class SignatureExchange implements AutoCloseable {
     ends = new EndCollector(chain, key, file, inbox, transport, random);
     signer = new StateSigner(chain, key, transport, random);
     certificates = new PeerCertificates(time, chain, ends::signatures, key, transport, maySign);
-    usableKey = () -> Optional.of(key).filter(any -> maySign.getAsBoolean());
-    clients = chain.tree().map(any -> new ClientCertificates(chain, usableKey, transport));
-    pruned =
-        chain.tree().map(any -> new PrunedBlockSkipper(chain, key.address(), transport, random));
+    usableKey = () -> Optional.of(key).filter(_ -> maySign.getAsBoolean());
+    clients = chain.tree().map(_ -> new ClientCertificates(chain, usableKey, transport));
+    pruned = chain.tree().map(_ -> new PrunedBlockSkipper(chain, key.address(), transport, random));
     worker = new RepeatingTaskThread(time, "hotshot-settlement-signer", this::tick, this::failed);
     worker.start();
   }

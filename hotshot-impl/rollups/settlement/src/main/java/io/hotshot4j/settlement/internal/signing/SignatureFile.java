@@ -62,7 +62,7 @@ public final class SignatureFile {
         long number = record.i64();
         if (number > 0) {
           EthereumSignature signature = Message.readSignature(record);
-          unverified.computeIfAbsent(new Epoch(number), any -> new ArrayList<>()).add(signature);
+          unverified.computeIfAbsent(new Epoch(number), _ -> new ArrayList<>()).add(signature);
         } else {
           roots(new Epoch(-number)).add(record.hash());
         }
@@ -78,7 +78,7 @@ public final class SignatureFile {
    * damaged.
    */
   List<Hash> roots(Epoch epoch) {
-    return roots.computeIfAbsent(epoch, any -> new ArrayList<>());
+    return roots.computeIfAbsent(epoch, _ -> new ArrayList<>());
   }
 
   /** Adds the signed root of an epoch's last block, unless it is stored already. */

@@ -95,7 +95,7 @@ public final class StateCertificate {
     List<EthereumAddress> signers = new ArrayList<>(signatures.keySet());
     signers.sort(Comparator.comparing(committee::stakeOf));
     while (committee.isQuorum(signers.subList(1, signers.size()))) {
-      signers.remove(0);
+      signers.removeFirst();
     }
     CanonicalWriter list = new CanonicalWriter(EthereumSignature.LENGTH * signers.size());
     signers.stream()

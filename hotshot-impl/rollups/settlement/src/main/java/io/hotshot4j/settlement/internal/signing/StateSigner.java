@@ -99,7 +99,7 @@ final class StateSigner {
         .flatMap(epoch -> chain.committees().apply(epoch).stream())
         .filter(committee -> committee.stakeOf(key.address()) > 0)
         .findFirst()
-        .flatMap(committee -> block(request.height()))
+        .flatMap(_ -> block(request.height()))
         .filter(block -> block.leaf().epoch().equals(request.epoch()))
         .flatMap(chain::stateAt)
         .map(state -> key.sign(state.signingHash(chain.genesis())))
@@ -110,7 +110,7 @@ final class StateSigner {
   private Optional<Block> block(long height) {
     try {
       return chain.blocks().apply(height);
-    } catch (UncheckedIOException e) {
+    } catch (UncheckedIOException _) {
       return Optional.empty();
     }
   }

@@ -65,7 +65,7 @@ public final class TreeCertifier {
     long top = tree.size() - 1;
     if (requests.isEmpty() && tree.covers(top) && top - lastHeight >= every) {
       lastHeight = top;
-      certify(top).whenComplete((done, failure) -> warn(failure));
+      certify(top).whenComplete((_, failure) -> warn(failure));
     }
     Request request = requests.peek();
     if (request == null || request.height() > top) {

@@ -65,9 +65,9 @@ final class Vouchers {
       return false;
     }
     Map<EthereumAddress, Hash> signed =
-        roots.computeIfAbsent(new Epoch(state.epoch()), any -> new HashMap<>());
+        roots.computeIfAbsent(new Epoch(state.epoch()), _ -> new HashMap<>());
     signatures
-        .get(signatures.size() - 1)
+        .getLast()
         .signer(state.signingHash(chain.genesis()))
         .filter(signer -> current.get().stakeOf(signer) > 0)
         .ifPresent(signer -> signed.put(signer, state.blocks()));

@@ -237,7 +237,7 @@ class ChainGuardTest implements SettledHeights.Source {
   }
 
   private Optional<Batches.Batch> post() throws IOException, InterruptedException {
-    Certificates signed = proxy(Certificates.class, name -> new AbiWriter());
+    Certificates signed = proxy(Certificates.class, _ -> new AbiWriter());
     return new StateUpdates(time, this, () -> signed, Optional.empty())
         .next(new Contract(first, EthereumAddress.ZERO));
   }
@@ -261,10 +261,10 @@ class ChainGuardTest implements SettledHeights.Source {
             Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {NodeRun.class},
-                (self, method, given) ->
+                (_, method, given) ->
                     switch (method.getName()) {
                       case "file" -> Optional.of(home.resolve((String) given[0]));
-                      case "find" -> Optional.of(l1).filter(any -> hasL1);
+                      case "find" -> Optional.of(l1).filter(_ -> hasL1);
                       default -> restarts++;
                     }));
     guard.atStart(isForced, new BlockHeight(decided));
@@ -292,10 +292,10 @@ class ChainGuardTest implements SettledHeights.Source {
         () -> decided,
         height ->
             Optional.of(blocks.get((int) height))
-                .filter(any -> height >= lowest && height <= decided),
-        epoch -> Optional.empty(),
-        block -> Optional.of(Hash.ZERO),
-        height -> Optional.empty());
+                .filter(_ -> height >= lowest && height <= decided),
+        _ -> Optional.empty(),
+        _ -> Optional.of(Hash.ZERO),
+        _ -> Optional.empty());
   }
 
   @Override
@@ -317,7 +317,7 @@ class ChainGuardTest implements SettledHeights.Source {
         Proxy.newProxyInstance(
             type.getClassLoader(),
             new Class<?>[] {type},
-            (self, method, given) -> answers.apply(method.getName())));
+            (_, method, _) -> answers.apply(method.getName())));
   }
 
   private final class Provider implements Rpc {
@@ -332,7 +332,7 @@ class ChainGuardTest implements SettledHeights.Source {
     public Json call(String method, @Nullable Object... parameters) {
       String request = Arrays.toString(parameters);
       boolean isPending = request.contains("pending");
-      Newest state = pending.filter(any -> isPending).orElse(latest);
+      Newest state = pending.filter(_ -> isPending).orElse(latest);
       AbiWriter words =
           request.contains(AbiWriter.selector("newest()").toHex())
               ? new AbiWriter()

@@ -68,7 +68,7 @@ class DelegationTest {
   private final OneAccountChain l1 = new OneAccountChain(time, KEY.address());
   private final Provider provider = new Provider();
   private final Sender wallet =
-      Sender.wallet(new L1Client(List.of(provider), time), Payer.of(KEY), line -> {});
+      Sender.wallet(new L1Client(List.of(provider), time), Payer.of(KEY), _ -> {});
   private final Map<String, Object> shown = sponsored(authorization(KEY, 1, 0));
   private final List<Object> logs = new ArrayList<>();
   private final Set<String> contracts = new HashSet<>();
@@ -213,9 +213,9 @@ class DelegationTest {
     Map<String, String> high = authorization(KEY, 1, 0);
     high.compute(
         "s",
-        (key, s) ->
+        (_, s) ->
             "0x" + ORDER.subtract(new BigInteger(String.valueOf(s).substring(2), 16)).toString(16));
-    high.compute("yParity", (key, parity) -> "0x0".equals(parity) ? "0x1" : "0x0");
+    high.compute("yParity", (_, parity) -> "0x0".equals(parity) ? "0x1" : "0x0");
     Map<String, String> wide = authorization(KEY, 1, 0);
     wide.put("nonce", "0x" + "f".repeat(16));
     shown.put(

@@ -40,9 +40,9 @@ final class OneAccountChain implements Rpc {
   long balance = Long.MAX_VALUE;
 
   /** Whether a request goes to a back end that is a block behind, and has an empty pool. */
-  Predicate<String> lags = method -> false;
+  Predicate<String> lags = _ -> false;
 
-  Predicate<String> fails = method -> false;
+  Predicate<String> fails = _ -> false;
   Runnable afterSend = () -> {};
   String refusal = "";
   long clockLagSeconds;
@@ -227,7 +227,9 @@ final class OneAccountChain implements Rpc {
   }
 
   private static Json json(@Nullable Object value) throws IOException {
-    return Json.parse("the answer", Json.write(Collections.singletonList(value))).items().get(0);
+    return Json.parse("the answer", Json.write(Collections.singletonList(value)))
+        .items()
+        .getFirst();
   }
 
   @Override

@@ -90,16 +90,14 @@ class SenderTest {
   }
 
   private String loseProvider(long wei) {
-    l1.afterSend = () -> l1.fails = method -> true;
+    l1.afterSend = () -> l1.fails = _ -> true;
     String message = failure(wei);
-    l1.fails = method -> false;
+    l1.fails = _ -> false;
     return message;
   }
 
   private void assertNamesHash(Object text) {
-    assertTrue(
-        text.toString().contains(l1.offered.get(l1.offered.size() - 1).hash().toString()),
-        text::toString);
+    assertTrue(text.toString().contains(l1.offered.getLast().hash().toString()), text::toString);
   }
 
   private long highestTip() {
@@ -139,7 +137,7 @@ class SenderTest {
 
   @Test
   void anOutageOfTwoMinutesIsOutlasted() throws Exception {
-    l1.fails = method -> l1.methods.contains("eth_sendRawTransaction") && time.nanoTime() < 120e9;
+    l1.fails = _ -> l1.methods.contains("eth_sendRawTransaction") && time.nanoTime() < 120e9;
     pay(5);
     assertEquals(List.of(5L), l1.paid());
   }
@@ -196,7 +194,7 @@ class SenderTest {
     l1.refusal = "already known";
     assertNamesHash(failure(5));
     l1.refusal = "";
-    l1.pool.put(0L, l1.offered.get(0));
+    l1.pool.put(0L, l1.offered.getFirst());
     time.sleep(PATIENCE);
     pay(5);
     assertEquals(List.of(5L), l1.paid());
@@ -219,8 +217,8 @@ class SenderTest {
     l1.refusal = "something new";
     assertNamesHash(failure(99));
     other(
-        l1.offered.get(0).transaction().maxPriorityFee().longValue(),
-        l1.offered.get(0).transaction().maxFee().longValue());
+        l1.offered.getFirst().transaction().maxPriorityFee().longValue(),
+        l1.offered.getFirst().transaction().maxFee().longValue());
     time.sleep(Duration.ofHours(1));
     l1.refusal = "";
     assertTrue(failure(99).contains("check whether you meant that one"));
@@ -258,7 +256,7 @@ class SenderTest {
   void anotherPaymentOutbidsARefusedOneThatNoPoolShows() throws Exception {
     l1.leastTip = Long.MAX_VALUE;
     loseProvider(5);
-    l1.lags = method -> l1.offered.size() < 3;
+    l1.lags = _ -> l1.offered.size() < 3;
     l1.afterSend = () -> l1.leastTip = 0;
     pay(6);
     assertEquals(List.of(6L), l1.paid());
@@ -273,10 +271,10 @@ class SenderTest {
     other(12 * GWEI, 14 * GWEI);
     l1.tip = 40 * GWEI;
     l1.leastTip = Long.MAX_VALUE;
-    l1.lags = method -> true;
+    l1.lags = _ -> true;
     assertTrue(failure(5).contains("replacement transaction underpriced"));
     l1.leastTip = 0;
-    l1.lags = method -> false;
+    l1.lags = _ -> false;
     l1.pool.values().forEach(it -> assertEquals(99, it.transaction().value().longValue()));
   }
 
@@ -346,7 +344,7 @@ class SenderTest {
     PaymentOptions options = PaymentOptions.defaults().withJournal(journal);
     restart(options);
     String busy =
-        wallet.pay(payment -> {
+        wallet.pay(_ -> {
           restart(options);
           return failure(5);
         });
@@ -410,7 +408,7 @@ class SenderTest {
   void aStaleNonceIsNotMistakenForAnEqualEarlierPayment() throws Exception {
     pay(5);
     wallet = wallet(l1);
-    l1.lags = method -> l1.offered.size() == 1;
+    l1.lags = _ -> l1.offered.size() == 1;
     pay(5);
     assertEquals(List.of(5L, 5L), l1.paid());
     assertEquals(3, l1.offered.size());
@@ -427,8 +425,8 @@ class SenderTest {
   @ValueSource(ints = {1, 2, 3})
   void laggingAndFailingBackEndsPayEachOnce(int seed) throws Exception {
     Random random = new Random(seed);
-    l1.lags = method -> random.nextInt(10) < 3;
-    l1.fails = method -> random.nextInt(20) == 0;
+    l1.lags = _ -> random.nextInt(10) < 3;
+    l1.fails = _ -> random.nextInt(20) == 0;
     for (int i = 1; i <= 25; i++) {
       wallet = wallet(new RequestFailure(RequestFailure.Kind.LOST, i).before(l1));
       pay(5);
@@ -504,7 +502,7 @@ class SenderTest {
   @Test
   void aPaymentThatItsOwnerReplacedDuringAnOutageIsNotRepeated() {
     l1.fails =
-        method -> {
+        _ -> {
           boolean isDown = l1.methods.contains("eth_sendRawTransaction") && time.nanoTime() < 120e9;
           if (isDown && time.nanoTime() > 60e9 && l1.mined.isEmpty()) {
             other(GWEI, 3 * GWEI);

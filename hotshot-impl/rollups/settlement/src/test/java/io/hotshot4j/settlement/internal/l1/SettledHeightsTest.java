@@ -106,10 +106,10 @@ class SettledHeightsTest {
                   new OwnChain(
                       new SampleChain().epochs(),
                       () -> 9,
-                      height -> block,
-                      epoch -> Optional.empty(),
-                      any -> root,
-                      unknown -> Optional.empty()),
+                      _ -> block,
+                      _ -> Optional.empty(),
+                      _ -> root,
+                      _ -> Optional.empty()),
               height -> settled.add(height.value()))
           .read(new JsonRpc(http, url, Duration.ofSeconds(30)), known, found::add);
     } finally {

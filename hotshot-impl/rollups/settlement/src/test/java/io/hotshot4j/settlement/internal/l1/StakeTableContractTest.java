@@ -159,7 +159,7 @@ class StakeTableContractTest {
 
   private String urlOf(String registered) throws IOException {
     long block = l1.seal(List.of(seat(1, 1, 10, registered)));
-    return sealed(block).orElseThrow().seats().get(0).url();
+    return sealed(block).orElseThrow().seats().getFirst().url();
   }
 
   private List<Long> stakes(long block) throws IOException {

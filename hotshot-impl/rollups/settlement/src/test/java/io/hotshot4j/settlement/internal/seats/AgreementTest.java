@@ -79,7 +79,7 @@ class AgreementTest {
     net.run(20);
     assertEquals(new Roster(seal.seats()), net.roster());
     assertEquals(List.of(1L, 2L, 3L, 4L), net.decided.stream().map(Change::number).toList());
-    assertEquals(seal.expires(), net.decided.get(0).expires());
+    assertEquals(seal.expires(), net.decided.getFirst().expires());
   }
 
   @Test
@@ -346,7 +346,7 @@ class AgreementTest {
   void forgedApprovalsAndFramesOfOthersDoNotCount() {
     SealAtPosition seal = net.seal(10, 10, 10, 10);
     net.start(0, 8);
-    List.of(2, 3).forEach(i -> net.node(i).sends = (to, frame) -> frame instanceof Frame.Ready);
+    List.of(2, 3).forEach(i -> net.node(i).sends = (_, frame) -> frame instanceof Frame.Ready);
     Set<PublicKey> all =
         IntStream.range(0, 8).mapToObj(SampleSeats::key).collect(Collectors.toSet());
     Roster next =

@@ -76,7 +76,7 @@ class PlanTest {
   }
 
   private static Roster last(List<Roster> steps) {
-    return steps.get(steps.size() - 1);
+    return steps.getLast();
   }
 
   private static BigDecimal share(Committee committee, PublicKey key) {
@@ -110,7 +110,7 @@ class PlanTest {
     return roster(
         first,
         IntStream.range(0, count)
-            .mapToLong(i -> 1 + random.nextLong(1L << (isEven ? top : random.nextInt(top))))
+            .mapToLong(_ -> 1 + random.nextLong(1L << (isEven ? top : random.nextInt(top))))
             .toArray());
   }
 
@@ -176,7 +176,7 @@ class PlanTest {
     assertFalse(
         plan(FOUNDERS, seal(100, roster(0, 25, 25, 25, 25, 10)), allBut(0)).next().isPresent());
     List<Seat> mixed = new ArrayList<>(roster(10, 25, 25, 25, 25).seats());
-    mixed.add(FOUNDERS.seats().get(0));
+    mixed.add(FOUNDERS.seats().getFirst());
     assertFalse(plan(new Roster(mixed), seal, allBut(10)).next().isPresent());
 
     SealAtPosition lifted = seal(100, roster(10, 1_000, 1, 1, 1, 1));

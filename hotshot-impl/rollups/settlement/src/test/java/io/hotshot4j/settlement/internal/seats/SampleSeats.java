@@ -155,7 +155,7 @@ final class SampleSeats {
   void decide(Change change) {
     decided.add(change);
     number = change.number();
-    due = Optional.of(change).filter(any -> !change.isWithdrawal());
+    due = Optional.of(change).filter(_ -> !change.isWithdrawal());
   }
 
   void end(Committee next) {
@@ -193,7 +193,7 @@ final class SampleSeats {
     Optional<String> obstacle = Optional.empty();
     Optional<String> problem = Optional.empty();
     Optional<SealAtPosition> lagging = Optional.empty();
-    BiPredicate<Integer, Frame> sends = (to, frame) -> true;
+    BiPredicate<Integer, Frame> sends = (_, _) -> true;
     long skew;
     String detail = "";
     boolean isCurrent;

@@ -31,8 +31,7 @@ class TableReaderTest implements TableReader.Source {
   private static final Duration DELAY = Duration.ofDays(7);
   private static final EthereumAddress TABLE = EthereumAddress.parse("0x" + "7a".repeat(20));
   private static final Optional<Bytes> PLAIN = Optional.of(Bytes.EMPTY);
-  private static final JsonRpc UNUSED =
-      new JsonRpc(URI.create("http://l1.invalid"), body -> fail());
+  private static final JsonRpc UNUSED = new JsonRpc(URI.create("http://l1.invalid"), _ -> fail());
 
   private final TableReader reader = new TableReader(TABLE);
   private boolean isGenuine = true;
@@ -51,7 +50,7 @@ class TableReaderTest implements TableReader.Source {
         List.of(
             new StakedSeat(SampleSeats.seat(4, 1), ""),
             new StakedSeat(SampleSeats.seat(5, 1), "http://127.0.0.1/5"));
-    return Optional.of(new Seal(1, 10, SEALED, seats)).filter(any -> until >= 10);
+    return Optional.of(new Seal(1, 10, SEALED, seats)).filter(_ -> until >= 10);
   }
 
   @Override
@@ -87,16 +86,16 @@ class TableReaderTest implements TableReader.Source {
   void aFailureKeepsTheSealForAdmissionAndIsNoticedWithoutANewPosition() {
     poll(10, PLAIN);
     isGenuine = false;
-    IntStream.range(0, 15).forEach(i -> poll(10, PLAIN));
+    IntStream.range(0, 15).forEach(_ -> poll(10, PLAIN));
     assertProblem("does not prove", reader.result());
     assertFalse(reader.result().sealed().isEmpty());
   }
 
   @Test
   void anAnswerIsNeverKeptForMoreThanFifteenPolls() {
-    IntStream.range(0, 20).forEach(i -> poll(10, PLAIN));
+    IntStream.range(0, 20).forEach(_ -> poll(10, PLAIN));
     isGenuine = false;
-    IntStream.range(0, 15).forEach(i -> poll(10, PLAIN));
+    IntStream.range(0, 15).forEach(_ -> poll(10, PLAIN));
     assertProblem("does not prove", reader.result());
   }
 

@@ -76,12 +76,12 @@ class EndCollectorTest {
               new OwnChain(
                   chain.epochs(),
                   () -> pruned.contains(number) ? Long.MAX_VALUE : 0,
-                  height -> Optional.empty(),
+                  _ -> Optional.empty(),
                   epoch -> Optional.ofNullable(committees.get(epoch)),
                   block ->
                       Optional.of(block.header().stateCommitment())
-                          .filter(root -> !pruned.contains(number) && !lagging.contains(number)),
-                  unknown -> Optional.empty()),
+                          .filter(_ -> !pruned.contains(number) && !lagging.contains(number)),
+                  _ -> Optional.empty()),
               key(number),
               new SignatureFile(Optional.of(file(number))),
               inbox,

@@ -22,7 +22,7 @@ class PeerMessageQueueTest {
 
   @Test
   void aFloodFromNonMembersIsBoundedAndKeepsNoMemberOut() {
-    PeerId member = SampleChain.KEYS.get(0).publicKey().toPeerId();
+    PeerId member = SampleChain.KEYS.getFirst().publicKey().toPeerId();
     PeerMessageQueue inbox = new PeerMessageQueue();
     inbox.admit(new SampleChain().genesis().committee());
     for (int i = 0; i < 1000; i++) {

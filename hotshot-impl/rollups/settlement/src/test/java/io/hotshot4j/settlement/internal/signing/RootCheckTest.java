@@ -85,7 +85,7 @@ class RootCheckTest implements Peers {
     boolean accepted = true;
     try {
       check.require(Hash.ZERO, state(true), members, new EthereumCommittee(stakes));
-    } catch (IOException e) {
+    } catch (IOException _) {
       accepted = false;
     }
     assertEquals(expected, accepted);

@@ -65,7 +65,7 @@ class SettlementTreeTest {
   @Test
   void nothingBelowTheSwitchIsSignedOrNeeded() throws DecodeException {
     TreeNetwork old = new TreeNetwork(1);
-    Site site = old.sites.get(0);
+    Site site = old.sites.getFirst();
     site.lacks = height -> height <= 11;
     assertEquals(Optional.empty(), site.chain.stateAt(old.blocks.get(0)));
     assertEquals(OptionalLong.empty(), site.tree.neededFrom());
@@ -89,7 +89,7 @@ class SettlementTreeTest {
     assertFalse(tree.isDone());
     assertEquals(OptionalLong.of(0), own.tree.neededFrom());
 
-    others.get(1).lacks = height -> false;
+    others.get(1).lacks = _ -> false;
     result(tree).verify(network.blocks.get(9), epochs);
     assertEquals(OptionalLong.of(9), own.tree.neededFrom());
   }
@@ -139,7 +139,7 @@ class SettlementTreeTest {
     CertifiedSettlementTree forged =
         new CertifiedSettlementTree(real.below().append(Hash.ZERO), real.certificate());
     others.get(1).prunedBelow = 7;
-    others.get(1).forgery = any -> new Message.Pruned(Epoch.FIRST, 4, Optional.of(forged));
+    others.get(1).forgery = _ -> new Message.Pruned(Epoch.FIRST, 4, Optional.of(forged));
     network.tick(2 * PrunedBlockSkipper.REPEAT_TICKS);
     assertEquals(OptionalLong.of(7), own.tree.first());
     assertEquals(Optional.of(network.root(0, 11)), own.clients.rootBelow(11));

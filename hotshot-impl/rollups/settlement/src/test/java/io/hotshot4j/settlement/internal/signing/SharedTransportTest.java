@@ -29,7 +29,7 @@ class SharedTransportTest {
         Proxy.newProxyInstance(
             type.getClassLoader(),
             new Class<?>[] {type},
-            (proxy, method, arguments) -> {
+            (_, method, arguments) -> {
               calls.put(method.getName(), List.of(arguments));
               return null;
             }));

@@ -55,12 +55,12 @@ class StateSigningTest implements Peers {
           sample.epochs(),
           () -> 1,
           this::read,
-          epoch -> Optional.of(committee).filter(any -> epoch.value() <= 2),
+          epoch -> Optional.of(committee).filter(_ -> epoch.value() <= 2),
           block -> Optional.of(block.header().stateCommitment()),
-          unknown -> Optional.empty());
+          _ -> Optional.empty());
   private final PeerCertificates writer =
       new PeerCertificates(
-          Scheduler.SYSTEM, chain, epoch -> Optional.empty(), key(0), this, () -> true);
+          Scheduler.SYSTEM, chain, _ -> Optional.empty(), key(0), this, () -> true);
   private final List<Message> sent = new ArrayList<>();
   private int reads;
 
@@ -71,7 +71,7 @@ class StateSigningTest implements Peers {
     if (height == DAMAGED) {
       throw new UncheckedIOException(new IOException("damaged"));
     }
-    return Optional.of(decided).filter(any -> height == 1);
+    return Optional.of(decided).filter(_ -> height == 1);
   }
 
   @Override

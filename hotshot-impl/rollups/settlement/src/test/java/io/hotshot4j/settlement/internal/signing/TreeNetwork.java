@@ -101,15 +101,15 @@ final class TreeNetwork {
         new OwnChain(
                 sample.epochs(),
                 () -> blocks.size() - 1,
-                any -> Optional.empty(),
+                _ -> Optional.empty(),
                 epoch -> sample.epochs().membership(epoch).map(TreeNetwork::committeeOf),
-                any -> Optional.empty(),
-                any -> Optional.empty())
+                _ -> Optional.empty(),
+                _ -> Optional.empty())
             .with(tree);
     final ClientCertificates clients;
 
     /** The heights whose payloads the log lacks. */
-    LongPredicate lacks = height -> false;
+    LongPredicate lacks = _ -> false;
 
     long prunedBelow;
     Optional<EndCollector> ends = Optional.empty();
@@ -165,8 +165,8 @@ final class TreeNetwork {
     @Override
     public Optional<Block> settled(long height) {
       return block(height)
-          .filter(any -> !lacks.test(height))
-          .map(any -> TreeNetwork.this.settled(height));
+          .filter(_ -> !lacks.test(height))
+          .map(_ -> TreeNetwork.this.settled(height));
     }
 
     @Override

@@ -48,7 +48,7 @@ public final class AeronTarget implements Target {
     driver = MediaDriver.launch(settings.driver(settings.clientDriverDirectory()));
     cluster =
         AeronCluster.connect(
-            settings.client((session, timestamp, buffer, offset, length, header) ->
+            settings.client((_, _, buffer, offset, _, _) ->
                 echoed.addLong(buffer.getLong(offset, java.nio.ByteOrder.BIG_ENDIAN))));
     thread.setDaemon(true);
   }
@@ -134,7 +134,7 @@ public final class AeronTarget implements Target {
     closed = true;
     try {
       thread.join();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
     cluster.close();

@@ -38,7 +38,7 @@ final class LogTrimmer {
         log.reload();
         purge(archive, log);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

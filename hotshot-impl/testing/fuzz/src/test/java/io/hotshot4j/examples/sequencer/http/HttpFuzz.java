@@ -154,7 +154,7 @@ public final class HttpFuzz {
             Proxy.newProxyInstance(
                 HttpFuzz.class.getClassLoader(),
                 new Class<?>[] {Context.class},
-                (proxy, method, arguments) -> {
+                (_, method, _) -> {
                   require(method.getName().equals("pathParam"), "asked for " + method);
                   return text;
                 });

@@ -28,8 +28,7 @@ public final class NatsMessagesFuzz {
     byte[] body = Samples.behindSelector(data);
     switch (data[0] & 0xff) {
       case ENVELOPE ->
-          canonical(
-                  body, 4, input -> NatsEnvelope.decode(body, MAX_FRAME), NatsMessagesFuzz::written)
+          canonical(body, 4, _ -> NatsEnvelope.decode(body, MAX_FRAME), NatsMessagesFuzz::written)
               .ifPresent(NatsMessagesFuzz::check);
       case GREETING -> canonical(body, 64, HandshakePayload::decode, HandshakePayload::encoded);
       default -> {}
@@ -71,7 +70,7 @@ public final class NatsMessagesFuzz {
     Bytes key = Bytes.wrap(new byte[SessionCertificate.KEY_LENGTH]);
     SessionCertificate card =
         new SessionCertificate(
-            Samples.KEYS.get(0).publicKey(), key, key, new Signature(Bytes.ofHex("dead")));
+            Samples.KEYS.getFirst().publicKey(), key, key, new Signature(Bytes.ofHex("dead")));
     Bytes greeting = new HandshakePayload(card, 1, 2, 3, 4).encoded();
     Bytes fragment = Bytes.wrap(new byte[NatsEnvelope.MIN_FRAGMENT]);
 

@@ -76,14 +76,14 @@ final class HostProcess
     home = host.home().lock();
     return ReplicatedState.builder(machine, new Connection(host.backend, tasks))
         .home(home)
-        .transport(any -> connect())
+        .transport(_ -> connect())
         .with(this);
   }
 
   @Override
   public Node.Builder node() {
     home = host.home().lock();
-    return Node.builder(home).transport(any -> connect()).with(this);
+    return Node.builder(home).transport(_ -> connect()).with(this);
   }
 
   private Transport connect() {

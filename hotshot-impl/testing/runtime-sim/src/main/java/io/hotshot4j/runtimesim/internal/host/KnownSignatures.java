@@ -54,7 +54,7 @@ final class KnownSignatures implements Verifier {
   private boolean isValid(PublicKey key, Bytes message, Bytes signature) {
     return verdicts.computeIfAbsent(
         new Signed(key, message, signature),
-        any -> ((SignatureList.Check) real).verify(key, message, signature));
+        _ -> ((SignatureList.Check) real).verify(key, message, signature));
   }
 
   @Override

@@ -162,7 +162,7 @@ public final class SimHost {
 
   private <T> Optional<T> call(HostProcess in, Callable<T> code) {
     CompletableFuture<Optional<T>> result = new CompletableFuture<>();
-    var unused = gone.thenRun(() -> result.complete(Optional.empty()));
+    var _ = gone.thenRun(() -> result.complete(Optional.empty()));
     in.scheduler()
         .start(
             "main",
@@ -178,7 +178,7 @@ public final class SimHost {
               }
             });
     try {
-      return hosts.time.join(result).filter(any -> in.scheduler().isAlive());
+      return hosts.time.join(result).filter(_ -> in.scheduler().isAlive());
     } catch (CompletionException e) {
       throw e.getCause() instanceof RuntimeException cause ? cause : e;
     }

@@ -35,9 +35,7 @@ record BackEnd(ModelL1 l1, long head, long oldestState) {
 
   @Nullable Object answer(String method, List<Json> given) throws JsonException {
     String tag =
-        given.size() > 1 && given.get(given.size() - 1).plain() instanceof String last
-            ? last
-            : "latest";
+        given.size() > 1 && given.getLast().plain() instanceof String last ? last : "latest";
     return switch (method) {
       case "web3_clientVersion" -> "model";
       case "eth_chainId" -> Json.quantity(ModelL1.CHAIN_ID);
@@ -199,7 +197,7 @@ record BackEnd(ModelL1 l1, long head, long oldestState) {
   /** Supports the filters of {@code Contract.logs}: one address and one event. */
   private Object logs(Json filter) throws JsonException {
     EthereumAddress address = address(filter.field("address"));
-    Hash event = filter.field("topics").items().get(0).hash();
+    Hash event = filter.field("topics").items().getFirst().hash();
     long to = Math.min(head, number(filter.field("toBlock").text()));
     return l1.receipts(number(filter.field("fromBlock").text()), to)
         .flatMap(receipt ->

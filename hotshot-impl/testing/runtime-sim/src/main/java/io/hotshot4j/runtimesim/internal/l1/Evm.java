@@ -62,7 +62,7 @@ final class Evm {
   /** Like {@code ecrecover}, it accepts a high s, and returns zero for an invalid signature. */
   EthereumAddress recover(Hash digest, Bytes signature) {
     return signers.computeIfAbsent(
-        Abi.join(Abi.encode(digest), signature), any -> signer(digest, signature));
+        Abi.join(Abi.encode(digest), signature), _ -> signer(digest, signature));
   }
 
   private static EthereumAddress signer(Hash digest, Bytes signature) {
@@ -75,7 +75,7 @@ final class Evm {
       return new EthereumSignature(r, low, low.equals(s) ? parity : 1 - parity)
           .signer(digest)
           .orElse(EthereumAddress.ZERO);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return EthereumAddress.ZERO;
     }
   }

@@ -82,7 +82,7 @@ final class Execution {
     Hash hash = Keccak.hash(preimage.hash(Keccak.hash(code)).toBytes());
     try {
       create(Contract.addressAt(Abi.encode(hash), 0), code);
-    } catch (Revert e) {
+    } catch (Revert _) {
       throw new Revert(); // The proxy drops the reason.
     }
     return self.bytes();
@@ -114,7 +114,7 @@ final class Execution {
     Execution payment = inner(to, Bytes.EMPTY, wei);
     try {
       payment.run();
-    } catch (Revert e) {
+    } catch (Revert _) {
       return false;
     }
     ledger = payment.ledger;

@@ -274,7 +274,7 @@ public final class ModelL1 {
     try {
       call.run();
       return true;
-    } catch (Revert e) {
+    } catch (Revert _) {
       return false;
     }
   }

@@ -238,7 +238,7 @@ final class ModelStakeTable extends ModelContract {
   }
 
   private long nextSeal() {
-    return seals.isEmpty() ? 0 : seals.get(seals.size() - 1).time() + period;
+    return seals.isEmpty() ? 0 : seals.getLast().time() + period;
   }
 
   private long claimableAt(Stake stake) {

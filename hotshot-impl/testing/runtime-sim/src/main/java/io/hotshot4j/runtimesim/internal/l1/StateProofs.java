@@ -37,7 +37,7 @@ final class StateProofs {
         require(new CanonicalReader(regime.get()).raw(10).get(1) == 0, "Migrating()");
       }
       return lookUp(commitment, size, key, nodes);
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       throw new Revert("MalformedProof()");
     }
   }
@@ -52,7 +52,7 @@ final class StateProofs {
 
   private static Optional<Bytes> lookUp(Hash commitment, long size, int key, List<Bytes> nodes)
       throws DecodeException {
-    Hash root = nodes.isEmpty() ? Hash.ZERO : Sha256.hash(nodes.get(0));
+    Hash root = nodes.isEmpty() ? Hash.ZERO : Sha256.hash(nodes.getFirst());
     require(
         CanonicalWriter.tagged("hotshot4j/state", 40)
             .hash(root)

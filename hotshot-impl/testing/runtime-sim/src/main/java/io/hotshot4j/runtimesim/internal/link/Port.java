@@ -41,7 +41,7 @@ final class Port {
   }
 
   void add(int connection, int bytes, Runnable transmitted) {
-    Connection queue = connections.computeIfAbsent(connection, key -> new Connection());
+    Connection queue = connections.computeIfAbsent(connection, _ -> new Connection());
     queue.bytes += bytes;
     queue.segments.add(new Segment(bytes, transmitted));
     if (queue.segments.size() == 1) {

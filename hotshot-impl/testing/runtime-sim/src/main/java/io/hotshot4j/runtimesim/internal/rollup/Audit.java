@@ -54,7 +54,7 @@ final class Audit {
   }
 
   Membership membership() {
-    return epochs.get(epochs.size() - 1);
+    return epochs.getLast();
   }
 
   Committee committee() {
@@ -64,7 +64,7 @@ final class Audit {
   /** Returns the current committee, and the former ones whose end is not final on L1. */
   Stream<Committee> neededCommittees() {
     List<FinalizedState> states = world.l1.finalizedLedger().states(world.bridge);
-    long settled = states.isEmpty() ? 0 : states.get(states.size() - 1).nextEpoch();
+    long settled = states.isEmpty() ? 0 : states.getLast().nextEpoch();
     return epochs.stream().filter(it -> it.epoch().value() >= settled).map(Membership::committee);
   }
 

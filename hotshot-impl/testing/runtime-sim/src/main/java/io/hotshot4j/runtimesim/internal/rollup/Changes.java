@@ -103,7 +103,7 @@ final class Changes {
         .limit(dice.chance(0.6) ? leavers.size() : dice.below(3))
         .forEach(it -> next.put(it, 1L));
     if (stakers.isEmpty() && dice.chance(0.2)) {
-      next.replaceAll((site, stake) -> dice.between(1, 3));
+      next.replaceAll((_, _) -> dice.between(1, 3));
     }
     return next;
   }
@@ -114,7 +114,7 @@ final class Changes {
       Map<Site, Long> next = current();
       Long stake = next.remove(site);
       if (stake != null && !world.spares().isEmpty()) {
-        next.put(world.spares().get(0), stake);
+        next.put(world.spares().getFirst(), stake);
         change(next, () -> {});
       }
     });

@@ -115,7 +115,7 @@ final class Disks {
     for (Site site : lost) {
       wipe(site);
       Optional.ofNullable(saved.get(site))
-          .filter(any -> areKept.getAsBoolean())
+          .filter(_ -> areKept.getAsBoolean())
           .ifPresent(site.tools()::restore);
     }
     operator.recoverJointly(lost);
@@ -152,7 +152,7 @@ final class Disks {
         world.shuffled(world.inService()).stream()
             .filter(Site::canBackUp)
             .findFirst()
-            .filter(any -> world.dice.chance(0.5))
+            .filter(_ -> world.dice.chance(0.5))
             .map(this::backUp);
     // A backup may also have the next two blocks, undecided.
     if (fresh.isPresent() && world.anyShows(it -> it.settledHeight() > height + 2)) {

@@ -81,21 +81,21 @@ final class Liar implements NodeExtension, L1Source {
         new NodeExtension() {
           @Override
           public void prepare(Node.Builder complete) {
-            follower = complete.findAll(L1Follower.class).get(0);
+            follower = complete.findAll(L1Follower.class).getFirst();
           }
         });
   }
 
   @Override
   public <T> Optional<T> find(Class<T> type) {
-    return NodeExtension.super.find(type).filter(any -> !follower.equals(L1Source.NONE));
+    return NodeExtension.super.find(type).filter(_ -> !follower.equals(L1Source.NONE));
   }
 
   @Override
   public Optional<L1Entry> entry(Optional<L1Position> parent, Committee committee) {
     Optional<L1Entry> due = follower.entry(parent, committee);
     return begun.contains(Event.LYING_MEMBER)
-        ? parent.filter(any -> dice.chance(0.5)).map(it -> forge(it, committee, due))
+        ? parent.filter(_ -> dice.chance(0.5)).map(it -> forge(it, committee, due))
         : due;
   }
 
@@ -132,7 +132,7 @@ final class Liar implements NodeExtension, L1Source {
     }
     world.count(Event.LYING_MEMBER);
     return new L1Entry(
-        batch, due.filter(any -> dice.chance(0.5)).map(L1Entry::signatures).orElse(signatures));
+        batch, due.filter(_ -> dice.chance(0.5)).map(L1Entry::signatures).orElse(signatures));
   }
 
   private static Signature sign(Site site, Statement statement) {

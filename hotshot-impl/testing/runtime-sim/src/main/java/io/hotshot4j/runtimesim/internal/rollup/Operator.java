@@ -103,7 +103,7 @@ final class Operator {
     }
     NodeReadiness readiness = node.state().readiness();
     if (readiness.reason() == NodeReadiness.Reason.VERSION_UNKNOWN) {
-      return Optional.<World.Script>of(() -> upgrade(site)).filter(any -> !isRemoved(site));
+      return Optional.<World.Script>of(() -> upgrade(site)).filter(_ -> !isRemoved(site));
     }
     if (node.state().ended().toCompletableFuture().isDone()) {
       world.universe.found("failed node", site + " has stopped: " + readiness.detail(), null);
@@ -271,7 +271,7 @@ final class Operator {
     for (Rollup<?> node : runningMembers().toList()) {
       try {
         command.accept(node);
-      } catch (IllegalStateException e) {
+      } catch (IllegalStateException _) {
         // The node is behind, and is asked again.
       }
     }

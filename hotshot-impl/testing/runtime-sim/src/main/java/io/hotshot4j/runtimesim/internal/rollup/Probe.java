@@ -34,7 +34,7 @@ record Probe(World world, Site site) implements NodeExtension {
   @Override
   public Application wrapApplication(NodeRun run, Application application) {
     InvocationHandler handler =
-        (proxy, method, arguments) -> {
+        (_, method, arguments) -> {
           if (method.getName().equals("onDecide")) {
             world.universe.guard(() -> world.audit.onDecided(site, (DecidedBlock) arguments[0]));
           } else if (method.getName().equals("restore") && site.node().isPresent()) {

@@ -93,7 +93,7 @@ final class Site {
   }
 
   Optional<Rollup<?>> node() {
-    return node.filter(any -> host.isUp());
+    return node.filter(_ -> host.isUp());
   }
 
   /** Returns whether the node runs and meets a condition. */
@@ -225,7 +225,7 @@ final class Site {
                 readiness.reason(),
                 readiness.detail(),
                 rollup.status().problems())
-        + epoch.neededFor().filter(any -> isLeaving).map(why -> ", stays: " + why).orElse("")
+        + epoch.neededFor().filter(_ -> isLeaving).map(why -> ", stays: " + why).orElse("")
         + epoch
             .change()
             .map(it ->

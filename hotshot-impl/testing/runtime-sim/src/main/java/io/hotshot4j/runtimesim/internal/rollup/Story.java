@@ -69,7 +69,7 @@ final class Story {
     }
     world.sites.stream().filter(Site::isMember).forEach(operator::found);
     if (world.dice.chance(0.3)) {
-      operator.commission(world.spares().get(0));
+      operator.commission(world.spares().getFirst());
     }
     world.shuffled(world.inService()).stream()
         .limit(world.dice.between(1, 2))
@@ -112,7 +112,7 @@ final class Story {
     users.forEach(it -> world.audit.checkPaid(it.account, true));
     long[] books =
         users
-            .get(0)
+            .getFirst()
             .read(
                 Consistency.LOCAL,
                 it -> new long[] {world.workload.remainder(it), it.bridgedGwei()})
@@ -175,8 +175,8 @@ final class Story {
               world
                   .twin
                   .node()
-                  .filter(any -> world.twin.height() > 0)
-                  .ifPresent(any -> world.count(event));
+                  .filter(_ -> world.twin.height() > 0)
+                  .ifPresent(_ -> world.count(event));
       case NETWORK_FAULTS -> outages::disturbNetwork;
       case PROVIDER_FAULTS -> outages::disturbProviders;
       case REORGANIZATION -> outages::reorganize;
@@ -186,7 +186,7 @@ final class Story {
 
   private void join() throws InterruptedException {
     if (!world.spares().isEmpty()) {
-      Site site = world.spares().get(0);
+      Site site = world.spares().getFirst();
       operator.commission(site);
       world.await(site + " to join", site::isReady);
       world.count(Event.JOIN);
@@ -198,7 +198,7 @@ final class Story {
     List<String> lines = new ArrayList<>();
     world.sites.stream().filter(it -> !it.isSpare()).map(Site::describe).forEach(lines::add);
     world.l1.latest().states(world.bridge).stream()
-        .reduce((older, newer) -> newer)
+        .reduce((_, newer) -> newer)
         .ifPresent(
             it -> lines.add("L1: height %s, epoch %s".formatted(it.height(), it.nextEpoch())));
     users.stream().map(User::describe).forEach(lines::add);

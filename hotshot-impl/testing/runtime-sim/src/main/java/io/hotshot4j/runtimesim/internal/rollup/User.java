@@ -185,7 +185,7 @@ final class User {
           collect(claim);
           from = claim.withdrawal().index() + 1;
         }
-        node = node.filter(any -> !page.isEmpty());
+        node = node.filter(_ -> !page.isEmpty());
       }
     } catch (RequestException | SimScheduler.Gone e) {
       trouble = e.toString();
@@ -207,7 +207,7 @@ final class User {
   /** Sends its last request again, and an earlier claim without the wallet's checks. */
   private void repeat() throws InterruptedException {
     if (!requests.isEmpty()) {
-      execute(requests.get(requests.size() - 1));
+      execute(requests.getLast());
     }
     if (!claims.isEmpty()) {
       Bytes call = StateBridgeContract.claim(dice.pick(List.copyOf(claims)));

@@ -50,7 +50,7 @@ class SimHostTest {
       IntStream.range(0, 4).mapToObj(Ed25519::insecureKeyPair).toList();
   private static final String PAYER = "11".repeat(32);
   private static final StateMachine<Long> COUNTER =
-      (state, transaction, block) -> Outcome.done(state.add("count", 1));
+      (state, _, _) -> Outcome.done(state.add("count", 1));
 
   /** Four members of a rollup, of which the first posts its states. */
   private static final class Network {
@@ -215,7 +215,7 @@ class SimHostTest {
           assertFalse(host.home().isInUse());
           assertTrue(Files.exists(host.home().keyFile()));
         });
-    assertFalse(Files.exists(homes.get(0)));
+    assertFalse(Files.exists(homes.getFirst()));
   }
 
   @Test

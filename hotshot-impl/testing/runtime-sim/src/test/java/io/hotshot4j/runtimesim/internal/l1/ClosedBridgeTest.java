@@ -58,7 +58,7 @@ class ClosedBridgeTest {
   private static Callable<?> deposit(Kind kind, ScriptedChain chain, L1Connection l1) {
     String bridge = chain.l1.bridge.toString();
     L1Wallet wallet = L1Wallet.connect(l1, bridge, USER);
-    L1Contracts contracts = L1Contracts.connect(l1, USER, line -> {});
+    L1Contracts contracts = L1Contracts.connect(l1, USER, _ -> {});
     return () ->
         kind == Kind.EVM
             ? contracts.deposit(bridge, wallet.address(), ModelContract.GWEI)
@@ -83,7 +83,7 @@ class ClosedBridgeTest {
       assertFalse(isOpen(kind, chain));
       assertRefused("open", deposit(kind, chain));
       settleOnce(chain);
-      long age = chain.time.currentTimeMillis() - chain.l1.states().get(0).timestampMillis();
+      long age = chain.time.currentTimeMillis() - chain.l1.states().getFirst().timestampMillis();
       chain.time.sleep(WINDOW.minusMillis(age));
       assertTrue(isOpen(kind, chain));
 
@@ -115,7 +115,7 @@ class ClosedBridgeTest {
         L1Connection l1 = provider.connect(chain.time);
         String bridge = chain.l1.bridge.toString();
         L1Wallet wallet = L1Wallet.connect(l1, bridge, USER);
-        L1Contracts contracts = L1Contracts.connect(l1, USER, line -> {});
+        L1Contracts contracts = L1Contracts.connect(l1, USER, _ -> {});
         Callable<Boolean> isOpen =
             kind == Kind.EVM ? () -> contracts.whyClosed(bridge).isEmpty() : wallet::isOpen;
         chain.time.sleep(ScriptedChain.MINUTE);
@@ -160,7 +160,7 @@ class ClosedBridgeTest {
       Scheduler.Task interrupted = chain.time.start("user", new FutureTask<>(deposit));
       chain.time.sleep(Duration.ofSeconds(1));
       interrupted.stop();
-      chain.l1.model.pool.entries.removeIf(any -> isLost);
+      chain.l1.model.pool.entries.removeIf(_ -> isLost);
       chain.time.sleep(WINDOW);
 
       if (isLost) {
@@ -207,7 +207,7 @@ class ClosedBridgeTest {
       Scheduler.Task interrupted = chain.time.start("user", new FutureTask<>(deposit));
       chain.time.sleep(Duration.ofSeconds(1));
       interrupted.stop();
-      EthereumTransaction old = model.pool.entries.remove(0).signed().orElseThrow();
+      EthereumTransaction old = model.pool.entries.removeFirst().signed().orElseThrow();
       chain.time.sleep(Duration.ofHours(1));
       EthereumTransaction replacement =
           new EthereumTransaction(

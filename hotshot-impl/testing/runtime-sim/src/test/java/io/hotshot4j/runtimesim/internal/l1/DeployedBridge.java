@@ -82,7 +82,7 @@ final class DeployedBridge implements Rpc {
       Bytes output = call.run();
       replace(call.ledger);
       return Optional.of(output);
-    } catch (Revert e) {
+    } catch (Revert _) {
       return Optional.empty();
     }
   }
@@ -103,7 +103,7 @@ final class DeployedBridge implements Rpc {
   }
 
   long height() {
-    return states().isEmpty() ? 0 : states().get(states().size() - 1).height();
+    return states().isEmpty() ? 0 : states().getLast().height();
   }
 
   boolean isOpen() {

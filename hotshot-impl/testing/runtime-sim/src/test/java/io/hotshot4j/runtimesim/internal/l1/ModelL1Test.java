@@ -131,7 +131,7 @@ class ModelL1Test {
             .connect()) {
       assertEquals(Optional.empty(), stakes.verifyLightClient());
       stakes.register(Ed25519.insecureKeyPair(1), 5);
-      assertEquals(5, stakes.seal().members().get(0).stake());
+      assertEquals(5, stakes.seal().members().getFirst().stake());
     }
     assertTrue(provider.strikes(fault) > 0);
   }

@@ -130,7 +130,7 @@ class PaymentSearchTest {
             mode == Mode.JOURNAL_AND_IDS || open.stream().noneMatch(it -> it.to().equals(to));
         if (begun.size() < orders && (open.isEmpty() || (isDistinct && random.nextBoolean()))) {
           begun.add(new Order("order " + calls, to));
-          open.add(begun.get(begun.size() - 1));
+          open.add(begun.getLast());
         }
         pay(open.get(random.nextInt(open.size())));
         requireNoExcess();
@@ -163,7 +163,7 @@ class PaymentSearchTest {
             close(order, unclear.group(1));
           }
         }
-      } catch (UnreliableGateway.Crash e) {
+      } catch (UnreliableGateway.Crash _) {
         note("crash");
         wallet = start();
       }

@@ -111,15 +111,13 @@ final class ScriptedChain implements BridgeAccess, Certificates, AutoCloseable {
     l1 = new DeployedBridge(time, code.startingWith(epoch, 1, window));
     Object epochs =
         Proxy.newProxyInstance(
-            getClass().getClassLoader(),
-            new Class<?>[] {EpochHistory.class},
-            (self, latest, none) -> epoch);
+            getClass().getClassLoader(), new Class<?>[] {EpochHistory.class}, (_, _, _) -> epoch);
     chain =
         new OwnChain(
             (EpochHistory) epochs,
             this::height,
-            at -> Optional.of(block(at)).filter(any -> height() - at <= retained),
-            any -> Optional.of(COMMITTEE),
+            at -> Optional.of(block(at)).filter(_ -> height() - at <= retained),
+            _ -> Optional.of(COMMITTEE),
             block -> Optional.of(block.header().stateCommitment()),
             at -> Optional.of(payloads.get((int) at)));
     states.add(
@@ -257,7 +255,7 @@ final class ScriptedChain implements BridgeAccess, Certificates, AutoCloseable {
               }
             },
             () -> this,
-            Optional.of(l1.bridge).filter(any -> interval.isEmpty()));
+            Optional.of(l1.bridge).filter(_ -> interval.isEmpty()));
     Destination destination =
         kind == Kind.EVM
             ? updates

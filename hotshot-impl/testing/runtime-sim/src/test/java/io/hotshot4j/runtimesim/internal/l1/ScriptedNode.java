@@ -90,12 +90,12 @@ final class ScriptedNode implements NodeExtension, Rpc, AutoCloseable {
     assembly.with(members);
     if (traits.contains(Trait.EVM)) {
 
-      builder.inbox(bridge.toString()).allowBridge(any -> Optional.empty());
+      builder.inbox(bridge.toString()).allowBridge(_ -> Optional.empty());
       assembly.with(
           Settlement.builder()
               .members(members)
               .root(model.chain.roots())
-              .paths((height, until) -> Optional.empty())
+              .paths((_, _) -> Optional.empty())
               .build());
     } else {
 
@@ -121,14 +121,14 @@ final class ScriptedNode implements NodeExtension, Rpc, AutoCloseable {
     L1Block first = new L1Block(0, model.l1.model.hashOf(0), model.l1.model.timeOf(0));
     follower.onDecided(
         Optional.of(new L1Batch(bridge.bytes(), first, model.l1.messages(), List.of()).position())
-            .filter(any -> model.l1.isOpen()));
+            .filter(_ -> model.l1.isOpen()));
     host =
         Node.builder()
             .genesis(ScriptedChain.GENESIS)
             .key(Ed25519.insecureKeyPair(0))
             .storage(MemoryStorage::create)
             .transport(run -> MemoryNetwork.create().endpoint(run.id()))
-            .application(run -> application)
+            .application(_ -> application)
             .with(members)
             .with(this)
             .start();
@@ -147,7 +147,7 @@ final class ScriptedNode implements NodeExtension, Rpc, AutoCloseable {
   private static Scheduler withCoarseTicks(Scheduler time) {
     return proxy(
         Scheduler.class,
-        (self, method, given) -> {
+        (_, method, given) -> {
           if (!method.getName().equals("repeat")) {
             return method.invoke(time, given);
           }
@@ -200,7 +200,7 @@ final class ScriptedNode implements NodeExtension, Rpc, AutoCloseable {
     HotShotNode engine =
         proxy(
             HotShotNode.class,
-            (self, method, given) ->
+            (_, method, given) ->
                 switch (method.getName()) {
                   case "status" -> withHeight(status);
                   case "decided" -> decided(((BlockHeight) given[0]).value(), proof);
@@ -242,7 +242,7 @@ final class ScriptedNode implements NodeExtension, Rpc, AutoCloseable {
         .chain
         .blocks()
         .apply(height)
-        .filter(any -> height >= lowestBlock)
+        .filter(_ -> height >= lowestBlock)
         .map(block ->
             new DecidedBlock(block, model.chain.payloads().apply(height).orElseThrow(), proof));
   }

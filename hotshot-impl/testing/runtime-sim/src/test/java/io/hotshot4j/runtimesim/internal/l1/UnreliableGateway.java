@@ -110,7 +110,7 @@ final class UnreliableGateway implements Rpc {
   private void pool(Bytes raw) {
     try {
       model.pool.add(raw, model.latest());
-    } catch (RpcErrorException e) {
+    } catch (RpcErrorException _) {
       // It has lost against another transaction.
     }
   }

@@ -456,7 +456,7 @@ class WriterPaceTest {
       List<BatchWriter> active =
           payers.stream().filter(it -> it.stateUpdates() > posted.get(payers.indexOf(it))).toList();
       assertEquals(1, active.size());
-      active.get(0).close();
+      active.getFirst().close();
       payers.removeAll(active);
     }
   }

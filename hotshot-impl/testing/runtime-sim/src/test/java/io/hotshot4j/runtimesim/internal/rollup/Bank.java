@@ -62,7 +62,7 @@ class Bank implements Workload {
 
   private static Optional<Transaction> withdrawal(Workload.Account account, long gwei) {
     return Optional.of(Transaction.ofUtf8(gwei + " " + account.address().toHex()))
-        .filter(any -> gwei > 0);
+        .filter(_ -> gwei > 0);
   }
 
   @Override

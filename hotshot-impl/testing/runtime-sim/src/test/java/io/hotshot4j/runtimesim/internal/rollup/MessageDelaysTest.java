@@ -94,7 +94,7 @@ class MessageDelaysTest {
     @Override
     public Application wrapApplication(NodeRun run, Application application) {
       InvocationHandler handler =
-          (proxy, method, arguments) -> {
+          (_, method, arguments) -> {
             long before = executed;
             Object result = method.invoke(application, arguments);
             busyUntil =
@@ -105,7 +105,7 @@ class MessageDelaysTest {
             }
             CompletableFuture<Boolean> free = new CompletableFuture<>();
             time.after(Duration.ofNanos(busyUntil - time.nanoTime()), () -> free.complete(true));
-            return free.thenCompose(now -> stage);
+            return free.thenCompose(_ -> stage);
           };
       Class<?>[] types = {StreamingSnapshotApplication.class};
       return (Application) Proxy.newProxyInstance(types[0].getClassLoader(), types, handler);
@@ -127,8 +127,8 @@ class MessageDelaysTest {
           World world = story.world;
           world.suspect.liar.orElseThrow().begin(Event.LYING_MEMBER);
           List<DecidedBlock> entries = deliver(world, 30 * 16);
-          DecidedBlock first = entries.get(0);
-          DecidedBlock last = entries.get(entries.size() - 1);
+          DecidedBlock first = entries.getFirst();
+          DecidedBlock last = entries.getLast();
           long faulty =
               LongStream.range(first.view().value(), last.view().value())
                   .filter(view ->
@@ -159,7 +159,8 @@ class MessageDelaysTest {
           }
           List<DecidedBlock> entries = deliver(world, 32);
           long millis =
-              world.time.currentTimeMillis() - entries.get(0).block().header().timestampMillis();
+              world.time.currentTimeMillis()
+                  - entries.getFirst().block().header().timestampMillis();
           assertTrue(millis <= 40_000, millis + " ms");
         };
     Scenes.play(4, bank, scene);
@@ -173,7 +174,7 @@ class MessageDelaysTest {
           isDisputed = true;
           long index = send(world, 1);
           world.await("an attempt", () -> executed > 0);
-          ReplicatedState<?> node = world.sites.get(0).node().orElseThrow().state();
+          ReplicatedState<?> node = world.sites.getFirst().node().orElseThrow().state();
           for (int calls = 1; calls <= 20; calls++) {
             var result = node.execute(Transaction.of(DATA));
             assertTrue(world.within(Duration.ofSeconds(8), result::isDone), "call " + calls);

@@ -16,7 +16,7 @@ public final class Scenes {
     String replay =
         "Replay it with HOTSHOT4J_SEED=" + System.getenv().getOrDefault("HOTSHOT4J_SEED", "");
     Plan plan = new Plan(SEED, Collections.nCopies(members, 1L), false, List.of(events));
-    RollupRun run = RollupRun.play(plan, scene, workload, line -> {}, replay);
+    RollupRun run = RollupRun.play(plan, scene, workload, _ -> {}, replay);
     System.out.println(run);
     return run;
   }

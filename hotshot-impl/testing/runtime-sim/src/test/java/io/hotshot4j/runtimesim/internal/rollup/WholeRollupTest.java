@@ -32,7 +32,7 @@ class WholeRollupTest {
   @MethodSource("seeds")
   @Tag("slow")
   void everyUserGetsExactlyItsFunds(long seed) {
-    System.out.println(RollupSoak.play(seed, line -> {}));
+    System.out.println(RollupSoak.play(seed, _ -> {}));
   }
 
   @Test
@@ -62,7 +62,7 @@ class WholeRollupTest {
         story -> {
           World world = story.world;
           Path backup = story.disks.backUp(world.sites.get(0));
-          world.await("a payment", () -> world.audit.paid(world.l1.latest(), any -> true) > 0);
+          world.await("a payment", () -> world.audit.paid(world.l1.latest(), _ -> true) > 0);
           story.disks.restoreAll(backup);
         };
     assertEquals(1L, Scenes.play(members, new Bank(), scene).counts().get("halts"));

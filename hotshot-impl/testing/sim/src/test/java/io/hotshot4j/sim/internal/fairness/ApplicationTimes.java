@@ -49,7 +49,7 @@ final class ApplicationTimes {
             : logUniform(MILLI, building == Slow.ALL ? 1_000 * MILLI : timeout / 5, dice);
     spread = dice.pick(List.of(1, 1, 3, 3, 20));
     shares = new double[members];
-    Arrays.setAll(shares, i -> Math.pow(spread, -dice.pick(List.of(0.0, dice.unit(), 1.0))));
+    Arrays.setAll(shares, _ -> Math.pow(spread, -dice.pick(List.of(0.0, dice.unit(), 1.0))));
   }
 
   private static long logUniform(long least, long most, Dice dice) {

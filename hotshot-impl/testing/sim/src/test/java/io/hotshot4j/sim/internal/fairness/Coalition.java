@@ -270,8 +270,8 @@ final class Coalition {
     if (collecting == Tactics.Collecting.HOLD_BACK || victims(view).isEmpty()) {
       return;
     }
-    Packet packet = new Packet(faulty.get(0), new Certificates(qc, Optional.empty()));
-    int victim = victims(view).get(0);
+    Packet packet = new Packet(faulty.getFirst(), new Certificates(qc, Optional.empty()));
+    int victim = victims(view).getFirst();
     if (collecting == Tactics.Collecting.SHOW_ONE_LATE) {
       late.get(victim).hold(packet, view);
     } else {

@@ -37,10 +37,10 @@ final class Delays {
       }
     }
     int[] region = new int[members];
-    Arrays.setAll(region, i -> dice.below(REGIONS));
+    Arrays.setAll(region, _ -> dice.below(REGIONS));
     long[] access = new long[members];
     double far = kind == Kind.UNEVEN ? dice.pick(List.of(0.1, 0.3, 0.6)) : 0;
-    Arrays.setAll(access, i -> dice.chance(far) ? dice.between(20 * MILLI, 200 * MILLI) : 0);
+    Arrays.setAll(access, _ -> dice.chance(far) ? dice.between(20 * MILLI, 200 * MILLI) : 0);
     longest = new long[members][members];
     long highest = 0;
     for (int from = 0; from < members; from++) {

@@ -86,7 +86,7 @@ class FairnessCheckerTest {
 
   @Test
   void rejectsCensorshipThatStartsLater() {
-    runTo(100, leader -> true);
+    runTo(100, _ -> true);
     assertViolates(FairnessChecker.SHARE, () -> runTo(130, faulty::get));
   }
 
@@ -117,19 +117,19 @@ class FairnessCheckerTest {
 
   @Test
   void rejectsATransactionThatWaitsTooManyViews() {
-    runTo(10, leader -> true);
+    runTo(10, _ -> true);
     checker.onSubmitted(0, now);
-    runTo(20, leader -> true);
+    runTo(20, _ -> true);
     checker.onSubmitted(1, now);
     checker.onTransactionDecided(0);
-    runTo(20 + 2 * ROUND, leader -> true);
+    runTo(20 + 2 * ROUND, _ -> true);
     assertFalse(checker.hasChecked(2 * ROUND));
     assertViolates(FairnessChecker.TRANSACTION, () -> endViewAfter(1));
   }
 
   @Test
   void limitsAViewOnlyFromWhenATransactionWaits() {
-    runTo(ROUND, leader -> true);
+    runTo(ROUND, _ -> true);
     endViewAfter(30 * SECOND);
     checker.onSubmitted(0, now + 28 * SECOND);
     endViewAfter(30 * SECOND);
@@ -138,7 +138,7 @@ class FairnessCheckerTest {
 
   @Test
   void allowsFourTimesTheValidationOfTheBlockAndItsParent() {
-    runTo(ROUND, leader -> true);
+    runTo(ROUND, _ -> true);
     checker.onSubmitted(0, now);
     checker.onBuilt(view, 5 * SECOND);
     endViewAfter(22 * SECOND);
@@ -150,7 +150,7 @@ class FairnessCheckerTest {
   void rejectsRoundsThatDriftUpwardsAlthoughEachViewIsWithinItsBound() {
     roundNanos = 7 * SECOND;
     checker = checker(false, 1, 1, 1, 1, 1, 1, 1);
-    runTo(ROUND, leader -> true);
+    runTo(ROUND, _ -> true);
     checker.onSubmitted(0, now);
     for (int i = 0; i < ROUND + 2; i++) {
       endViewAfter(SECOND);
@@ -160,7 +160,7 @@ class FairnessCheckerTest {
 
   @Test
   void allowsNoFalseHeartbeatsAfterASlowBuildThatMetItsTimeout() {
-    runTo(ROUND + 4, leader -> true);
+    runTo(ROUND + 4, _ -> true);
     checker.onBuilding(view, SECOND / 2);
     endViewAfter(SECOND / 2);
     checker.onSubmitted(0, now);
@@ -169,13 +169,13 @@ class FairnessCheckerTest {
 
   @Test
   void allowsFalseHeartbeatsInTwoViewsAfterAnHonestLeaderHasOverrun() {
-    runTo(ROUND + 4, leader -> true);
+    runTo(ROUND + 4, _ -> true);
     checker.onBuilding(view, 2 * SECOND);
     endViewAfter(SECOND);
     checker.onSubmitted(0, now);
     endViewAfter(17 * SECOND);
     endViewAfter(17 * SECOND);
-    runTo(2 * ROUND + 5, leader -> true);
+    runTo(2 * ROUND + 5, _ -> true);
     assertViolates(FairnessChecker.VIEW, () -> endViewAfter(3 * SECOND));
   }
 }

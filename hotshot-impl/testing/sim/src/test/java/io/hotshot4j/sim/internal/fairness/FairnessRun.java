@@ -75,7 +75,7 @@ final class FairnessRun {
 
   /** Runs a seed to its end or to the first violation. */
   static FairnessReport run(long seed) {
-    return run(seed, RunLog.Detail.NOTHING, line -> {});
+    return run(seed, RunLog.Detail.NOTHING, _ -> {});
   }
 
   static FairnessReport run(long seed, RunLog.Detail detail, Consumer<String> lines) {

@@ -38,7 +38,7 @@ final class Network {
             run.crypto,
             new CertificateVerifier(
                 Membership.of(genesis), Thresholds.of(genesis.committee()), run.crypto),
-            (header, payload) -> true);
+            (_, _) -> true);
     loss = dice.pick(List.of(0.0, 0.3, 1.0));
     extraNanos = dice.between(0, Math.min(run.plan.unreliableNanos, LONGEST_EXTRA_NANOS));
     double share = dice.pick(List.of(0.2, 0.5, 1.0));

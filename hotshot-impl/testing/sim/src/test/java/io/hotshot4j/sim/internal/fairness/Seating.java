@@ -36,7 +36,7 @@ final class Seating {
     boolean equal = dice.chance(members > 10 ? 0.85 : 0.7);
     // A round lasts until the smallest stake has led, so large committees get a narrow range.
     long most = members > 10 ? 3 : 8;
-    Arrays.setAll(stakes, i -> equal ? 1 : dice.between(2, most));
+    Arrays.setAll(stakes, _ -> equal ? 1 : dice.between(2, most));
     long room = (LongStream.of(stakes).sum() - 1) / 3;
     if (dice.chance(0.15)) {
       room = dice.between(0, room);

@@ -35,7 +35,7 @@ final class CallbackGate {
     while (!inside.isEmpty()) {
       try {
         wait();
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         interrupted = true;
       }
     }

@@ -55,7 +55,7 @@ final class ClusterServerList {
           boolean keepsName = isAddress(server.host()) && !isAddress(by.certifiedName());
           targets.add(new Target(server, keepsName ? by.certifiedName() : server.host()));
         }
-      } catch (IllegalArgumentException e) {
+      } catch (IllegalArgumentException _) {
         // Skip a malformed address; the others may still work.
       }
     }

@@ -93,7 +93,7 @@ final class Handshakes {
     boolean isMember = arrival.route().fromMember() && peers.isMember(arrival.peer());
     Queue<Arrival> queue =
         isMember
-            ? fromMembers.computeIfAbsent(arrival.peer(), peer -> new ArrayDeque<>())
+            ? fromMembers.computeIfAbsent(arrival.peer(), _ -> new ArrayDeque<>())
             : fromObservers;
     if (queue.size() < (isMember ? MAX_WAITING_PER_MEMBER : MAX_WAITING_OBSERVERS)) {
       queue.add(arrival);

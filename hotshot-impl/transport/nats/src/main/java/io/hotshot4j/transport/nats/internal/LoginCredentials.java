@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 
 /** The credentials for a server. It has no accessors, so nothing can print them. */
 public final class LoginCredentials {
-  static final LoginCredentials NONE = new LoginCredentials(options -> {}, false);
+  static final LoginCredentials NONE = new LoginCredentials(_ -> {}, false);
 
   private static final Pattern SEED = Pattern.compile("(?m)^\\s*(SU[A-Z2-7]{56})\\s*$");
   private static final Pattern JWT =

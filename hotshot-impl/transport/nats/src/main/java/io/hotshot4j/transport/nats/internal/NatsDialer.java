@@ -35,7 +35,7 @@ final class NatsDialer {
   List<InetAddress> resolve(ClusterServerList.Target target) {
     try {
       return isStopped() ? List.of() : List.of(InetAddress.getAllByName(target.server().host()));
-    } catch (UnknownHostException e) {
+    } catch (UnknownHostException _) {
       return List.of();
     }
   }
@@ -83,7 +83,7 @@ final class NatsDialer {
       for (long left = nanos; !stopped && left > 0; left = deadline - System.nanoTime()) {
         wait(left / 1_000_000 + 1);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -115,7 +115,7 @@ final class NatsSessionProtocol {
   void receive(String subject, Subjects.Route route, byte[] message) {
     try {
       inbound.receive(subject, route, message);
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       // Drop it silently: anyone may have published it, so no peer can be blamed.
     }
   }
@@ -129,7 +129,7 @@ final class NatsSessionProtocol {
       SessionId sender =
           NatsEnvelope.decode(message, NatsTrafficLane.MAX_CONTROL_FRAME).header().session();
       return sender.equals(process) || peers.session(sender) != null;
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       return false;
     }
   }

@@ -332,7 +332,7 @@ public final class NatsTransportClient implements ReportingTransport {
             CompletableFuture.supplyAsync(
                     () -> LocalSessionKeys.create(crypto.signer(), domain), threads.pool)
                 .thenCompose(stage -> stage);
-        var unused = signing.whenComplete((localSessionKeys, failure) -> wiring.wake());
+        var _ = signing.whenComplete((_, _) -> wiring.wake());
       }
     } else if (pending.isDone()) {
       signing = null;

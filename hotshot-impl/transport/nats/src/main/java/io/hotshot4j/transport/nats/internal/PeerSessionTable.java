@@ -252,7 +252,7 @@ final class PeerSessionTable {
   /** Opens a session, which replaces any other of the peer. */
   synchronized void open(
       VerifiedPeer contact, HandshakePayload proof, boolean claimsMembership, long maxPayload) {
-    Entry entry = entries.computeIfAbsent(contact.peer(), peer -> new Entry());
+    Entry entry = entries.computeIfAbsent(contact.peer(), _ -> new Entry());
     PeerSession earlier = entry.session;
     entry.replaced = earlier == null ? null : earlier.contact.session();
     if (earlier != null) {

@@ -73,7 +73,7 @@ final class PermissionProbe {
   private void run(ReachedNatsServer server, Set<String> subscribed, Set<String> published) {
     ServerLink link = new ServerLink(server.target(), server.address(), () -> {});
     try {
-      dialer.dial(link, "permissions", NatsTrafficLane.CONTROL, (subject, message) -> {});
+      dialer.dial(link, "permissions", NatsTrafficLane.CONTROL, (_, _) -> {});
       link.subscribe(subscribed);
       published.forEach(subject -> link.publish(subject, PROBE));
       // Flush to collect any permission errors: the server answers in order, so they arrive before

@@ -55,7 +55,7 @@ final class Reassembly {
     if (closed) {
       return null;
     }
-    Partial frame = frames.computeIfAbsent(header.frame(), number -> new Partial(header.total()));
+    Partial frame = frames.computeIfAbsent(header.frame(), _ -> new Partial(header.total()));
     if (frame.total != header.total()
         || overlaps(frame, header.offset(), part.length())
         || !(fromMember || sharedRoom.tryAcquire(part.length()))) {

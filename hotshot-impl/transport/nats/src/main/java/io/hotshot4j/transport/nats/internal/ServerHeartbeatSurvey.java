@@ -92,7 +92,7 @@ final class ServerHeartbeatSurvey {
     Set<PeerId> heard = ConcurrentHashMap.newKeySet();
     ServerLink link = new ServerLink(target, address, () -> {});
     try {
-      dialer.dial(link, "survey", NatsTrafficLane.CONTROL, (any, message) -> note(heard, message));
+      dialer.dial(link, "survey", NatsTrafficLane.CONTROL, (_, message) -> note(heard, message));
       if (!link.place().isSameServer(home)) {
         link.subscribe(Set.of(subject));
         elsewhere.put(link.place(), heard);
@@ -119,7 +119,7 @@ final class ServerHeartbeatSurvey {
           heard.add(peer);
         }
       }
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       // Ignore a malformed message: anyone may have published it.
     }
   }

@@ -127,7 +127,7 @@ final class ServerLink {
       fail(String.valueOf(e.getMessage()), true);
     } catch (IOException e) {
       fail(e);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       fail("interrupted", false);
     } finally {
       setDialing(null);
@@ -229,7 +229,7 @@ final class ServerLink {
       connection().flush(timeout);
     } catch (TimeoutException | IllegalStateException e) {
       fail(e);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       fail("interrupted", false);
       Thread.currentThread().interrupt();
     }
@@ -270,7 +270,7 @@ final class ServerLink {
       if (made != null) {
         made.close();
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       wasInterrupted = true;
     }
     if (wasInterrupted) {

@@ -136,7 +136,7 @@ final class ServerSelectionPolicy {
             .toList();
     awaitedSince.keySet().retainAll(Set.copyOf(away));
     for (PeerId peer : away) {
-      if (now - awaitedSince.computeIfAbsent(peer, any -> now) >= WAIT_TICKS) {
+      if (now - awaitedSince.computeIfAbsent(peer, _ -> now) >= WAIT_TICKS) {
         fixed.add(peer);
         forgetAt = now + MEMORY_TICKS;
       }

@@ -34,7 +34,7 @@ public record ServerUrl(boolean tls, String host, int port, LoginCredentials log
             port,
             info == null ? LoginCredentials.NONE : login(info));
       }
-    } catch (URISyntaxException | IllegalArgumentException e) {
+    } catch (URISyntaxException | IllegalArgumentException _) {
       // Discard the exception: its message quotes the URL, which may hold a secret.
     }
     throw new IllegalArgumentException(

@@ -10,11 +10,12 @@ class ClusterServerListTest {
   @Test
   void announcedServersComeAfterConfiguredOnesAndKeepTheNameAndLogin() {
     ClusterAccessSettings access = ClusterAccessSettings.of(List.of("tls://token@a.test"));
-    ServerUrl configured = access.servers().get(0);
+    ServerUrl configured = access.servers().getFirst();
     ClusterServerList cluster = new ClusterServerList(access.servers());
     cluster.announce(
-        cluster.round(null).get(0), List.of("a.test:4222", "192.0.2.1:1", "b.test:2", "not valid"));
-    assertEquals(configured, cluster.round(null).get(0).server());
+        cluster.round(null).getFirst(),
+        List.of("a.test:4222", "192.0.2.1:1", "b.test:2", "not valid"));
+    assertEquals(configured, cluster.round(null).getFirst().server());
     List<ClusterServerList.Target> round = cluster.round(configured);
     assertEquals(configured, round.get(2).server());
     assertEquals(
@@ -30,7 +31,7 @@ class ClusterServerListTest {
   void serversThatACutOffServerWithdrawsAreKeptUntilANewOneIsAnnounced() {
     ClusterServerList cluster =
         new ClusterServerList(ClusterAccessSettings.of(List.of("a.test")).servers());
-    ClusterServerList.Target by = cluster.round(null).get(0);
+    ClusterServerList.Target by = cluster.round(null).getFirst();
     cluster.announce(by, List.of("b.test:1", "c.test:1", "d.test:1"));
     List<ClusterServerList.Target> round = cluster.round(null);
     cluster.announce(by, List.of("b.test:1"));

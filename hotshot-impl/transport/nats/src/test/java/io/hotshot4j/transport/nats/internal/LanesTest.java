@@ -45,7 +45,7 @@ class LanesTest {
     sent.stream().filter(LanesTest::isControl).forEach(broker::publish);
     List<Broker.Delivery> first = receiver.take();
     assertEquals(ControlLaneDataBudget.BURST_BYTES / FORWARD.length() + 1, first.size());
-    assertEquals(VOTE, first.get(first.size() - 1).frame());
+    assertEquals(VOTE, first.getLast().frame());
 
     sent.stream().filter(message -> !isControl(message)).forEach(broker::publish);
     assertEquals(FORWARDS + 1, first.size() + receiver.take().size());

@@ -52,7 +52,7 @@ class RoomTest {
     assertEquals(FRAME, member.add(part(0, PART), true));
     second.close();
     assertNull(second.add(part(1, 0), false));
-    IntStream.rangeClosed(0, Reassembly.MAX_IDLE_TICKS).forEach(tick -> first.tick());
+    IntStream.rangeClosed(0, Reassembly.MAX_IDLE_TICKS).forEach(_ -> first.tick());
     assertEquals(3 * PART, shared.availablePermits());
   }
 

@@ -114,7 +114,7 @@ class ServerSelectionPolicyTest {
           node.surveyEnd = now + SURVEY_TICKS;
         } else if (survey != null) {
           for (int server = 0; server < SERVERS; server++) {
-            survey.computeIfAbsent(server, any -> new HashSet<>()).addAll(heard.get(server));
+            survey.computeIfAbsent(server, _ -> new HashSet<>()).addAll(heard.get(server));
           }
           if (now == node.surveyEnd) {
             finish(node, survey);
@@ -260,7 +260,7 @@ class ServerSelectionPolicyTest {
     for (int places = 0; places < placements(4); places++) {
       Network network = new Network(committee(7), 4, places);
       network.run(12);
-      assertEquals(4, network.heardOn(network.nodes.get(0).server).size());
+      assertEquals(4, network.heardOn(network.nodes.getFirst().server).size());
       network.staysFor(2 * ServerSelectionPolicy.MEMORY_TICKS);
       assertTrue(network.surveys <= 4 * 20, network::toString);
     }
@@ -271,7 +271,7 @@ class ServerSelectionPolicyTest {
     for (int running = 1; running <= 4; running++) {
       for (int places = 0; places < placements(running); places++) {
         Network network = new Network(committee(4), running, places);
-        network.routes = (a, b) -> true;
+        network.routes = (_, _) -> true;
         network.staysFor(40);
         assertEquals(running >= 3, network.surveys == 0);
       }

@@ -120,7 +120,7 @@ public final class ConnectionLimiter {
     handshakes.remove(connection);
     ByteBuffer address = guests.remove(connection);
     if (address != null) {
-      byAddress.computeIfPresent(address, (key, count) -> count == 1 ? null : count - 1);
+      byAddress.computeIfPresent(address, (_, count) -> count == 1 ? null : count - 1);
     }
   }
 

@@ -59,7 +59,7 @@ public final class Dialer {
     List<InetAddress> addresses;
     try {
       addresses = List.of(resolver.resolve(host));
-    } catch (UnknownHostException e) {
+    } catch (UnknownHostException _) {
       failed.accept("cannot resolve the host name " + host);
       return;
     }

@@ -45,7 +45,7 @@ final class DirectWriteSocket extends NioSocketChannel implements SendQueue.Dire
       if (writeRest()) {
         return true;
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // Ignore it: the event loop's write fails in the same way, and closes the connection.
     } finally {
       writing.unlock();

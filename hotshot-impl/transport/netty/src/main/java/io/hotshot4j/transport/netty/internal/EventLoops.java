@@ -81,7 +81,7 @@ public final class EventLoops extends AbstractEventExecutorGroup implements Even
         for (Thread thread : threads) {
           thread.join();
         }
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         interrupted = true;
       }
     }

@@ -174,7 +174,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
     if (parts.isEmpty() || !waiting.isEmpty()) {
       return ByteBuffer.allocate(0);
     }
-    ByteBuf part = parts.get(parts.size() - 1);
+    ByteBuf part = parts.getLast();
     return part.nioBuffer(part.writerIndex(), Math.min(part.writableBytes(), missing - 1)).slice();
   }
 
@@ -184,7 +184,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
    */
   public void filled(ByteBuffer rest) {
     if (rest.position() > 0 && !parts.isEmpty()) {
-      ByteBuf part = parts.get(parts.size() - 1);
+      ByteBuf part = parts.getLast();
       part.writerIndex(part.writerIndex() + rest.position());
       missing -= rest.position();
       refuseIfOverdue(Objects.requireNonNull(context));
@@ -244,7 +244,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
    */
   private boolean fill(ChannelHandlerContext context, ByteBuf input) {
     while (missing > 0 && input.isReadable()) {
-      ByteBuf part = parts.isEmpty() ? null : parts.get(parts.size() - 1);
+      ByteBuf part = parts.isEmpty() ? null : parts.getLast();
       if (part == null || !part.isWritable()) {
         part = nextPart(input.readableBytes());
         if (part == null) {
@@ -307,7 +307,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
   private ByteBuf finish() {
     ByteBuf frame =
         parts.size() == 1
-            ? parts.get(0)
+            ? parts.getFirst()
             : Unpooled.wrappedBuffer(parts.size(), parts.toArray(ByteBuf[]::new));
     parts.clear();
     forget();

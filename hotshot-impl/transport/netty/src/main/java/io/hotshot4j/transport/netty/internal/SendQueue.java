@@ -155,7 +155,7 @@ public final class SendQueue {
     if (!scheduled.getAndSet(true)) {
       try {
         channel.eventLoop().execute(this::drain);
-      } catch (RejectedExecutionException e) {
+      } catch (RejectedExecutionException _) {
         return false;
       }
     }

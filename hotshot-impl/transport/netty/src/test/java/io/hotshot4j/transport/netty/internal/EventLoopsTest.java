@@ -33,7 +33,7 @@ class EventLoopsTest {
           Proxy.newProxyInstance(
               EventLoopsTest.class.getClassLoader(),
               new Class<?>[] {IoHandler.class},
-              (proxy, method, arguments) -> {
+              (_, method, arguments) -> {
                 if (method.getName().equals("destroy")) {
                   destroyed.countDown();
                 }

@@ -10,7 +10,7 @@ class LogBudgetTest {
   private final LogBudget budget = new LogBudget(() -> now);
 
   private long allowedOf(int lines) {
-    return IntStream.range(0, lines).filter(line -> budget.allowsLine()).count();
+    return IntStream.range(0, lines).filter(_ -> budget.allowsLine()).count();
   }
 
   @Test

@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 /** Holds the reason why a transport is not connected, and notifies a listener. Any thread. */
 public final class DisconnectReasonHolder {
   private Optional<String> current = Optional.of("not connected yet");
-  private Consumer<Optional<String>> listener = any -> {};
+  private Consumer<Optional<String>> listener = _ -> {};
 
   public synchronized void reportTo(Consumer<Optional<String>> other) {
     listener = other;

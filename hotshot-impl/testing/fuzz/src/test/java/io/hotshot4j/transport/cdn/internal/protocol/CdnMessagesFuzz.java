@@ -106,7 +106,7 @@ public final class CdnMessagesFuzz {
 
   /** Inputs to begin with. */
   public static Map<String, byte[]> seeds() {
-    PublicKey key = Samples.KEYS.get(0).publicKey();
+    PublicKey key = Samples.KEYS.getFirst().publicKey();
     PeerId peer = key.toPeerId();
     Map<String, byte[]> seeds = new LinkedHashMap<>();
     put(

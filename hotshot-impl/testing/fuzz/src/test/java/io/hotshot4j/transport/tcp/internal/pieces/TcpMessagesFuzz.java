@@ -54,7 +54,7 @@ public final class TcpMessagesFuzz {
 
   /** One execution. */
   public static void fuzzerTestOneInput(byte[] data) {
-    var unused = decoded(data);
+    var _ = decoded(data);
   }
 
   private static Optional<?> decoded(byte[] data) {

@@ -197,7 +197,7 @@ public final class RelayClient implements AutoCloseable {
   private void onLoop(Runnable task) {
     try {
       loop.execute(task);
-    } catch (RejectedExecutionException e) {
+    } catch (RejectedExecutionException _) {
       transport.end();
     }
   }
@@ -232,7 +232,7 @@ public final class RelayClient implements AutoCloseable {
       dialer.dial(
           first.address(),
           channel -> handlers(channel, CdnTrafficLane.BULK, forSession),
-          failure -> later(bulkBackoff, () -> connectBulk(forSession)));
+          _ -> later(bulkBackoff, () -> connectBulk(forSession)));
     }
   }
 

@@ -222,7 +222,7 @@ public final class ControlMessages {
         for (int i = 0; i < count; i++) {
           topics.add(new Topic(reader.bytes(64, "length of a topic").utf8()));
         }
-      } catch (IllegalArgumentException e) {
+      } catch (IllegalArgumentException _) {
         throw new DecodeException("malformed topic name");
       }
       reader.end();

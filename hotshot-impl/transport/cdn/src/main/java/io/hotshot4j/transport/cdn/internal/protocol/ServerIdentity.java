@@ -45,7 +45,7 @@ public record ServerIdentity(PublicKey key, Signature signature) {
       verifier.initVerify(KeyFactory.getInstance(ALGORITHM).generatePublic(encoded));
       verifier.update(statement(tlsKey).encoded().toByteArray());
       return verifier.verify(signature.encoded().toByteArray());
-    } catch (GeneralSecurityException e) {
+    } catch (GeneralSecurityException _) {
       return false; // The JDK throws for a malformed key or signature.
     }
   }

@@ -421,7 +421,7 @@ final class AcceptedClientConnection extends ChannelInboundHandlerAdapter
   void post(ByteBuf frames) {
     try {
       channel.eventLoop().execute(() -> channel.writeAndFlush(frames, channel.voidPromise()));
-    } catch (RejectedExecutionException e) {
+    } catch (RejectedExecutionException _) {
       frames.release();
       channel.close();
     }
@@ -435,7 +435,7 @@ final class AcceptedClientConnection extends ChannelInboundHandlerAdapter
     int length = frames.readableBytes();
     try {
       return hub.memory().pool(forMembers).directBuffer(length, length).writeBytes(frames);
-    } catch (NoFrameMemoryException e) {
+    } catch (NoFrameMemoryException _) {
       // Fall back to the heap. Each connection allocates again when it writes, and is closed if the
       // pool is still full.
       return Unpooled.copiedBuffer(frames);
@@ -500,7 +500,7 @@ final class AcceptedClientConnection extends ChannelInboundHandlerAdapter
     // with unread input causes a TCP reset, which can overtake the reason.
     channel
         .writeAndFlush(closing(refusal))
-        .addListener(done -> ((DuplexChannel) channel).shutdownOutput());
+        .addListener(_ -> ((DuplexChannel) channel).shutdownOutput());
     long linger = hub.admissions().refused(this) ? LINGER_MILLIS : 0;
     Future<?> timer = channel.eventLoop().schedule(this::close, linger, TimeUnit.MILLISECONDS);
     channel.closeFuture().addListener(_ -> timer.cancel(false));
@@ -537,7 +537,7 @@ final class AcceptedClientConnection extends ChannelInboundHandlerAdapter
   private void onLoop(Runnable task) {
     try {
       channel.eventLoop().execute(task);
-    } catch (RejectedExecutionException e) {
+    } catch (RejectedExecutionException _) {
       // The server is closing and with it this connection.
       channel.close();
     }

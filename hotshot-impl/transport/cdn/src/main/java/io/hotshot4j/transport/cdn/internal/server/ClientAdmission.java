@@ -96,7 +96,7 @@ final class ClientAdmission {
     }
     return observersByAddress().values().stream()
         .max(Comparator.comparingInt(List::size))
-        .flatMap(crowd -> crowd.stream().filter(one -> one != session).reduce((a, newer) -> newer));
+        .flatMap(crowd -> crowd.stream().filter(one -> one != session).reduce((_, newer) -> newer));
   }
 
   private Map<ByteBuffer, List<ClientSession>> observersByAddress() {

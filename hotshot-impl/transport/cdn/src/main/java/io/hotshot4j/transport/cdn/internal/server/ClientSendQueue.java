@@ -80,9 +80,7 @@ final class ClientSendQueue {
 
   private ChannelPromise counted(int bytes, ClientSession sender) {
     shares.add(sender, bytes, System.nanoTime());
-    return channel
-        .newPromise()
-        .addListener(sent -> shares.remove(sender, bytes, System.nanoTime()));
+    return channel.newPromise().addListener(_ -> shares.remove(sender, bytes, System.nanoTime()));
   }
 
   private boolean isNearlyFull(long queued) {

@@ -238,7 +238,7 @@ final class GenesisAndStartRules {
       return false;
     }
     List<ClientJoinRequest> members = candidates.subList(0, nodes);
-    long chainId = members.get(0).chainId();
+    long chainId = members.getFirst().chainId();
     Committee committee =
         Committee.ofEqualStake(members.stream().map(ClientJoinRequest::key).toList());
     List<Bytes> data = members.stream().map(ClientJoinRequest::data).toList();

@@ -43,7 +43,7 @@ public record HandshakeAndEpochVerifiers(
         Committee committee, Statement statement, SignerSet signers, Bytes proof) {
       int length = proof.length() / Math.max(1, signers.size());
       SignatureList.Check check =
-          (key, message, signature) -> verifier.verify(key, statement, new Signature(signature));
+          (key, _, signature) -> verifier.verify(key, statement, new Signature(signature));
       return length > 0
           && new SignatureList(length, check).verify(committee, statement, signers, proof);
     }

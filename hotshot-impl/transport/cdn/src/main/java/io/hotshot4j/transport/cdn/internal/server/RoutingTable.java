@@ -25,7 +25,7 @@ final class RoutingTable {
       if (topics != null) {
         byPeer.put(session.peer(), session);
         topics.forEach(
-            topic -> byTopic.computeIfAbsent(topic.name(), name -> new ArrayList<>()).add(session));
+            topic -> byTopic.computeIfAbsent(topic.name(), _ -> new ArrayList<>()).add(session));
       }
     }
   }

@@ -29,7 +29,7 @@ final class SenderQueueQuotas {
   /** Subtracts a frame that has left the queue from its sender's share. */
   synchronized void remove(ClientSession sender, int bytes, long now) {
     movedAt = now;
-    waiting.computeIfPresent(sender, (key, sum) -> sum <= bytes ? null : sum - bytes);
+    waiting.computeIfPresent(sender, (_, sum) -> sum <= bytes ? null : sum - bytes);
   }
 
   /**

@@ -20,7 +20,7 @@ final class SharedFrameBroadcast {
 
   private static void send(List<ClientSession> group, ByteBuf frames) {
     if (!group.isEmpty()) {
-      ByteBuf shared = group.get(0).control().copy(frames, group.get(0).isMember());
+      ByteBuf shared = group.getFirst().control().copy(frames, group.getFirst().isMember());
       group.forEach(client -> client.control().post(shared.retainedDuplicate()));
       shared.release();
     }

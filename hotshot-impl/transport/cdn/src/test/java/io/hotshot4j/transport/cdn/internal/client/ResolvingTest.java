@@ -45,7 +45,7 @@ class ResolvingTest {
         RelayClient.start(
             options,
             new Silent(),
-            host -> {
+            _ -> {
               resolved.incrementAndGet();
               return new InetAddress[] {InetAddress.getLoopbackAddress()};
             });

@@ -242,7 +242,7 @@ class ControlMessagesTest {
       }
       try {
         decoders.get(i % decoders.size()).decode(Bytes.wrap(body));
-      } catch (DecodeException expected) {
+      } catch (DecodeException _) {
         // The only way to fail.
       } catch (RuntimeException e) {
         throw new AssertionError("seed " + seed + ", input " + Bytes.wrap(body).toHex(), e);

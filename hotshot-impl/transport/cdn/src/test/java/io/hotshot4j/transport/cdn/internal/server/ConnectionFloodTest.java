@@ -86,7 +86,7 @@ class ConnectionFloodTest {
       peer(small, i).register();
     }
     refused(small, "limit of 3 connections per address");
-    open.remove(0).close();
+    open.removeFirst().close();
     Await.until("a free place", () -> small.status().connections() == 2);
     peer(small, 5).register();
   }

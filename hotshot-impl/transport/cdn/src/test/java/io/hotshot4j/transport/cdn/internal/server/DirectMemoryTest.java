@@ -90,7 +90,7 @@ class DirectMemoryTest {
   private static void sendIfPossible(RawPeer peer, byte[] bytes) {
     try {
       peer.sendRaw(bytes);
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The server has closed the connection, as it should.
     }
   }

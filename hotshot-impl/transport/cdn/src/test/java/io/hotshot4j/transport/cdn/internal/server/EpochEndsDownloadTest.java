@@ -93,7 +93,7 @@ class EpochEndsDownloadTest {
     announce(lagging, 2);
     announce(lagging, 3);
     expectNoRequest(lagging);
-    answer(silent, ends.all.get(0).encoded(), false);
+    answer(silent, ends.all.getFirst().encoded(), false);
     expectRequest(silent, 3, 0);
   }
 
@@ -136,7 +136,7 @@ class EpochEndsDownloadTest {
     answer(next, FULL_PIECE, true);
     expectRequest(next, 1, 0);
     // An end that fits into one message needs none of that memory.
-    answer(next, ends.all.get(0).encoded(), false);
+    answer(next, ends.all.getFirst().encoded(), false);
     expectNoRequest(next);
     assertEquals(2, epoch());
   }
@@ -144,7 +144,7 @@ class EpochEndsDownloadTest {
   @Test
   void endsThatWereNotAskedForAreAProtocolError() throws IOException, DecodeException {
     RawPeer peer = peer(9);
-    answer(peer, ends.all.get(0).encoded(), false);
+    answer(peer, ends.all.getFirst().encoded(), false);
     assertTrue(peer.closeReason().text().contains("has not asked for"));
     assertEquals(1, epoch());
   }

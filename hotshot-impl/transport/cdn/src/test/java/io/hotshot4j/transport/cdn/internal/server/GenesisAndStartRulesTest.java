@@ -54,7 +54,7 @@ class GenesisAndStartRulesTest {
             fixed,
             application::of,
             new LinkSettings(Duration.ZERO, Duration.ZERO, Duration.ZERO, 0, 0),
-            members -> new ConnectionLimiter.Limits(0, 0, 0, 0),
+            _ -> new ConnectionLimiter.Limits(0, 0, 0, 0),
             1,
             TestServer.settings().access()),
         TRUST);

@@ -350,7 +350,7 @@ class HostilePeerTest {
                 Thread.onSpinWait();
                 java.util.concurrent.locks.LockSupport.parkNanos(20_000_000);
               }
-            } catch (IOException e) {
+            } catch (IOException _) {
               // The server has closed.
             }
           });

@@ -78,7 +78,7 @@ class TlsMemoryTest {
       socket.connect(new InetSocketAddress("127.0.0.1", server.port));
       try {
         socket.getOutputStream().write(hello.array(), 0, 15_005 + RECORD_BYTES);
-      } catch (IOException e) {
+      } catch (IOException _) {
         // The server has closed the connection, as it may.
       }
     }

@@ -31,7 +31,7 @@ public final class CipherWarmUp {
   /** Schedules a few milliseconds of work at a time, during the next four seconds. */
   public static void start(ScheduledExecutorService thread) {
     for (int i = 1; i <= ROUNDS; i++) {
-      var unused = thread.schedule(CipherWarmUp::round, i * PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+      var _ = thread.schedule(CipherWarmUp::round, i * PAUSE_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 
@@ -53,7 +53,7 @@ public final class CipherWarmUp {
         }
         cipher.doFinal(input, 0, message, output);
       }
-    } catch (GeneralSecurityException e) {
+    } catch (GeneralSecurityException _) {
       // Ignore the failure: this JVM uses a security provider other than the JDK's, which needs no
       // warm-up.
     }

@@ -201,7 +201,7 @@ public final class TlsReader extends ChannelInboundHandlerAdapter {
           step.run();
           context.executor().execute(() -> resume(context));
         }
-      } catch (RejectedExecutionException e) {
+      } catch (RejectedExecutionException _) {
         // Abandon the handshake: the transport is closing.
       } catch (SSLException | RuntimeException e) {
         // Failure policy: any exception that a peer's bytes cause in the TLS engine closes only

@@ -39,7 +39,7 @@ public final class AddressFile {
   public static Optional<Content> read(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
       return Optional.of(decode(Bytes.wrap(in.readNBytes(MAX_RECORDS * RECORD_BYTES))));
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return Optional.empty();
     } catch (IOException | DecodeException e) {
       LOG.get()

@@ -120,7 +120,7 @@ public final class FallbackTransportRouter {
     while (!isHeld && !isClosed) {
       try {
         isHeld = lock.tryLock(TICK_MILLIS, TimeUnit.MILLISECONDS);
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         wasInterrupted = true;
       }
     }
@@ -133,13 +133,13 @@ public final class FallbackTransportRouter {
   private void note(boolean isFirst, PeerId peer, boolean present) {
     long now = nanoTime.getAsLong();
     PeerFailoverState route =
-        routes.computeIfAbsent(peer, key -> new PeerFailoverState(freeBytes, now));
+        routes.computeIfAbsent(peer, _ -> new PeerFailoverState(freeBytes, now));
     boolean wasPresent = route.hasFirst || route.hasSecond;
     int wasIndirect = route.hasSecond && !route.hasFirst ? 1 : 0;
     if (isFirst) {
       route.roundTrips = new PrimaryPathFailureDetector(now);
       route.hasFirst = present;
-      direct.compute(peer, (key, any) -> present ? route : null);
+      direct.compute(peer, (_, _) -> present ? route : null);
     } else if (route.hasSecond != present) {
       route.hasSecond = present;
       if (secondPeers.getAndAdd(present ? 1 : -1) == 0) {

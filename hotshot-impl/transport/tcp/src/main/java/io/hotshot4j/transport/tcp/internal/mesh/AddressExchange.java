@@ -80,7 +80,7 @@ final class AddressExchange {
     isSigning = true;
     return meshAuthenticator
         .record(sequence, admitsObservers, advertised)
-        .whenCompleteAsync((record, failure) -> isSigning = false, loop)
+        .whenCompleteAsync((_, _) -> isSigning = false, loop)
         .thenAccept(record -> {
           book.add(record);
           own = record;
@@ -110,7 +110,7 @@ final class AddressExchange {
    */
   void learn(AddressRecord record) {
     if (book.add(record) && record.key().equals(meshAuthenticator.self)) {
-      var unused = announce();
+      var _ = announce();
     }
   }
 

@@ -82,7 +82,7 @@ record DetectedLocalAddresses(List<InetAddress> local, List<String> unreached) {
       MeshTransportSettings settings, String host) {
     return literal(host)
         .or(() ->
-            Optional.of(InetAddress.getLoopbackAddress()).filter(any -> host.equals("localhost")))
+            Optional.of(InetAddress.getLoopbackAddress()).filter(_ -> host.equals("localhost")))
         .map(address -> CompletableFuture.completedFuture(List.of(address)))
         .orElseGet(() ->
             CompletableFuture.supplyAsync(
@@ -93,7 +93,7 @@ record DetectedLocalAddresses(List<InetAddress> local, List<String> unreached) {
   private static List<InetAddress> resolve(MeshTransportSettings settings, String host) {
     try {
       return List.of(settings.resolver().resolve(host));
-    } catch (UnknownHostException e) {
+    } catch (UnknownHostException _) {
       return List.of();
     }
   }
@@ -101,10 +101,10 @@ record DetectedLocalAddresses(List<InetAddress> local, List<String> unreached) {
   private static List<InetAddress> await(CompletableFuture<List<InetAddress>> lookup, long nanos) {
     try {
       return lookup.get(nanos, TimeUnit.NANOSECONDS);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return List.of();
-    } catch (ExecutionException | TimeoutException e) {
+    } catch (ExecutionException | TimeoutException _) {
       return List.of();
     }
   }
@@ -147,6 +147,6 @@ record DetectedLocalAddresses(List<InetAddress> local, List<String> unreached) {
     return best()
         .filter(best ->
             !local.contains(current) || current.isLoopbackAddress() && !best.isLoopbackAddress())
-        .filter(best -> mayMove);
+        .filter(_ -> mayMove);
   }
 }

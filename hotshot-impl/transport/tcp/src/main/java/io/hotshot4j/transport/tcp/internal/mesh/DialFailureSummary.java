@@ -58,7 +58,7 @@ final class DialFailureSummary {
     }
     return Stream.concat(
             advised(refused, DialFailureSummary::ifRefused),
-            advised(unreachable, any -> ifUnreachable()))
+            advised(unreachable, _ -> ifUnreachable()))
         .limit(MAX_LINES)
         .toList();
   }

@@ -87,7 +87,7 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
   private final CompletableFuture<KeyAndAddressSignerVerifier.Keys> keys;
   private final Components components;
   private volatile boolean isClosed;
-  private volatile Predicate<PeerId> hasFallback = any -> false;
+  private volatile Predicate<PeerId> hasFallback = _ -> false;
 
   // Written by the event loop only.
   private volatile @Nullable PeerLinkManager links;
@@ -165,7 +165,7 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
   private void execute(Executor thread, Runnable task) {
     try {
       thread.execute(task);
-    } catch (RejectedExecutionException e) {
+    } catch (RejectedExecutionException _) {
       // Drop the task: the executor rejects it only when the transport is closed.
     }
   }
@@ -188,7 +188,7 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
               isClosed ? "the transport is closed" : "the transport was already started"));
     }
     subscribe(wanted);
-    var unused =
+    var _ =
         keys.thenCompose(components.identity()::certify)
             .thenComposeAsync(
                 credentials ->
@@ -197,7 +197,7 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
                         .announce()
                         .thenRunAsync(() -> begin(credentials, handler), this::onLoop),
                 this::onLoop)
-            .whenComplete((nothing, failure) -> {
+            .whenComplete((_, failure) -> {
               if (failure == null) {
                 started.complete(null);
               } else {
@@ -357,7 +357,7 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
       if (record.key().equals(from) && meshMembers.isMember(from)) {
         components.addresses().offer(record);
       }
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       // Ignore the announcement: it is empty, or from a later release.
     }
   }

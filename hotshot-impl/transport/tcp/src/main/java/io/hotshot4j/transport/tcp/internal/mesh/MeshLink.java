@@ -215,7 +215,7 @@ final class MeshLink extends ChannelInboundHandlerAdapter implements ConnectionL
         List.of(
             later(FIRST_BYTE_MILLIS, () -> closeUnless(tls.hasBegun(), "it sent nothing")),
             later(HANDSHAKE_MILLIS, () -> closeUnless(isIdentified(), "the handshake timed out")));
-    socket.closeFuture().addListener(closed -> limits.forEach(limit -> limit.cancel(false)));
+    socket.closeFuture().addListener(_ -> limits.forEach(limit -> limit.cancel(false)));
   }
 
   private Future<?> later(long millis, Runnable task) {
@@ -284,7 +284,7 @@ final class MeshLink extends ChannelInboundHandlerAdapter implements ConnectionL
   private void onHello(Hello hello) {
     Owner owner = shared.owner();
     Optional<String> objection = owner.objectionTo(this, hello.key());
-    objection.ifPresent(any -> owner.onUnadmitted(hello.epoch()));
+    objection.ifPresent(_ -> owner.onUnadmitted(hello.epoch()));
     boolean isVisit =
         hello.epoch() > 0
             && (purpose.isPresent() || objection.isPresent() && hello.epoch() != owner.epoch());
@@ -382,7 +382,7 @@ final class MeshLink extends ChannelInboundHandlerAdapter implements ConnectionL
     frame.writeHeader(header);
     socket
         .writeAndFlush(Unpooled.wrappedBuffer(header, Unpooled.wrappedBuffer(frame.payload())))
-        .addListener(done -> then.run());
+        .addListener(_ -> then.run());
   }
 
   /** Returns the unsent bytes, including all of a frame that the socket has begun to send. */
@@ -406,7 +406,7 @@ final class MeshLink extends ChannelInboundHandlerAdapter implements ConnectionL
   void pauseReading() {
     if (socket.config().isAutoRead()) {
       socket.config().setAutoRead(false);
-      var unused = later(OVERLOAD_PAUSE_MILLIS, () -> socket.config().setAutoRead(true));
+      var _ = later(OVERLOAD_PAUSE_MILLIS, () -> socket.config().setAutoRead(true));
     }
   }
 
@@ -428,13 +428,13 @@ final class MeshLink extends ChannelInboundHandlerAdapter implements ConnectionL
       socket
           .writeAndFlush(MeshWireFormat.frame(MeshWireFormat.CLOSE, Bytes.ofUtf8(why)))
           .addListener(ChannelFutureListener.CLOSE);
-      var unused = later(GOODBYE_MILLIS, socket::close);
+      var _ = later(GOODBYE_MILLIS, socket::close);
     }
   }
 
   void refuseAfter(long millis, String why) {
     Future<?> limit = later(millis, () -> refuse(why));
-    socket.closeFuture().addListener(closed -> limit.cancel(false));
+    socket.closeFuture().addListener(_ -> limit.cancel(false));
   }
 
   void close(String why) {

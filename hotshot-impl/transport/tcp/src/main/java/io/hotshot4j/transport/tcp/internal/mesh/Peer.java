@@ -101,7 +101,7 @@ final class Peer {
   }
 
   private @Nullable MeshLink newest(MeshTrafficLane lane) {
-    return links.stream().filter(link -> link.lane() == lane).reduce((a, b) -> b).orElse(null);
+    return links.stream().filter(link -> link.lane() == lane).reduce((_, b) -> b).orElse(null);
   }
 
   /**

@@ -135,7 +135,7 @@ final class PeerDialer {
         .keySet()
         .retainAll(records.stream().map(AddressRecord::key).collect(Collectors.toSet()));
     for (AddressRecord record : records) {
-      Target target = members.computeIfAbsent(record.key(), key -> new Target(false));
+      Target target = members.computeIfAbsent(record.key(), _ -> new Target(false));
       List<Endpoint> endpoints = worthDialing(record.endpoints());
       if (!target.endpoints.equals(endpoints)) {
         target.key = record.key();
@@ -190,7 +190,7 @@ final class PeerDialer {
     if (!target.isBusy && now - target.dueNanos >= 0 && !target.endpoints.isEmpty()) {
       Endpoint at = target.next();
       Optional<PeerId> expected =
-          Optional.ofNullable(key).filter(any -> hasControl || !target.isConfigured);
+          Optional.ofNullable(key).filter(_ -> hasControl || !target.isConfigured);
       target.isBusy = true;
       resolve(
           target,
@@ -215,12 +215,12 @@ final class PeerDialer {
     try {
       List<InetAddress> found = List.of(resolver.resolve(purpose.at().host()));
       next = () -> connect(target, purpose, found);
-    } catch (UnknownHostException | IllegalArgumentException e) {
+    } catch (UnknownHostException | IllegalArgumentException _) {
       next = () -> failed(target, purpose, "the host name is unknown", target.backoff);
     }
     try {
       loop.execute(next);
-    } catch (RejectedExecutionException e) {
+    } catch (RejectedExecutionException _) {
       // Drop the result of the name lookup: the transport has been closed meanwhile.
     }
   }
@@ -238,7 +238,7 @@ final class PeerDialer {
     }
     new Dialer(
             loop,
-            host -> allowed,
+            _ -> allowed,
             purpose.at().host(),
             purpose.at().port(),
             TlsSocketFactory::outgoing)
@@ -308,7 +308,7 @@ final class PeerDialer {
   Optional<Endpoint> configuredAddressOf(PeerId key) {
     return configured.stream()
         .filter(target -> Objects.equals(key, target.key))
-        .map(target -> target.endpoints.get(0))
+        .map(target -> target.endpoints.getFirst())
         .findFirst();
   }
 

@@ -471,7 +471,7 @@ final class PeerLinkManager implements MeshLink.Owner, MeshRelayAdapter.Owner {
             key.equals(parts.identity().self)
                 || parts.members().isConnected(key)
                 || parts.outbox().isRelayed(key));
-    parts.problem().set(Optional.of(why).filter(any -> !hasQuorum));
+    parts.problem().set(Optional.of(why).filter(_ -> !hasQuorum));
     checkRights();
   }
 

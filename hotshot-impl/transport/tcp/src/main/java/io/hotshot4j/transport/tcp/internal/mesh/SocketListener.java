@@ -113,7 +113,7 @@ final class SocketListener {
     if (!isSettled && !isFixed && bound.getAddress().isLoopbackAddress()) {
       waiting.warn(
           "the mesh uses only loopback until it has a route to "
-              + localSourceAddresses.unreached().get(0)
+              + localSourceAddresses.unreached().getFirst()
               + "; check the name, or set the host to listen on (%s)"
                   .formatted(MeshAdviceNames.PEER_HOST));
     } else {
@@ -142,7 +142,7 @@ final class SocketListener {
                     new MeshLink(Objects.requireNonNull(shared), socket, Optional.empty());
                 link.handlers().forEach(socket.pipeline()::addLast);
                 admissions.arrive(link, socket.remoteAddress().getAddress());
-                socket.closeFuture().addListener(closed -> admissions.leave(link));
+                socket.closeFuture().addListener(_ -> admissions.leave(link));
               }
             })
         .bind(new InetSocketAddress(host, port));
@@ -206,7 +206,7 @@ final class SocketListener {
     if (dependsOnRoutes(settings)) {
       Runnable look =
           () -> DaemonThreads.start("hotshot-mesh-resolver", () -> look(onNewAddresses));
-      var unused = loop.schedule(look, isSettled ? SETTLED_SECONDS : 1, TimeUnit.SECONDS);
+      var _ = loop.schedule(look, isSettled ? SETTLED_SECONDS : 1, TimeUnit.SECONDS);
     }
   }
 
@@ -228,7 +228,7 @@ final class SocketListener {
     List<InetAddress> own = LocalAddresses.all();
     try {
       loop.execute(() -> apply(localSourceAddresses, own, onNewAddresses));
-    } catch (RejectedExecutionException e) {
+    } catch (RejectedExecutionException _) {
       // Drop the result of the lookup: the transport has been closed meanwhile.
     }
   }
@@ -248,7 +248,7 @@ final class SocketListener {
         };
     localSourceAddresses
         .insteadOf(bound.getAddress(), own)
-        .filter(any -> !isFixed)
+        .filter(_ -> !isFixed)
         .ifPresentOrElse(host -> moveTo(host, finish), finish);
   }
 

@@ -137,7 +137,7 @@ public final class BroadcastAssembler {
   }
 
   private Sender heardFrom(PeerId member) {
-    Sender sender = senders.computeIfAbsent(member, key -> new Sender());
+    Sender sender = senders.computeIfAbsent(member, _ -> new Sender());
     sender.heardNanos = now;
     return sender;
   }
@@ -251,7 +251,7 @@ public final class BroadcastAssembler {
     for (int step = 1; step < recipients.size(); step++) {
       PeerId to = recipients.get((own + step) % recipients.size());
       if (pieceTransport.isConnected(to)) {
-        List<ByteBuffer> waiting = relayed.computeIfAbsent(to, key -> new ArrayList<>());
+        List<ByteBuffer> waiting = relayed.computeIfAbsent(to, _ -> new ArrayList<>());
         waiting.removeIf(payload -> !payload.hasRemaining());
         OutgoingFrame frame = piece.outgoing();
         if (waiting.size() < RELAYING && pieceTransport.relay(to, frame)) {

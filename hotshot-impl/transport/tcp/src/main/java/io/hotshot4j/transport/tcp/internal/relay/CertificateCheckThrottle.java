@@ -20,7 +20,7 @@ final class CertificateCheckThrottle {
    * queued one for the same relay and member.
    */
   void add(PeerId relay, PeerId member, Runnable verification) {
-    waiting.computeIfAbsent(relay, key -> new LinkedHashMap<>()).put(member, verification);
+    waiting.computeIfAbsent(relay, _ -> new LinkedHashMap<>()).put(member, verification);
     run();
   }
 

@@ -38,7 +38,7 @@ public final class DiffieHellmanKey {
       agreement.init(pair.getPrivate());
       agreement.doPhase(KeyFactory.getInstance("EC").generatePublic(encoded), true);
       return Optional.of(Bytes.wrap(agreement.generateSecret()));
-    } catch (GeneralSecurityException | RuntimeException e) {
+    } catch (GeneralSecurityException | RuntimeException _) {
       // Treat unchecked exceptions as an invalid key too: some security providers reject keys that
       // way. Uncaught, one would close the connection to the member that merely relayed the key.
       return Optional.empty();

@@ -25,7 +25,7 @@ final class PeerSecretCache {
   }
 
   void put(PeerId member, PeerId relay, PeerSharedSecret peerSecret) {
-    byMember.computeIfAbsent(member, any -> new HashMap<>()).put(relay, peerSecret);
+    byMember.computeIfAbsent(member, _ -> new HashMap<>()).put(relay, peerSecret);
   }
 
   void retain(Predicate<PeerId> isMember) {

@@ -79,7 +79,7 @@ public final class RelayPathManager {
   private RelayFailoverSelector detour(PeerId member) {
     return relayPaths.computeIfAbsent(
         member,
-        any ->
+        _ ->
             new RelayFailoverSelector(
                 member, mesh, relay -> open(member, relay), random.nextInt()));
   }
@@ -105,7 +105,7 @@ public final class RelayPathManager {
         case Greeting greeting -> onGreeting(relay, member, greeting);
         case Sealed sealed -> detour(member).onSealed(relay, sealed, now);
       }
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       // Drop the malformed message without penalty: either the relay or the member may have
       // produced it.
     }

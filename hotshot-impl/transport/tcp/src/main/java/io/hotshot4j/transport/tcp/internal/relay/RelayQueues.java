@@ -179,7 +179,7 @@ public final class RelayQueues {
   }
 
   private ControlRateLimiter ownBudget(PeerId relay) {
-    return ownBudgets.computeIfAbsent(relay, any -> ControlRateLimiter.atOrigin());
+    return ownBudgets.computeIfAbsent(relay, _ -> ControlRateLimiter.atOrigin());
   }
 
   /** Sends one of this node's envelopes to a relay. Any thread. */
@@ -223,10 +223,10 @@ public final class RelayQueues {
   }
 
   private synchronized void add(Hop hop, Ends ends, OutgoingFrame frame) {
-    ConnectionQueue exit = exits.computeIfAbsent(hop, any -> new ConnectionQueue(hop.lane()));
+    ConnectionQueue exit = exits.computeIfAbsent(hop, _ -> new ConnectionQueue(hop.lane()));
     Account account =
-        accounts.computeIfAbsent(new Hop(ends.origin(), hop.lane()), any -> new Account());
-    Backlog backlog = exit.backlogs.computeIfAbsent(ends, any -> new Backlog(ends, exit, account));
+        accounts.computeIfAbsent(new Hop(ends.origin(), hop.lane()), _ -> new Account());
+    Backlog backlog = exit.backlogs.computeIfAbsent(ends, _ -> new Backlog(ends, exit, account));
     backlog.add(frame, ++arrivals);
     long share =
         hop.lane() == MeshTrafficLane.BULK

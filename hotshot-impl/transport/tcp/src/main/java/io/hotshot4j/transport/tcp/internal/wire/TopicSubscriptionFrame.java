@@ -26,7 +26,7 @@ public final class TopicSubscriptionFrame {
     for (int left = reader.count(MAX_TOPICS, "number of topics"); left > 0; left--) {
       try {
         topics.add(new Topic(reader.bytes(64, "length of a topic").utf8()));
-      } catch (IllegalArgumentException e) {
+      } catch (IllegalArgumentException _) {
         throw new DecodeException("a topic has an invalid name");
       }
     }

@@ -99,7 +99,7 @@ class FallbackTransportRouterTest implements InboundHandler {
       fromFirst.onFrame(
           PEER,
           FallbackTransportFrame.of(
-              FallbackTransportFrame.ANSWER, FallbackTransportFrame.body(first.sent.get(0))));
+              FallbackTransportFrame.ANSWER, FallbackTransportFrame.body(first.sent.getFirst())));
     }
   }
 
@@ -162,8 +162,8 @@ class FallbackTransportRouterTest implements InboundHandler {
     ByteBuffer frame =
         FallbackTransportFrame.of(FallbackTransportFrame.PROBE, ByteBuffer.allocate(8));
     router.send(PEER, frame);
-    fromSecond.onFrame(PEER, first.sent.get(0).duplicate());
-    fromFirst.onFrame(PEER, first.sent.get(0).duplicate());
+    fromSecond.onFrame(PEER, first.sent.getFirst().duplicate());
+    fromFirst.onFrame(PEER, first.sent.getFirst().duplicate());
     assertEquals(List.of(frame), delivered);
   }
 
@@ -194,6 +194,7 @@ class FallbackTransportRouterTest implements InboundHandler {
       now += PrimaryPathFailureDetector.BUSY_INTERVAL;
       assertEquals(List.of(1, 0), copies(probe));
     }
-    assertTrue(copies(() -> Collections.nCopies(500, probe).forEach(Runnable::run)).get(0) <= 21);
+    assertTrue(
+        copies(() -> Collections.nCopies(500, probe).forEach(Runnable::run)).getFirst() <= 21);
   }
 }

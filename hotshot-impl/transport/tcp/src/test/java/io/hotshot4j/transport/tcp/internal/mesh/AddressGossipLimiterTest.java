@@ -14,7 +14,7 @@ class AddressGossipLimiterTest {
   void skippedRecordsAreRequestedInTheNextPeriod() {
     assertEquals(
         AddressGossipLimiter.MAX_VERIFIED,
-        IntStream.range(0, 100).filter(i -> gossip.mayVerify()).count());
+        IntStream.range(0, 100).filter(_ -> gossip.mayVerify()).count());
     assertFalse(gossip.tick(AddressGossipLimiter.PERIOD_NANOS - 1));
     assertTrue(gossip.tick(AddressGossipLimiter.PERIOD_NANOS));
     assertTrue(gossip.mayVerify());

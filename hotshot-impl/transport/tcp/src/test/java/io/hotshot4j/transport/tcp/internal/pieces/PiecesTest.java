@@ -152,7 +152,7 @@ class PiecesTest {
   void corruptPiecesAreIgnored() throws DecodeException {
     carry(sent -> sent.from().equals(ORIGIN));
     underWay.stream().filter(withheldBy(2).negate()).forEach(sent -> sent.body()[100] ^= 1);
-    carry(sent -> true);
+    carry(_ -> true);
     expectAll(0);
   }
 
@@ -160,14 +160,14 @@ class PiecesTest {
   void piecesMayOvertakeTheirManifest() throws DecodeException {
     carry(sent -> !(sent.type() == MeshWireFormat.MANIFEST && sent.to().equals(LAST)));
     assertFalse(delivered.containsKey(LAST));
-    carry(sent -> true);
+    carry(_ -> true);
     expectAll(0);
   }
 
   @Test
   void aRecipientThatCannotReachTheOthersGetsTheWholeFrameOnce() throws DecodeException {
     outOfReachOfLast.addAll(RECIPIENTS.subList(0, 3));
-    carry(sent -> true);
+    carry(_ -> true);
     expectAll(1);
   }
 

@@ -79,9 +79,9 @@ class RelayPathManagerTest {
   @Test
   void aRelayCannotAlterRedirectOrReflectAFrame() {
     VirtualMesh mesh = connected(4);
-    mesh.drops = any -> true;
+    mesh.drops = _ -> true;
     mesh.node(0).send(VOTE);
-    Passed real = mesh.passed.get(mesh.passed.size() - 1);
+    Passed real = mesh.passed.getLast();
     Bytes envelope = real.envelope();
     for (int i = 0; i < envelope.length(); i++) {
       byte[] altered = envelope.toByteArray();
@@ -131,7 +131,7 @@ class RelayPathManagerTest {
     VirtualMesh mesh = connected(3);
     assertCarries(mesh);
     List<Passed> recorded = List.copyOf(mesh.passed);
-    mesh.drops = any -> true;
+    mesh.drops = _ -> true;
     if (restarted >= 0) {
       mesh.restart(restarted);
     }
@@ -144,7 +144,7 @@ class RelayPathManagerTest {
       }
     }
     IntStream.of(0, 1).forEach(end -> assertEquals(List.of(), mesh.node(end).delivered));
-    mesh.drops = any -> false;
+    mesh.drops = _ -> false;
     mesh.run(30);
     assertCarries(mesh);
   }
@@ -164,7 +164,7 @@ class RelayPathManagerTest {
     List<Passed> held = new ArrayList<>();
     mesh.drops = frame -> frame.target() == 1 && (!frame.is(Kind.REPORT) || held.add(frame));
     mesh.run(40);
-    mesh.drops = any -> true;
+    mesh.drops = _ -> true;
     for (Passed report : held.subList(0, 4)) {
       mesh.inject(report);
       mesh.run(10);
@@ -241,7 +241,7 @@ class RelayPathManagerTest {
       for (int view = 0; view < 20; view++) {
         mesh.node(0).send(payload);
         mesh.node(0).send(BLOCK.slice(0, 300));
-        assertTrue(mesh.passed.get(mesh.passed.size() - 1).is(Kind.CONTROL));
+        assertTrue(mesh.passed.getLast().is(Kind.CONTROL));
       }
       assertEquals(40 * tick, mesh.node(1).delivered.size());
       mesh.run(1);
@@ -252,9 +252,9 @@ class RelayPathManagerTest {
   void aRelayThatDropsASingleFrameIsLeft() {
     VirtualMesh mesh = connected(4);
     int faulty = number(mesh.node(0).path().relay());
-    mesh.drops = any -> true;
+    mesh.drops = _ -> true;
     mesh.node(0).send(VOTE);
-    mesh.drops = any -> false;
+    mesh.drops = _ -> false;
     mesh.node(0).send(VOTE);
     mesh.run(6);
     assertEquals(5 - faulty, number(mesh.node(0).path().relay()));
@@ -266,7 +266,7 @@ class RelayPathManagerTest {
     mesh.drops = frame -> frame.relay() != 11;
     mesh.run(15);
     assertCarries(mesh);
-    mesh.drops = any -> true;
+    mesh.drops = _ -> true;
     mesh.node(0).send(VOTE);
     mesh.drops = frame -> frame.relay() != 11;
     for (int tick = 0; tick < 60; tick++) {

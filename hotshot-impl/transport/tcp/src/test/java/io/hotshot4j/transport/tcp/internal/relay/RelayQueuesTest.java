@@ -136,7 +136,7 @@ class RelayQueuesTest implements RelayQueues.Links {
     queues.pass(origin, id(2), MeshTrafficLane.CONTROL, BLOCK.slice(0, longest));
     assertEquals(List.of(longest), lengths());
     assertTrue(
-        1 + written.get(0).prefix().length() + longest
+        1 + written.getFirst().prefix().length() + longest
             <= MeshWireFormat.CONTROL_BYTES + MeshWireFormat.PREFIX_BYTES);
     assertThrows(
         DecodeException.class,

@@ -39,7 +39,7 @@ public final class VirtualMesh {
 
   final List<Passed> passed = new ArrayList<>();
   final Set<Integer> missing = new HashSet<>(Set.of(0, 1));
-  Predicate<Passed> drops = any -> false;
+  Predicate<Passed> drops = _ -> false;
 
   private final List<Node> nodes = new ArrayList<>();
   private final Deque<Runnable> tasks = new ArrayDeque<>();
