@@ -140,7 +140,7 @@ class GenesisFileTest {
       value = {
         "{'members':[{'key':'ab','ethereum':'0x12'}]} | only a node can read",
         "{'members':[{'key':'abc'}]} | member 0, a public key must be",
-        "{'members':[{'key':'ab','key':'cd'}]} | column 30 is not JSON: Duplicate field",
+        "{'members':[{'key':'ab','key':'cd'}]} | column 30 is not JSON: Duplicate Object property",
         "{'members':[{'key':'ab'},]} | expected a valid value",
         "{'members':[{'key':'ab'}]} {} | expected the end",
         "{'members':[{'key':'ab','stake':010}]} | Leading zeroes not allowed",

@@ -268,9 +268,9 @@ class StakedMembersTest {
   }
 
   @Test
-  void onlyAMemberThatIsReadyOrRetrievingTakesPartInAChange() {
+  void onlyANodeThatIsReadyRetrievingOrRemovedTakesPartInAChange() {
     assertEquals(
-        List.of(Reason.READY, Reason.RETRIEVING),
+        List.of(Reason.READY, Reason.RETRIEVING, Reason.REMOVED),
         Stream.of(Reason.values())
             .filter(it -> StakedMembers.obstacleIn(NodeReadiness.of(it, "detail")).isEmpty())
             .toList());

@@ -16,7 +16,7 @@ final class KeyDigests {
   private final Hash salt;
   private final long[] sorted;
 
-  /** The salt must be secret, or a stranger could search for a key with a named key's digest. */
+  /** The salt must be secret, or anyone could search for a key with a named key's digest. */
   KeyDigests(Hash salt, List<PublicKey> keys) {
     this.salt = salt;
     this.sorted = keys.stream().mapToLong(this::digest).sorted().toArray();
