@@ -7,17 +7,12 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.state.Consistency;
 import io.hotshot4j.state.ReplicatedState;
-import jakarta.servlet.Filter;
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.Future;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
-import org.springframework.context.annotation.Bean;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -34,20 +29,6 @@ class LedgerApplication {
     } else {
       SpringApplication.run(LedgerApplication.class, args);
     }
-  }
-
-  /** Refuses other host names, because a web page can point its own name at 127.0.0.1. */
-  @Bean
-  @ConditionalOnProperty(name = "server.address", havingValue = "127.0.0.1")
-  Filter loopbackHosts() {
-    return (request, response, next) -> {
-      String host = ((HttpServletRequest) request).getHeader("Host");
-      if (host != null && host.matches("(?i)(localhost|127\\.0\\.0\\.1)(:\\d+)?")) {
-        next.doFilter(request, response);
-      } else {
-        ((HttpServletResponse) response).sendError(403, "use localhost or 127.0.0.1 in the URL");
-      }
-    };
   }
 
   @RestController

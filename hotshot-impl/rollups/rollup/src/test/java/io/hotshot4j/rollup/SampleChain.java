@@ -42,7 +42,7 @@ import java.util.stream.IntStream;
 final class SampleChain {
   static final long MILLIS = 1_800_000_000_000L;
   static final Genesis GENESIS =
-      GenesisRulesAndMachineVersion.newest(1)
+      new GenesisRulesAndMachineVersion(3, 1)
           .applyTo(Genesis.of(committee(1, 10)).withProtocolVersion(1).withChainId(7));
 
   /** Member i has stake i + 1, so these have 37 of 55, which is just enough. */

@@ -287,7 +287,8 @@ public final class StakedMembers implements NodeExtension {
 
   /**
    * Returns why the node cannot work as a committee member, or empty if it can. Retrieving lost
-   * payloads is no obstacle: such a node votes, and may be needed to replace a dead member. Nor is an earlier removal of its key.
+   * payloads is no obstacle: such a node votes, and may be needed to replace a dead member. Nor is
+   * an earlier removal of its key.
    */
   static Optional<String> obstacleIn(NodeReadiness readiness) {
     return readiness.isReady()

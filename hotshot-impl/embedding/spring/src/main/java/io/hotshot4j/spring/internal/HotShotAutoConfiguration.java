@@ -15,6 +15,7 @@ import javax.sql.DataSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -110,6 +111,12 @@ public final class HotShotAutoConfiguration {
     @Bean
     AsyncTimeoutHandler hotshotAsyncTimeouts() {
       return new AsyncTimeoutHandler();
+    }
+
+    @Bean
+    @ConditionalOnBooleanProperty("hotshot.loopback-hosts-only")
+    LoopbackHostFilter hotshotLoopbackHosts() {
+      return new LoopbackHostFilter();
     }
   }
 }

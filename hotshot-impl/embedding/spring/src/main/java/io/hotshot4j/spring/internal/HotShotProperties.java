@@ -31,6 +31,7 @@ record HotShotProperties(
     @Nullable Long snapshotEvery,
     @Nullable Long retainedBlocks,
     @Nullable Duration requestLifetime,
+    @DefaultValue("false") boolean loopbackHostsOnly,
     @DefaultValue Mesh mesh,
     @DefaultValue L1 l1) {
 

@@ -20,7 +20,8 @@ class StatusProgramTest {
   })
   void aKeyMayBeDestroyedOnceL1HasTheNextEpoch(
       boolean mayLeave, boolean upToDate, long settled, String expected) {
-    var node = new MembersStatus.Node("", false, mayLeave, List.of(), upToDate, null, List.of(), null);
+    var node =
+        new MembersStatus.Node("", false, mayLeave, List.of(), upToDate, null, List.of(), null);
     var status =
         new MembersStatus("", 2, 51, 3, true, null, 0, List.of(), 1, null, null, null, node);
     String answer =
