@@ -2,6 +2,7 @@ package io.hotshot4j.harness;
 
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.storage.GenesisFile;
+import io.hotshot4j.support.internal.transport.LocalAddresses;
 import io.hotshot4j.testkit.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -72,7 +73,7 @@ public final class ProcessNetwork implements AutoCloseable {
     this.cdnOptions = new CopyOnWriteArrayList<>(cdnOptions);
     this.cdn = program("cdn-server", this::cdnCommand);
     members().forEach(_ -> add());
-    if (!hosts.cdn().equals(Hosts.LOOPBACK.cdn()) && hosts.cdn().isPresent()) {
+    if (remoteCdn().isPresent()) {
       useTls("--observers=any");
     }
   }
@@ -359,13 +360,15 @@ public final class ProcessNetwork implements AutoCloseable {
     String program = bin.resolve("cdn-server").toString();
     List<String> command =
         new ArrayList<>(List.of(program, "-p", "" + cdnPort, "-n", "" + announcedSize));
-    hosts
-        .cdn()
-        .filter(_ -> !hosts.cdn().equals(Hosts.LOOPBACK.cdn()))
-        .ifPresent(host -> command.add("--host=" + host));
+    remoteCdn().ifPresent(host -> command.add("--host=" + host));
     command.addAll(cdnAccess);
     command.addAll(cdnOptions);
     return command;
+  }
+
+  /** Returns the CDN server's address, unless there is none or it is on loopback. */
+  private Optional<String> remoteCdn() {
+    return hosts.cdn().filter(host -> !LocalAddresses.isLoopback(host));
   }
 
   private Node find(int node) {

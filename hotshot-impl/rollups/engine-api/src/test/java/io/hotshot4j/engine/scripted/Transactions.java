@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.Hash;
 import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.List;
+import java.util.NoSuchElementException;
 import org.bouncycastle.crypto.digests.KeccakDigest;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -86,7 +87,10 @@ public final class Transactions {
   public static ObjectNode toJson(Bytes raw) {
     try {
       return describe(raw);
-    } catch (IllegalArgumentException | IndexOutOfBoundsException | ArithmeticException e) {
+    } catch (IllegalArgumentException
+        | IndexOutOfBoundsException
+        | NoSuchElementException
+        | ArithmeticException e) {
       throw RpcError.invalidParams("not a transaction: " + e.getMessage());
     }
   }
