@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.l2adaptor;
 
+import io.hotshot4j.api.types.CanonicalWriter;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -48,6 +49,14 @@ class KnownNetworkTest {
         exchange -> {
           exchange.sendResponseHeaders(200, genesis.encoded().length());
           exchange.getResponseBody().write(genesis.encoded().toByteArray());
+          exchange.close();
+        });
+    server.createContext(
+        "/v0/node/epoch-ends",
+        exchange -> {
+          byte[] noEnds = new CanonicalWriter(12).i64(1).i32(0).toBytes().toByteArray();
+          exchange.sendResponseHeaders(200, noEnds.length);
+          exchange.getResponseBody().write(noEnds);
           exchange.close();
         });
     server.start();

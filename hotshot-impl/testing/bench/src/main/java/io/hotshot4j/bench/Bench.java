@@ -36,7 +36,7 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "run",
     description = {
-      "Measures end-to-end throughput and latency on this machine. Only the mesh uses TLS.",
+      "Measures end-to-end throughput and latency on this machine. The mesh and cdntls use TLS.",
       "Environment: HOTSHOT_BENCH_JVM_OPTIONS sets the JVM flags of the replicas and the CDN"
           + " server with --processes, and HOTSHOT_BENCH_PEER_JVM_OPTIONS those of the replicas with"
           + " --peer; the value none means no flags."

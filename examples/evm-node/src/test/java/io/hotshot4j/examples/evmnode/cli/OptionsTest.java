@@ -191,7 +191,9 @@ class OptionsTest {
   void theLibraryAdvisesOnlyOptionsThatExist() {
     Set<String> known =
         new HashSet<>(EvmNodeProgram.commandLine(Map.of()).getCommandSpec().optionsMap().keySet());
-    known.addAll(List.of(Command.run("backup", "--help").output().split("\\s+")));
+    for (String command : List.of("backup", "rejoin")) {
+      known.addAll(List.of(Command.run(command, "--help").output().split("[\\s=]+")));
+    }
     Set<String> ids = new HashSet<>(ProgramNames.SEQUENCER.allSettings().keySet());
     ids.remove("ROLLUP_TRUSTED_EPOCH");
     for (String id : ids) {

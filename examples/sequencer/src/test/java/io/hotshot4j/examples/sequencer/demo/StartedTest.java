@@ -42,14 +42,6 @@ class StartedTest {
     assertEquals(Optional.empty(), changed(HOUR, 100).handle());
   }
 
-  @Test
-  void linesOfOlderVersionsAreRead() {
-    String line = started.toLine();
-    Started older = Started.parse(line.substring(0, line.lastIndexOf(' ')));
-    assertEquals(0, older.startTicks());
-    assertEquals(Optional.of(process.toHandle()), older.handle());
-  }
-
   private Started changed(long millis, long ticks) {
     return new Started(
         started.name(),

@@ -151,7 +151,7 @@ class L1HeadersTest {
     for (JsonNode header : api.get(ESPRESSO + "header/0/" + expected.size())) {
       long head = header.path("l1_head").longValue(0);
       assertEquals(head == 0, header.path("l1_finalized").isNull());
-      assertEquals(head, header.path("l1_finalized").path("number").longValue());
+      assertEquals(head, header.path("l1_finalized").path("number").longValue(0));
       shown.add(head);
     }
     assertEquals(expected, shown);
