@@ -46,6 +46,8 @@ class GuideRequestsTest {
       List<String> arguments =
           new ArrayList<>(
               List.of("-q", "--fail", "--noproxy", "*", "--connect-to", "::" + address));
+      // The guides' nodes listen on all interfaces, but this one answers only as localhost.
+      arguments.addAll(List.of("-H", "Host: localhost"));
       call.forEach(word -> arguments.add(word.replaceFirst(ORIGIN, "http://" + address)));
       Guides.run(directory, "curl", arguments);
     }

@@ -150,6 +150,7 @@ class ProductionRecipesTest {
       startHealthy(
           observer,
           Recipe.of("network/storage.md", "--query-db")
+              .with("keygen .*\n", "")
               .with("(?<=user=)hotshot", PostgresServer.GUARDED));
       observer.api(API).awaitTransaction(oldest);
       assertFalse(Files.exists(observer.path("/var/lib/sequencer/query/chain.sqlite")));
