@@ -129,7 +129,8 @@ public final class ProcessNetwork implements AutoCloseable {
 
   /**
    * Makes this a network of an earlier protocol version, for which no program writes a genesis.
-   * Creates the members' keys, and gives the CDN server a genesis file. Call it before any start.
+   * Creates the members' keys, and gives the CDN server a genesis file. The server still admits any
+   * key, so that nodes can be added. Call it before any start.
    *
    * @param daCommittee size of the DA committee; 0 if all members store all payloads
    */
@@ -144,6 +145,9 @@ public final class ProcessNetwork implements AutoCloseable {
     try {
       Path file = Files.writeString(directory.resolve("genesis.json"), text);
       cdnOptions.add("--genesis=" + file);
+      if (cdnCommand().stream().noneMatch(option -> option.startsWith("--observers"))) {
+        cdnOptions.add("--observers=any");
+      }
       Genesis genesis = GenesisFile.read(file, new AddressFields());
       for (int node : members()) {
         Founders.ofOldNetwork(state(node), genesis, genesis.committee().member(node - 1).key());
