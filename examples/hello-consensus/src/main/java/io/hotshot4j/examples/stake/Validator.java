@@ -21,7 +21,7 @@ final class Validator {
       case "cdn" -> {
         var genesis = GenesisFile.read(Path.of(args[1]));
         var options = CdnServerOptions.of(Integer.parseInt(args[2]), genesis.committee().size());
-        CdnServer.start(options.withGenesis(genesis), Secp256k1.verifier());
+        CdnServer.builder(options.withGenesis(genesis), Secp256k1.verifier()).admitAnyKey().start();
         Thread.currentThread().join();
       }
       case "mark" -> NodeHome.of(Path.of(args[1])).nextStart().markNewKey(key(args[2]).publicKey());
