@@ -36,7 +36,7 @@ final class EmbeddedNetwork implements Trips.Trip, Outcomes, AutoCloseable {
     this.jars = jars;
     String genesis = Connection.genesis(MEMBERS, Availability.ALL).encoded().toHex();
     try {
-      int cdn = start(Relay.class, genesis).readPort();
+      int cdn = start(Relay.class, genesis, Settings.TransportKind.cdn).readPort();
       for (int i = 0; i < MEMBERS; i++) {
         start(EmbeddedMember.class, i, cdn, genesis, workspace.directory(i));
       }
