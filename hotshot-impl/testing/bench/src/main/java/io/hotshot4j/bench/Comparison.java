@@ -15,7 +15,7 @@ final class Comparison {
       names = "--base",
       paramLabel = "CHECKOUT",
       description =
-          "Also measure this built checkout of release 4 or later, in interleaved starts.")
+          "Also measure this built checkout of release 8 or later, in interleaved starts.")
   private @Nullable Path base;
 
   private final Samples samples = new Samples();

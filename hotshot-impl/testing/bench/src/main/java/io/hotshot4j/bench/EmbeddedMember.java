@@ -23,7 +23,11 @@ record EmbeddedMember(Node node) implements Loaded {
     int index = Integer.parseInt(arguments[0]);
     Outbox outbox = new Outbox();
     NodeHome home = NodeHome.of(Path.of(arguments[3]));
-    home.nextStart().markNewKey(Ed25519.insecureKeyPair(index).publicKey());
+    try {
+      home.nextStart().markNewKey(Ed25519.insecureKeyPair(index).publicKey());
+    } catch (NoSuchMethodError _) {
+      // The jars are those of release 8, where any key founds a network.
+    }
     Node.Builder builder =
         Node.builder(home)
             .genesis(Genesis.decode(Bytes.ofHex(arguments[2])))

@@ -72,7 +72,11 @@ record Relay(int port, DoubleSupplier cpuSeconds, Runnable stop) {
                 .withStartDelay(Duration.ZERO)
                 .withGenesis(genesis),
             Ed25519.verifier());
-    key(kind).ifPresent(builder::key);
+    Optional<Signer> key = key(kind);
+    // Not a method reference, which would fail to link on the jars of release 8.
+    if (key.isPresent()) {
+      builder.key(key.get());
+    }
     return builder.start();
   }
 

@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.bench.http.RollupTarget;
 import io.hotshot4j.bench.load.Child;
 import io.hotshot4j.bench.load.OperatingSystem;
+import io.hotshot4j.bench.load.Release8;
 import io.hotshot4j.bench.load.SocketTarget;
 import io.hotshot4j.bench.load.Target;
 import io.hotshot4j.bench.load.Workspace;
@@ -64,8 +65,9 @@ public final class BankCluster implements AutoCloseable {
           IntStream.range(0, settings.members)
               .mapToObj(i -> NodeHome.of(MemberProcess.home(directory, i)).publicKey())
               .toList();
-      Genesis genesis =
+      Genesis newest =
           GenesisRulesAndMachineVersion.newest(1).applyTo(Genesis.of(Committee.ofEqualStake(keys)));
+      Genesis genesis = Release8.limitRules(newest, jars);
       wallets = new Wallets(accounts, genesis);
       process =
           new MemberProcess(

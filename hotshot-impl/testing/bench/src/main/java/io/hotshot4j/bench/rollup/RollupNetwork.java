@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.bench.http.ClientPool;
 import io.hotshot4j.bench.http.RollupTarget;
 import io.hotshot4j.bench.load.Child;
+import io.hotshot4j.bench.load.Release8;
 import io.hotshot4j.bench.load.Target;
 import io.hotshot4j.ethereum.internal.types.Mnemonic;
 import io.hotshot4j.node.NodeHome;
@@ -86,7 +87,7 @@ public final class RollupNetwork implements AutoCloseable {
               GenesisFile.read(directory.resolve("genesis.json")).hash(),
               settings);
       for (int i = 0; i < MEMBERS; i++) {
-        members.add(start(i));
+        members.add(start(i, isNew));
       }
       for (int i = 0; i < MEMBERS; i++) {
         awaitReady(i);
@@ -106,7 +107,7 @@ public final class RollupNetwork implements AutoCloseable {
     Users.create(addresses, settings.accounts);
     List<Seat> seats =
         IntStream.range(0, MEMBERS).mapToObj(i -> Seat.of(NodeHome.of(home(i)).key())).toList();
-    Genesis genesis = Rollup.genesis(seats, new Token(addresses));
+    Genesis genesis = Release8.limitRules(Rollup.genesis(seats, new Token(addresses)), jars);
     Files.writeString(directory.resolve("genesis.json"), GenesisFile.format(genesis));
     Files.writeString(
         directory.resolve("bridge"), Rollup.deploy(l1, PAYER, genesis, 1, Duration.ofDays(30)));
@@ -116,7 +117,7 @@ public final class RollupNetwork implements AutoCloseable {
     return directory.resolve("node" + member);
   }
 
-  private Child start(int member) throws IOException {
+  private Child start(int member, boolean isFirst) throws IOException {
     List<String> arguments =
         new ArrayList<>(
             List.of(
@@ -130,6 +131,9 @@ public final class RollupNetwork implements AutoCloseable {
                 "--peer-port=" + ports.get(MEMBERS + member),
                 "--peers=127.0.0.1:" + ports.get(MEMBERS),
                 "--log-level=error"));
+    if (isFirst && Release8.isIn(jars)) {
+      arguments.add("--first-start");
+    }
     List<String> command =
         new ArrayList<>(member == 0 ? List.of("env", "ROLLUP_PAYER=" + PAYER) : List.of());
     command.addAll(Child.java(Token.class.getName(), arguments, settings.flags, jars));

@@ -19,7 +19,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * A member's program, which also runs on release 5's jars. A transfer takes a check, a fee, two
+ * A member's program, which also runs on release 8's jars. A transfer takes a check, a fee, two
  * balances and an event.
  *
  * @param addresses a file with all accounts, so that they take none of the heap
