@@ -288,7 +288,13 @@ test("a call that no node admits is not signed, and one node cannot block a call
 
 test("a token leaves this machine only over HTTPS", () => {
   const withToken = (url) => () => new Nodes({ nodes: [url], tokens: { [url]: "secret" } });
-  for (const host of ["a.localhost", "localhost.invalid", "127.0.0.1.invalid", "192.0.2.1", "[::]"]) {
+  for (const host of [
+    "a.localhost",
+    "localhost.invalid",
+    "127.0.0.1.invalid",
+    "192.0.2.1",
+    "[::]",
+  ]) {
     assert.throws(withToken(`http://${host}`), /unencrypted.*allowPlainText/);
     assert.doesNotThrow(withToken(`https://${host}`));
   }

@@ -191,10 +191,14 @@ class StateStartTest {
   private void exercise(ObjIntConsumer<StateBuilder<Long>> transport) throws Exception {
     start(transport, 0, 1, 2, 3);
     execute(0, "count");
-    start(transport, 4);
+    // The CDN server admits the new member only once the change names it.
+    StateBuilder<Long> newcomer = builder(homes.get(4));
+    transport.accept(newcomer, 4);
+    Future<?> admitted = threads.submit(() -> nodes.put(4, newcomer.start()));
     for (int member = 0; member < 3; member++) {
       execute(member, "approve");
     }
+    admitted.get();
     while (!node(0).engine().epochStatus().mayLeave()) {
       execute(1, "count");
     }
