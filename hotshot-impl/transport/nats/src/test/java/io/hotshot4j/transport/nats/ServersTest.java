@@ -185,7 +185,7 @@ class ServersTest {
               NatsOptions.of(
                   Nodes.genesis(0, 1, 2),
                   new CryptoSuite(failingOnce, crypto.verifier(), crypto.quorums()),
-                  List.of(server.url())));
+                  List.of(server.url())).withObservers(_ -> true));
       Nodes.await("the start", joining.started::isDone);
       assertEquals(Set.of(), joining.present);
       joining.transport.onEpochEnd(end(7).encoded().toFrame());
