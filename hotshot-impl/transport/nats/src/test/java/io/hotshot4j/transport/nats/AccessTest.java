@@ -152,7 +152,9 @@ class AccessTest {
 
       Nodes.Node a =
           nodes.start(
-              0, options(Nodes.genesis(0, 1, 2), Nodes.crypto(0), List.of(url), "m-secret", ca).withObservers(_ -> true));
+              0,
+              options(Nodes.genesis(0, 1, 2), Nodes.crypto(0), List.of(url), "m-secret", ca)
+                  .withObservers(_ -> true));
       String observer = "tls://observer:o-secret@localhost:" + server.port;
       Nodes.Node watching = nodes.start(7, Nodes.options(7, observer).withCaFile(ca));
       Nodes.Node misplaced = nodes.start(1, Nodes.options(1, observer).withCaFile(ca));

@@ -183,9 +183,10 @@ class ServersTest {
           nodes.start(
               7,
               NatsOptions.of(
-                  Nodes.genesis(0, 1, 2),
-                  new CryptoSuite(failingOnce, crypto.verifier(), crypto.quorums()),
-                  List.of(server.url())).withObservers(_ -> true));
+                      Nodes.genesis(0, 1, 2),
+                      new CryptoSuite(failingOnce, crypto.verifier(), crypto.quorums()),
+                      List.of(server.url()))
+                  .withObservers(_ -> true));
       Nodes.await("the start", joining.started::isDone);
       assertEquals(Set.of(), joining.present);
       joining.transport.onEpochEnd(end(7).encoded().toFrame());
