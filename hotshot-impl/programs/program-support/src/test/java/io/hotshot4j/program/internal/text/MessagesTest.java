@@ -79,6 +79,7 @@ class MessagesTest {
           "An EVM chain needs allowBridge",
           "cannot start with the L1 position",
           "CdnServerOptions.withGenesis",
+          "CdnServer.Builder.key",
           "connection limits need",
           "must be 0 or more");
 

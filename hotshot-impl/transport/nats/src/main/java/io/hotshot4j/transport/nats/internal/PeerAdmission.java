@@ -56,7 +56,7 @@ final class PeerAdmission {
   /** Returns what to tell the operator while the members ignore this node. */
   String refusal() {
     return ("the members ignore the key %s, because it is not a member's. Ask their operators to"
-            + " list this key as an observer (--nats-observers), or to add it as a member")
+            + " list this key as an observer, or to add it as a member")
         .formatted(new PublicKey(Bytes.wrap(self.toByteArray())));
   }
 }

@@ -82,7 +82,7 @@ final class AdmittedKeys {
             : "it is not a member of epoch " + chain.epoch();
     String text =
         ("the key %s is not admitted, because %s. Ask the operator of the CDN server to list this"
-                + " key as an observer (cdn-server --observers), or the members to add it")
+                + " key as an observer, or the members to add it")
             .formatted(key, reason);
     // An older client cannot read the text of a reason that it does not know.
     boolean knowsReason = session.control().hasAdmission();
