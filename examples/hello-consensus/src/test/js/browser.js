@@ -185,7 +185,7 @@ try {
   assert.match(await attempt("Cancel"), /do not sign it again/);
   wallet.scripted = { eth_signTypedData_v4: { error: { code: 4001, message: "denied" } } };
   await succeed("Retry");
-  await shows("cash", "5.999999995");
+  await shows("cash", "5.999999996");
   await shows("book", "sell 0.52 14 sell 0.51 11 sell 0.5 5 buy 0.47 12");
   for (const id of ["orders", "claims", "problem"]) await shows(id, "");
   await wallet.switchAccount(owner);

@@ -60,7 +60,7 @@ test("a node that drops or is slow is left and reported, unless all are slow", a
   for (let i = 0; i < 7; i++) await submit(REQUEST);
   assert.equal(asked.map((each) => each[0]).join(""), "abbbbbba");
   assert.equal(warnings.length, 2);
-  assert.match(warnings[0], /^switching away from node http:..a.invalid: no response/);
+  assert.match(warnings[0], /^switching away from node http:..a.invalid: cannot reach/);
   assert.match(warnings[1], /^switching away from node http:..b.invalid: it took 14000 ms/);
 });
 
@@ -269,21 +269,6 @@ test("no ether is sent for an account that cannot spend it", async (t) => {
     await assert.rejects(deposit(1n, undefined, data), /would be lost/);
   }
   assert.deepEqual(options.sent, []);
-});
-
-test("a call that no node admits is not signed, and one node cannot block a call", async (t) => {
-  const no = {
-    status: 422,
-    code: "not_admitted",
-    message: "no: java.lang.ArithmeticException: too little",
-  };
-  const { call } = await script(t, [no, no, no, {}, { height: "3" }], wallet());
-  const fields = { to: OWNER.address };
-  await assert.rejects(call("", fields, assert.fail), {
-    inDoubt: false,
-    message: "no: too little",
-  });
-  assert.equal((await call("", fields)).height, 3n);
 });
 
 test("a token leaves this machine only over HTTPS", () => {

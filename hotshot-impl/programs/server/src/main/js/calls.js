@@ -1,7 +1,9 @@
 // Signs, submits and simulates calls of the rollup's state machine.
 import { check, hex, listOf } from "./bytes.js";
-import { requestId } from "./requests.js";
-import { decode, decodeEvent, encode } from "./typed.js";
+import { Doubts } from "./doubts.js";
+import { RollupError } from "./errors.js";
+import { decodeRequest, requestId } from "./requests.js";
+import { decode, decodeCall, decodeEvent, encode } from "./typed.js";
 
 /** @import { Context } from "./hotshot.js" */
 /** @import { Client, Outcome } from "./index.js" */
@@ -9,8 +11,11 @@ import { decode, decodeEvent, encode } from "./typed.js";
 /** How long a request stays valid, including the time that the user takes to sign it. */
 const LIFETIME_MILLIS = 600_000;
 
-/** @param {Context} context @param {Client["checkAccount"]} checkAccount */
-export function calls({ nodes, schemas, wallet }, checkAccount) {
+/** @param {Context} context @param {Pick<Client, "checkAccount" | "prove">} client */
+export function calls(context, { checkAccount, prove }) {
+  const { nodes, schemas, wallet, proven } = context;
+  const doubts = new Doubts(context, prove);
+
   /**
    * Encodes a call as the JSON text to sign, and throws if funds sent to an account in it would be
    * lost.
@@ -53,21 +58,47 @@ export function calls({ nodes, schemas, wallet }, checkAccount) {
   }
 
   /** @type {Client["submit"]} */
-  const submit = async (request) => ({
-    ...(await nodes.ask("requests", outcome, { request: hex(request) })),
-    id: requestId(request),
-  });
+  async function submit(given) {
+    const request = hex(given);
+    doubts.add(request, 1n);
+    try {
+      const done = await nodes.ask("requests", outcome, { request }).catch(async (error) => {
+        if (!error.inDoubt) throw error;
+        const { height, events } = await doubts.resolve(request, error);
+        return { height, proven: false, events: events.map((it) => decodeEvent(schemas, it)) };
+      });
+      doubts.remove(request);
+      return { ...done, id: requestId(request) };
+    } catch (error) {
+      if (error instanceof RollupError && !error.inDoubt) doubts.remove(request);
+      throw error;
+    }
+  }
 
   /** @type {Client["call"]} */
   async function call(name, fields, progress = () => {}) {
     const text = await textOf(name, fields);
-    // A node can keep a signed request until it is admitted, so only this refusal leaves no doubt.
-    await nodes.requireAdmission(`simulations?account=${wallet().account}`, text);
+    // A signed request that fails may cost a fee, and one that is not admitted may still run later.
+    await nodes.requireSimulation(wallet().account, text);
+    const after = proven.height;
     progress("signing");
     const request = await sign(text);
+    doubts.add(request, after);
     progress("submitting");
     return submit(request);
   }
+
+  /** @type {Client["pendingCalls"]} */
+  const pendingCalls = () =>
+    doubts.list().flatMap(({ request }) => {
+      const signed = decodeRequest(request);
+      if (signed?.account !== wallet().account) return [];
+      const expires = new Date(Number(signed.expiry));
+      return [{ request, call: decodeCall(schemas, signed.data), expires }];
+    });
+
+  /** @type {Client["forgetCall"]} */
+  const forgetCall = (request) => doubts.remove(hex(request));
 
   /** @type {Client["simulate"]} */
   async function simulate(name, fields, { account = wallet().account, atLeast = 0n } = {}) {
@@ -75,5 +106,5 @@ export function calls({ nodes, schemas, wallet }, checkAccount) {
     return nodes.ask(path, outcome, { text: await textOf(name, fields) });
   }
 
-  return { sign, submit, call, simulate };
+  return { sign, submit, call, pendingCalls, forgetCall, simulate };
 }

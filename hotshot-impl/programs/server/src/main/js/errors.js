@@ -8,10 +8,12 @@ export class RollupError extends Error {
   name = "RollupError";
 
   /** @param {string} code @param {string} message @param {ErrorDetails} details */
-  constructor(code, message, { inDoubt = false, request, transaction, pending, cause } = {}) {
+  constructor(code, message, details = {}) {
+    const { inDoubt = false, hasRun = false, request, transaction, pending, cause } = details;
     super(message, { cause });
     this.code = code;
     this.inDoubt = inDoubt;
+    this.hasRun = hasRun;
     this.request = request;
     this.transaction = transaction;
     this.pending = pending;

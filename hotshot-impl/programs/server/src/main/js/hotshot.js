@@ -17,7 +17,14 @@ export { RollupError, Verifier };
 
 /** @import { Client, Options } from "./index.js" */
 /** @import { Schemas } from "./typed.js" */
-/** @typedef {{ options: Options, nodes: Nodes, schemas: Schemas, wallet: () => Wallet }} Context */
+/**
+ * @typedef {object} Context
+ * @property {Options} options
+ * @property {Nodes} nodes
+ * @property {Schemas} schemas
+ * @property {() => Wallet} wallet
+ * @property {{ height: bigint }} proven the highest block whose proof the client has verified
+ */
 
 /** @param {Options} given @returns {Promise<Client>} */
 export async function connect(given) {
@@ -35,12 +42,14 @@ export async function connect(given) {
     return opened;
   }
 
-  const context = { options, nodes, schemas, wallet };
+  const context = { options, nodes, schemas, wallet, proven: { height: 1n } };
   const onL1 = funds(context);
+  const reader = reads(context, verifier);
   return {
     account: opened?.account,
-    ...calls(context, onL1.checkAccount),
-    ...reads(context, verifier),
+    checkNodes: () => nodes.requireChain(options.genesisHash),
+    ...calls(context, { ...onL1, ...reader }),
+    ...reader,
     ...onL1,
   };
 }

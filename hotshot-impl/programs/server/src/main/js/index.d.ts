@@ -63,7 +63,7 @@ export interface Options {
   allowPlainText?: boolean;
   /** How many nodes must report the same outcome and result. */
   agreeingNodes?: number;
-  /** Keeps unfinished deposits and claims; by default a browser's `localStorage`. */
+  /** Keeps unfinished calls, deposits and claims; by default a browser's `localStorage`. */
   storage?: TextStorage;
   /** The milliseconds after which the nodes are not tried again; default 60,000. */
   timeout?: number;
@@ -117,6 +117,15 @@ export interface PastCall<M extends AnyMachine = AnyMachine> {
   events: Emitted<M>[];
 }
 
+/** A signed call that may have run, or still may. */
+export interface PendingCall<M extends AnyMachine = AnyMachine> {
+  /** Pass it to `submit`. */
+  request: Hex;
+  call: PastCall<M>["call"];
+  /** It cannot run from then on. */
+  expires: Date;
+}
+
 export interface CallPage<M extends AnyMachine = AnyMachine> extends Answer {
   /** The newest first. */
   calls: PastCall<M>[];
@@ -167,7 +176,10 @@ export interface Pending {
 export interface Client<M extends AnyMachine = AnyMachine> {
   /** The wallet's address in lower case. */
   account: Hex | undefined;
+  /** Throws `unavailable` or `other_chain` within 5 s, unless a node serves this chain. */
+  checkNodes(): Promise<void>;
 
+  /** Asks for a signature only after a simulation, and throws as the call would if that fails. */
   call<N extends keyof M["calls"] & string>(
     name: N,
     fields: M["calls"][N],
@@ -181,8 +193,12 @@ export interface Client<M extends AnyMachine = AnyMachine> {
   ): Promise<Outcome<M>>;
   /** Returns a request that is valid for 10 minutes. The text is not checked. */
   sign(call: string): Promise<Hex>;
-  /** It is safe to repeat this. */
+  /** It is safe to repeat this. After the request has expired, it still reports the outcome. */
   submit(request: Hex): Promise<Outcome<M> & { id: Hex }>;
+  /** Returns the account's submitted calls whose outcome is not known yet, oldest first. */
+  pendingCalls(): PendingCall<M>[];
+  /** Removes one from that list. It may still run until it expires. */
+  forgetCall(request: Hex): void;
 
   get<T extends keyof M["tables"] & string>(
     table: T,
@@ -246,6 +262,7 @@ export function findWallets(): Promise<FoundWallet[]>;
 
 export interface ErrorDetails {
   inDoubt?: boolean;
+  hasRun?: boolean;
   request?: Hex;
   transaction?: Hex;
   pending?: string;
@@ -257,6 +274,8 @@ export class RollupError extends Error {
   code: string;
   /** Whether it may have taken effect, or still may. If so, do not repeat it. */
   inDoubt: boolean;
+  /** Whether the call has failed in a block, and so has paid whatever fee the machine keeps. */
+  hasRun: boolean;
   /** Pass it to `submit`. */
   request?: Hex;
   /** Pass it to `resume`. */

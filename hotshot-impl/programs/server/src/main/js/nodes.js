@@ -8,10 +8,12 @@ import { sleep } from "./time.js";
 
 const ATTEMPT_MILLIS = 15_000;
 /**
- * The time limit for asking a node whether it would accept a call, so that a node that is busy with
- * queries cannot hold the call back for longer.
+ * The time limit for a node's first simulation of a call, so that a node that is busy with queries
+ * cannot hold the call back for longer while another is free.
  */
-const ADMISSION_MILLIS = 2000;
+const SIMULATION_MILLIS = 2000;
+/** The time after which `requireChain` takes a silent node for unreachable. */
+const PROBE_MILLIS = 5000;
 /**
  * The response time above which the client prefers another node. Without this limit, a node could
  * delay every call until just before the timeout.
@@ -23,10 +25,18 @@ const SLOW_MILLIS = 5000;
  */
 const AVOIDANCE_MILLIS = 60_000;
 const MAX_RESPONSE_BYTES = 32 << 20;
-const REFUSALS = ["not_admitted", "refused", "threw"];
+/** The codes of a call that the machine has executed without success. */
+const FAILED_CALLS = ["refused", "threw"];
+const REFUSALS = ["not_admitted", ...FAILED_CALLS];
+
+/** Returns the pause after the next round of failures. @param {number} millis */
+const longer = (millis) => Math.min(2 * millis, 4000);
 
 /** @param {string} url */
 const baseOf = (url) => new URL(url).href.replace(/\/$/, "");
+
+/** @param {string} url @param {string} reason */
+const unreachable = (url, reason) => `cannot reach the node at ${new URL(url).origin} (${reason})`;
 
 /** Returns whether a URL is HTTPS or on loopback. @param {URL} url */
 const isSafeForToken = ({ protocol, hostname }) =>
@@ -99,7 +109,7 @@ export class Nodes {
       reports.set(index, { outcome, body });
       return [...reports.values()].filter((it) => it.outcome === outcome).map((it) => it.body);
     }
-    for (let pause = 250; ; pause = Math.min(2 * pause, 4000)) {
+    for (let pause = 250; ; pause = longer(pause)) {
       /** @type {Failure[]} */
       const failures = [];
       for (const index of this.#round()) {
@@ -111,8 +121,10 @@ export class Nodes {
           // A node that has restarted cannot tell a refusal from an exception.
           const outcome = `failed ${failure.code.replace("threw", "refused")}`;
           const agreeing = isReport ? report(index, outcome, failure) : [];
-          if (agreeing.length >= this.#onFailure)
-            throw new RollupError(agreeing[0].code, agreeing[0].message);
+          if (agreeing.length >= this.#onFailure) {
+            const [{ code, message }] = agreeing;
+            throw new RollupError(code, message, { hasRun: FAILED_CALLS.includes(code) });
+          }
           failures.push({ ...failure, isReport });
           continue;
         }
@@ -181,21 +193,73 @@ export class Nodes {
   }
 
   /**
-   * Simulates a call at each node in turn, and throws if enough nodes refuse to admit it and none
-   * would admit it.
-   * @param {string} path @param {string} call
+   * Simulates a call at each node in turn, and returns as soon as it would run at one. Throws if the
+   * nodes refuse it, or if none has answered when the time is over. Nodes that have simulations
+   * turned off let it pass, unless another refuses it.
+   * @param {Hex} account @param {string} call
    */
-  async requireAdmission(path, call) {
-    const refusals = [];
-    for (const index of this.#round()) {
-      const { status, body } = await this.#send(index, path, call, ADMISSION_MILLIS);
-      const failure = this.#failure(index, status, body);
-      if (failure.code === "not_admitted" || failure.code === "unauthorized")
-        refusals.push(failure);
-      else if (!failure.retry) return;
+  async requireSimulation(account, call) {
+    const deadline = Date.now() + this.#timeout;
+    for (let pause = 250; ; pause = longer(pause)) {
+      const isFirst = pause === 250;
+      const millis = isFirst ? SIMULATION_MILLIS : ATTEMPT_MILLIS;
+      const failures = [];
+      for (const index of this.#round()) {
+        const failure = await this.#simulate(index, account, call, millis);
+        if (!failure) return;
+        failures.push(failure);
+      }
+      const refusals = failures.filter((it) => !it.retry && it.status !== 404);
+      if (refusals.length === 0 && failures.some((it) => it.status === 404)) return;
+      // Slow nodes get a second round in which to contradict a single refusal.
+      const isRefused = refusals.length >= (isFirst ? this.#onFailure : 1);
+      if (isRefused || !failures.some((it) => it.retry) || Date.now() + pause > deadline) {
+        const { code, message } = refusals[0] ?? failures[0];
+        throw new RollupError(code, message);
+      }
+      await sleep(pause);
     }
-    if (refusals.length >= this.#onFailure)
-      throw new RollupError(refusals[0].code, refusals[0].message);
+  }
+
+  /**
+   * Returns why a call would fail at a node, or null. The node may lag, so a refusal is checked
+   * again on a state that has every confirmed write.
+   * @param {number} index @param {Hex} account @param {string} call @param {number} millis
+   */
+  async #simulate(index, account, call, millis) {
+    let refusal;
+    for (const consistency of ["local", "linearizable"]) {
+      const path = `simulations?account=${account}&consistency=${consistency}`;
+      const { status, body } = await this.#send(index, path, call, millis);
+      const failure = { ...this.#failure(index, status, body), status };
+      // A postponed call waits in the pool until it can run.
+      if (status === 200 || failure.message === "the state machine would postpone the transaction")
+        return null;
+      if (!REFUSALS.includes(failure.code)) return refusal ?? failure;
+      refusal = failure;
+    }
+    return refusal;
+  }
+
+  /**
+   * Asks all nodes at once, and throws within seconds unless one of them serves this chain.
+   * @param {Hex} genesisHash
+   */
+  async requireChain(genesisHash) {
+    const answers = this.#urls.map(async (url, index) => {
+      const { status, body } = await this.#send(index, "info", undefined, PROBE_MILLIS);
+      if (status !== 200 || typeof body.genesis_hash !== "string")
+        throw new RollupError("unavailable", this.#failure(index, status, body).message);
+      if (body.genesis_hash !== genesisHash)
+        throw new RollupError(
+          "other_chain",
+          `the node at ${new URL(url).origin} has another chain`,
+        );
+    });
+    await Promise.any(answers).catch((/** @type {AggregateError} */ { errors }) => {
+      // A node that is down may still have this chain.
+      throw errors.find((it) => it.code === "unavailable") ?? errors[0];
+    });
   }
 
   /**
@@ -203,13 +267,15 @@ export class Nodes {
    * report, with the lowest of their heights, or null.
    * @template {{ status: string, isSuccess: boolean, height: bigint }} T
    * @param {string} path
-   * @param {(body: any) => T} accept
+   * @param {(body: any, get: (path: string) => Promise<any>) => T | Promise<T>} accept may ask the
+   *   same node for more
    */
   poll(path, accept) {
     /** @type {T[]} */
     const reports = [];
     const answers = this.#round().map(async (index) => {
-      const report = accept((await this.#send(index, path)).body);
+      const get = async (/** @type {string} */ path) => (await this.#send(index, path)).body;
+      const report = await accept(await get(path), get);
       reports.push(report);
       const agreeing = reports.filter((it) => it.status === report.status);
       check(report.status !== "pending" && agreeing.length >= this.#onFailure, "not confirmed");
@@ -241,7 +307,7 @@ export class Nodes {
     message:
       typeof message === "string"
         ? withoutClasses(message)
-        : `${this.#urls[index]}: status ${status}`,
+        : unreachable(this.#urls[index], `status ${status}`),
     retry: status >= 500 || status === 408 || status === 429,
   });
 
@@ -276,8 +342,10 @@ export class Nodes {
  * @param {string} url @param {RequestInit} request
  */
 async function send(url, request) {
+  let status;
   try {
     const response = await fetch(url, { ...request, redirect: "error" });
+    status = response.status;
     let length = 0;
     const limit = new TransformStream({
       transform(chunk, output) {
@@ -286,8 +354,14 @@ async function send(url, request) {
       },
     });
     const json = await new Response(response.body?.pipeThrough(limit)).json();
-    return { status: response.status, body: json ?? {} };
-  } catch (error) {
-    return { status: 503, body: { message: `no response from ${new URL(url).origin}: ${error}` } };
+    return { status, body: json ?? {} };
+  } catch (caught) {
+    const error = /** @type {Error & { cause?: { code?: string } }} */ (caught);
+    const reason = request.signal?.aborted
+      ? "no response in time"
+      : error instanceof SyntaxError
+        ? `status ${status} without JSON`
+        : (error.cause?.code ?? error.message);
+    return { status: 503, body: { message: unreachable(url, reason) } };
   }
 }

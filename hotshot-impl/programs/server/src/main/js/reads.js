@@ -12,7 +12,7 @@ import * as typed from "./typed.js";
  * The most pages that one search for past calls requests. A node needs about 32 pages for each 256
  * MiB of receipts that it searches.
  */
-const MAX_PAGES = 1024;
+export const MAX_PAGES = 1024;
 
 /** @template T @param {string} kind @param {Record<string, T>} all @param {string} name */
 function named(kind, all, name) {
@@ -48,9 +48,10 @@ function advanced(next, { from, order }) {
 }
 
 /** @param {Context} context @param {Verifier} verifier */
-export function reads({ nodes, schemas, options: { maxAge = 300_000 } }, verifier) {
-  let provenHeight = 1n;
-
+export function reads(
+  { nodes, schemas, proven: highest, options: { maxAge = 300_000 } },
+  verifier,
+) {
   /** @template T @param {string} route @param {Parameters} parameters @param {(body: any) => T} read */
   function ask(route, parameters, read) {
     const given = Object.entries(parameters).filter(([, value]) => (value ?? null) !== null);
@@ -64,14 +65,14 @@ export function reads({ nodes, schemas, options: { maxAge = 300_000 } }, verifie
 
   /** @type {Client["prove"]} */
   async function prove(key, atLeast = 0n) {
-    const lowest = atLeast > provenHeight ? atLeast : provenHeight;
+    const lowest = atLeast > highest.height ? atLeast : highest.height;
     const path = `proof?key=${hex(key)}&epoch=${verifier.epoch}&consistency=at_least:${lowest}`;
     return nodes.ask(path, ({ proof }) => {
       const proven = verifier.verify(proof, key);
       check(proven.height >= lowest, `the proof is below height ${lowest}`);
       const age = Date.now() - Number(proven.timestamp);
       check(age <= maxAge, `the proof is ${age} ms old by this computer's clock`);
-      if (proven.height > provenHeight) provenHeight = proven.height;
+      if (proven.height > highest.height) highest.height = proven.height;
       return { ...proven, proven: true };
     });
   }

@@ -52,6 +52,22 @@ export function typedData(genesisHash, message) {
 export const requestId = (request) =>
   sha256(`0x${hex(request).slice(2, (request.startsWith("0x04") ? 0 : 2) - SIGNATURE_DIGITS)}`);
 
+/**
+ * Returns the signer, the expiry and the call of a wallet's request, or null if it is none.
+ * @param {api.Hex} request
+ */
+export function decodeRequest(request) {
+  try {
+    const r = new Reader(request);
+    const [, account, , expiry, calls] = [r.u8(), r.bytes(), r.u64(), r.u64(), r.list(r.bytes)];
+    r.bytes(); // the signature
+    r.end();
+    return calls.length === 1 ? { account, expiry, data: calls[0] } : null;
+  } catch {
+    return null;
+  }
+}
+
 /** @type {typeof api.encodeRequest} */
 export function encodeRequest({ account, call, sequence, expiry }, signature) {
   const r = new Reader(signature);
