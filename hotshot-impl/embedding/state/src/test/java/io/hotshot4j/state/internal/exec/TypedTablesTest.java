@@ -79,6 +79,35 @@ class TypedTablesTest {
   }
 
   @Test
+  void aReservedAmountStaysInItsCounterAndCannotBeTaken() {
+    Counters<String> cash = Counters.reservable("cash", String.class);
+    inCall(state -> {
+      cash.add(state, "a", 10);
+      cash.reserve(state, "a", 4);
+      cash.reserve(state, "a", 3);
+      for (Runnable wrong :
+          List.<Runnable>of(
+              () -> cash.take(state, "a", 4),
+              () -> cash.move(state, "a", "b", 4),
+              () -> cash.move(state, "a", "a", 4),
+              () -> cash.reserve(state, "a", 4),
+              () -> cash.reserve(state, "a", -1),
+              () -> cash.release(state, "a", 8),
+              () -> cash.release(state, "a", -1))) {
+        assertThrows(IllegalArgumentException.class, wrong::run);
+      }
+      assertEquals(List.of(10L, 3L), List.of(CASH.value(state, "a"), cash.available(state, "a")));
+      assertEquals(Optional.of(Bytes.ofUtf8("\"7\"")), state.get("cash_reserved/a"));
+
+      cash.move(state, "a", "b", 3);
+      cash.release(state, "a", 7);
+      assertEquals(0, cash.take(state, "a", 7));
+      assertEquals(List.of("cash/b"), state.scan("").map(it -> it.getKey().utf8()).toList());
+      assertThrows(UnsupportedOperationException.class, () -> CASH.reserve(state, "b", 1));
+    });
+  }
+
+  @Test
   void keysThatCouldCollideAreRefused() {
     record Nested(Key key) {}
     assertThrows(UnsupportedOperationException.class, () -> Counters.of("a", Nested.class));
