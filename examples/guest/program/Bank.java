@@ -18,7 +18,7 @@ final class Bank implements StateMachine<Long> {
 
   @Override
   public void onL1Message(Store state, L1Message deposit, BlockInfo block) {
-    CASH.add(state, Account.recipientOf(deposit), deposit.gwei());
+    CASH.add(state, Account.recipientOf(state, deposit), deposit.gwei());
   }
 
   @Override

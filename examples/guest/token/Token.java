@@ -1,6 +1,5 @@
 import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.server.RollupProgram;
-import io.hotshot4j.state.machine.Admission;
 import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateView;
@@ -66,13 +65,7 @@ public record Token(int machineVersion) implements TypedMachine<Token.Call, Toke
   @Override
   public void onL1Message(Store state, L1Message deposit, BlockInfo block) {
     BigInteger wei = BigInteger.valueOf(deposit.gwei()).multiply(BigInteger.TEN.pow(9));
-    add(state, Account.recipientOf(deposit), wei);
-  }
-
-  @Override
-  public Admission check(StateView state, Call call, Account caller) {
-    var objection = state.objectionToAccount(call.to().bytes());
-    return objection.isPresent() ? Admission.refuse(objection.get()) : Admission.accept(0);
+    add(state, Account.recipientOf(state, deposit), wei);
   }
 
   @Override

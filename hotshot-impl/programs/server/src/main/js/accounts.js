@@ -35,13 +35,17 @@ export function objectionTo(account, bridge) {
   if (isPadded(account)) return "a padded address; remove the 24 zeros";
   if (size(account) !== 20) return isKey(account) ? null : "neither an address nor a valid key";
   if (BigInt(account) < 65_536n) return "the zero address, or reserved for precompiled contracts";
-  if (/^0x[0-9a-fA-F]+$/.test(hexToString(account)))
-    return "the text of half an address, encoded as bytes";
+  if (isHexText(account)) return "the text of half an address, encoded as bytes";
   return bridge && account === hex(bridge) ? "the bridge" : null;
 }
 
+/** @param {Hex} bytes */
+const isHexText = (bytes) => /^0x[0-9a-fA-F]+$/.test(hexToString(bytes));
+
 /** @param {Hex} key */
 function isKey(key) {
+  // One in 16 numbers or texts is a valid key by chance.
+  if (/^0x0{24}/.test(key) || isHexText(key)) return false;
   try {
     const point = ed25519.ExtendedPoint.fromHex(key.slice(2));
     return !point.isSmallOrder() && point.isTorsionFree();

@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.exchange;
 
-import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.server.RollupProgram;
 import io.hotshot4j.state.machine.Admission;
@@ -10,18 +9,19 @@ import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.machine.Store;
 import io.hotshot4j.state.typed.Account;
 import io.hotshot4j.state.typed.Counters;
+import io.hotshot4j.state.typed.Events;
 import io.hotshot4j.state.typed.Positive;
 import io.hotshot4j.state.typed.Table;
 import io.hotshot4j.state.typed.TypedMachine;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Trades gold for cash, in gwei. An open order holds what it offers. */
+/** Trades gold for cash, in gwei. An open order reserves what it offers. */
 public record Exchange(Account bank, int machineVersion)
     implements TypedMachine<Exchange.Call, String> {
   // snippet:tables
-  static final Counters<Account> CASH = Counters.of("cash", Account.class);
-  static final Counters<Account> GOLD = Counters.of("gold", Account.class);
+  static final Counters<Account> CASH = Counters.reservable("cash", Account.class);
+  static final Counters<Account> GOLD = Counters.reservable("gold", Account.class);
   static final Table<OrderId, Order> ORDERS = Table.of("orders", OrderId.class, Order.class);
 
   record OrderId(Side side, int price, long rank) {}
@@ -29,6 +29,8 @@ public record Exchange(Account bank, int machineVersion)
   record Order(Account owner, long quantity) {}
 
   // end:tables
+  record Trade(Account buyer, Account seller, long quantity, int price) {}
+
   enum Side {
     BUY,
     SELL
@@ -73,26 +75,21 @@ public record Exchange(Account bank, int machineVersion)
 
   @Override
   public void onL1Message(Store state, L1Message deposit, BlockInfo block) {
-    CASH.add(state, Account.recipientOf(deposit), deposit.gwei());
+    CASH.add(state, Account.recipientOf(state, deposit), deposit.gwei());
   }
 
   @Override
   public Admission check(StateView state, Call call, Account caller) {
-    Optional<String> objection =
-        switch (call) {
-          case Send send -> state.objectionToAccount(send.to.bytes());
-          case Withdraw out -> state.objectionToRecipient(out.to.bytes());
-          case Place _, Cancel _ -> Optional.empty();
-        };
-    if (objection.isPresent()) {
-      return Admission.refuse(objection.get());
-    }
-    boolean canPay = CASH.value(state, caller) >= call.fee();
+    int price = call instanceof Cancel(_, var id) && id.side == Side.BUY ? id.price : 0;
+    long freed = price * orderToCancel(state, call, caller).map(Order::quantity).orElse(0L);
+    boolean canPay = CASH.available(state, caller) + freed >= call.fee();
     return canPay ? Admission.accept(call.fee()) : Admission.refuse("too little cash for the fee");
   }
 
   @Override
   public Outcome<String> execute(Store state, Call call, Account caller, BlockInfo block) {
+    var own = orderToCancel(state, call, caller); // Cancel first: a bid's cash can pay the fee.
+    own.ifPresent(order -> release(state, ((Cancel) call).order, order, order.quantity));
     // snippet:fee
     CASH.take(state, caller, call.fee());
     state.add("fees", call.fee());
@@ -107,17 +104,14 @@ public record Exchange(Account bank, int machineVersion)
         CASH.take(state, caller, gwei);
         yield Outcome.done("withdrawal " + state.withdraw(to.bytes(), gwei));
       }
-      case Cancel(_, var id) -> {
-        var own = ORDERS.get(state, id).filter(order -> order.owner.equals(caller));
-        own.ifPresent(order -> release(state, id, order, order.quantity));
-        yield own.isPresent() ? Outcome.done("cancelled") : Outcome.never("not your open order");
-      }
+      case Cancel _ ->
+          own.isPresent() ? Outcome.done("cancelled") : Outcome.never("not your open order");
       case Place place -> {
         if (state.machineVersion() >= 2 && place.price % 5 != 0) {
           yield Outcome.never("the price must be a multiple of 5");
         }
         boolean buys = place.side == Side.BUY;
-        (buys ? CASH : GOLD).take(state, caller, place.quantity * (buys ? place.price : 1L));
+        (buys ? CASH : GOLD).reserve(state, caller, place.quantity * (buys ? place.price : 1L));
         // Bids are scanned backward, so their ranks count down to put the oldest first.
         var id = new OrderId(place.side, place.price, state.add("placed", 1) * (buys ? -1 : 1));
         ORDERS.put(state, id, new Order(caller, place.quantity));
@@ -135,12 +129,13 @@ public record Exchange(Account bank, int machineVersion)
       if (bid == null || ask == null || bid.getKey().price < ask.getKey().price) {
         return;
       }
-      long quantity = Math.min(bid.getValue().quantity, ask.getValue().quantity);
-      release(state, bid.getKey(), bid.getValue(), quantity);
-      release(state, ask.getKey(), ask.getValue(), quantity);
-      GOLD.move(state, ask.getValue().owner, bid.getValue().owner, quantity);
-      CASH.move(state, bid.getValue().owner, ask.getValue().owner, quantity * ask.getKey().price);
-      state.emit("trade", Bytes.ofUtf8(quantity + " at " + ask.getKey().price));
+      long units = Math.min(bid.getValue().quantity, ask.getValue().quantity);
+      release(state, bid.getKey(), bid.getValue(), units);
+      release(state, ask.getKey(), ask.getValue(), units);
+      var trade = new Trade(bid.getValue().owner, ask.getValue().owner, units, ask.getKey().price);
+      GOLD.move(state, trade.seller, trade.buyer, units);
+      CASH.move(state, trade.buyer, trade.seller, units * trade.price);
+      Events.emit(state, trade);
     }
   }
 
@@ -152,19 +147,24 @@ public record Exchange(Account bank, int machineVersion)
     return orders.isEmpty();
   }
 
-  /** Reduces an order, and returns what that part holds to its owner. */
+  private static Optional<Order> orderToCancel(StateView state, Call call, Account caller) {
+    var order = call instanceof Cancel(_, var id) ? ORDERS.get(state, id) : Optional.<Order>empty();
+    return order.filter(it -> it.owner.equals(caller));
+  }
+
+  /** Reduces an order, and releases what that part has reserved. */
   private static void release(Store state, OrderId id, Order order, long quantity) {
     boolean buys = id.side == Side.BUY;
-    (buys ? CASH : GOLD).add(state, order.owner, quantity * (buys ? id.price : 1));
+    (buys ? CASH : GOLD).release(state, order.owner, quantity * (buys ? id.price : 1));
     ORDERS.put(state, id, new Order(order.owner, order.quantity - quantity));
     if (quantity == order.quantity) {
       ORDERS.delete(state, id);
     }
   }
 
-  /** Runs a command, with anvil's second test account as the bank. */
   public static void main(String[] args) {
-    var rules = new Exchange(Account.parse("0x70997970c51812dc3a010c7d01b50e0d17dc79c8"), 1);
-    RollupProgram.of(rules).expose(CASH, GOLD, ORDERS).page(Path.of("page")).run(args);
+    var bank = Account.parse("0x70997970c51812dc3a010c7d01b50e0d17dc79c8"); // A test key of anvil.
+    var app = RollupProgram.of(new Exchange(bank, 1)).page(Path.of("page"));
+    app.expose(CASH, CASH.reserved(), GOLD, GOLD.reserved(), ORDERS).event(Trade.class).run(args);
   }
 }

@@ -31,7 +31,7 @@ class ExchangeSimulationTest {
             .wallets("bank", "alice")
             .calls(ExchangeSimulationTest::order)
             .withdrawals(ExchangeSimulationTest::leave)
-            .remainder(state -> state.getLong("fees") + ExchangeTest.held(state, BUY))
+            .remainder(state -> state.getLong("fees") + ExchangeTest.sum(state, CASH.reserved()))
             .seeds(19, 2)
             .run();
     // end:simulation
@@ -47,7 +47,7 @@ class ExchangeSimulationTest {
 
   /** Withdraws all cash but the fee. The last gwei can only be spent as a fee. */
   private static Optional<Transaction> leave(RollupSimulation.Wallet wallet, StateView state) {
-    long cash = CASH.value(state, Account.of(wallet.key()));
+    long cash = CASH.available(state, Account.of(wallet.key()));
     Call call = new Withdraw(1, new Account(wallet.address()), Math.max(1, cash - 1));
     return cash == 0 ? Optional.empty() : Optional.of(encode(call));
   }

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
@@ -20,6 +21,7 @@ import io.hotshot4j.examples.exchange.Exchange.Cancel;
 import io.hotshot4j.examples.exchange.Exchange.Place;
 import io.hotshot4j.examples.exchange.Exchange.Send;
 import io.hotshot4j.examples.exchange.Exchange.Side;
+import io.hotshot4j.examples.exchange.Exchange.Trade;
 import io.hotshot4j.examples.exchange.Exchange.Withdraw;
 import io.hotshot4j.l1.Withdrawal;
 import io.hotshot4j.light.CertifiedStateProof;
@@ -27,16 +29,20 @@ import io.hotshot4j.light.FinalityVerifier;
 import io.hotshot4j.state.Consistency;
 import io.hotshot4j.state.LocalCluster;
 import io.hotshot4j.state.machine.StateView;
+import io.hotshot4j.state.receipt.MessageReceipt;
+import io.hotshot4j.state.receipt.ReceiptHandler;
 import io.hotshot4j.state.request.Request;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.state.typed.Account;
 import io.hotshot4j.state.typed.Codec;
 import io.hotshot4j.state.typed.Counters;
+import io.hotshot4j.state.typed.Events;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
@@ -125,7 +131,6 @@ class ExchangeTest {
   @Test
   void aWithdrawalThatWouldBeLostIsRefusedWithoutAFee() {
     fund();
-    fails(BANK, new Withdraw(1, account(BANK), 5), "20 bytes");
     for (String lost : List.of("00".repeat(20), RECIPIENT + "00".repeat(12), "ff".repeat(32))) {
       fails(BANK, new Send(1, Asset.CASH, Account.parse(lost), 5), "would be lost");
     }
@@ -133,6 +138,64 @@ class ExchangeTest {
       fails(BANK, new Withdraw(1, Account.parse("%040x".formatted(reserved)), 5), "would be lost");
     }
     assertEquals(1_000_000_000, get(CASH, BANK));
+  }
+
+  @Test
+  void aContractWalletDepositsForItsPaddedAddressAndWithdrawsThroughL1() {
+    Account wallet = new Account(SENDER);
+    cluster.deposit(SENDER, 100, Bytes.ofHex("00".repeat(12) + SENDER.toHex()));
+    Bytes theft = Bytes.ofUtf8(json(new Withdraw(1, RECIPIENT, 99)));
+    MessageReceipt stranger = cluster.deliverL1Message(RECIPIENT.bytes(), 0, theft);
+    assertTrue(stranger.failure().orElseThrow().contains("too little cash"));
+
+    // snippet:force
+    Bytes withdraw = Codec.of(Call.class).encode(new Withdraw(1, wallet, 99));
+    MessageReceipt receipt = cluster.deliverL1Message(wallet.bytes(), 0, withdraw);
+    // end:force
+    assertEquals(Optional.empty(), receipt.failure());
+    assertEquals(0L, (long) read(state -> CASH.value(state, wallet)));
+    assertEquals(
+        List.of(new Withdrawal(0, SENDER, 99, OptionalLong.empty())),
+        read(state -> state.withdrawals(SENDER, 0).toList()));
+  }
+
+  @Test
+  void aBidsCashStaysInItsTableAndCannotBeSpent() {
+    fund(ALICE);
+    call(ALICE, new Place(1, BUY, 9, 10));
+    assertEquals(99L, (long) read(state -> CASH.value(state, account(ALICE))));
+    fails(ALICE, new Send(1, Asset.CASH, account(BOB), 9), "too little cash: has 8, needs 9");
+    fails(ALICE, new Withdraw(1, RECIPIENT, 8), "too little cash: has 7, needs 8");
+    fails(ALICE, new Place(1, BUY, 7, 1), "too little cash: has 6, needs 7");
+    fails(ALICE, new Send(7, Asset.GOLD, account(BOB), 1), "for the fee");
+  }
+
+  @Test
+  void aBidForAllCashPaysForItsOwnCancellationAndNoOther() {
+    fund(ALICE, BOB);
+    var order = ORDERS.keys().decode(Bytes.ofUtf8(call(ALICE, new Place(1, BUY, 9, 11))));
+    call(BOB, new Place(1, BUY, 9, 11));
+    assertEquals(List.of(0L, 0L), List.of(get(CASH, ALICE), get(CASH, BOB)));
+
+    fails(BOB, new Cancel(1, order), "for the fee");
+    fails(ALICE, new Cancel(100, order), "for the fee");
+    assertEquals("cancelled", call(ALICE, new Cancel(1, order)));
+    assertEquals(98, get(CASH, ALICE));
+    assertEquals(1_000_000_000, total(CASH));
+  }
+
+  @Test
+  void aTradeTellsBothOwnersThePrice() {
+    fund(ALICE);
+    var trade = new CompletableFuture<Trade>();
+    ReceiptHandler handler =
+        block ->
+            block.events().forEach(it -> Events.decode(Trade.class, it).ifPresent(trade::complete));
+    try (var _ = cluster.node(0).subscribe(new BlockHeight(1), handler)) {
+      call(ALICE, new Place(1, BUY, 5, 10));
+      call(BANK, new Place(1, SELL, 3, 8));
+      assertEquals(new Trade(account(ALICE), account(BANK), 3, 8), trade.join());
+    }
   }
 
   @Test
@@ -156,7 +219,7 @@ class ExchangeTest {
     call(BANK, new Place(1, SELL, 3, 8));
     assertEquals(List.of(2L, 1L), List.of(get(GOLD, ALICE), get(GOLD, BOB)));
     assertEquals(100 - 1 - 2 * 8, get(CASH, ALICE));
-    assertEquals(5 * 9 + 10L, (long) read(state -> held(state, BUY)));
+    assertEquals(5 * 9 + 10L, (long) read(state -> CASH.reserved().value(state, account(BOB))));
 
     call(BANK, new Place(1, SELL, 1, 12));
     call(ALICE, new Place(1, BUY, 1, 12));
@@ -171,8 +234,9 @@ class ExchangeTest {
     fails(ALICE, new Send(7, Asset.CASH, account(BOB), 94), "too little cash");
     fails(ALICE, new Place(2, SELL, 1, 1), "too little gold");
     fails(ALICE, new Place(1, BUY, Integer.MAX_VALUE, Integer.MAX_VALUE), "too little cash");
-    assertEquals(List.of(90L, 0L), List.of(get(CASH, ALICE), get(CASH, BOB)));
-    assertEquals(11L, (long) read(state -> state.getLong("fees")));
+    fails(ALICE, new Withdraw(1, account(ALICE), 5), "20 bytes");
+    assertEquals(List.of(89L, 0L), List.of(get(CASH, ALICE), get(CASH, BOB)));
+    assertEquals(12L, (long) read(state -> state.getLong("fees")));
     assertEquals(0L, (long) read(state -> ORDERS.scan(state).count()));
   }
 
@@ -274,18 +338,22 @@ class ExchangeTest {
   }
 
   private long get(Counters<Account> asset, KeyPair wallet) {
-    return read(state -> asset.value(state, account(wallet)));
+    return read(state -> asset.available(state, account(wallet)));
   }
 
+  /** Returns the supply of an asset, after checking that the open orders' part is reserved. */
   private long total(Counters<Account> asset) {
-    long held =
-        read(state ->
-            asset.equals(CASH) ? held(state, BUY) + state.getLong("fees") : held(state, SELL));
-    return held + read(state -> asset.scan(state).mapToLong(Map.Entry::getValue).sum());
+    return read(state -> {
+      assertEquals(offered(state, asset.equals(CASH) ? BUY : SELL), sum(state, asset.reserved()));
+      return sum(state, asset) + (asset.equals(CASH) ? state.getLong("fees") : 0);
+    });
   }
 
-  /** Returns the cash that the bids hold, or the gold that the asks hold. */
-  static long held(StateView state, Side side) {
+  static long sum(StateView state, Counters<Account> table) {
+    return table.scan(state).mapToLong(Map.Entry::getValue).sum();
+  }
+
+  private static long offered(StateView state, Side side) {
     return ORDERS
         .scan(state, side)
         .mapToLong(it -> it.getValue().quantity() * (side == BUY ? it.getKey().price() : 1))

@@ -218,7 +218,7 @@ final class PerRunComponentFactory<R> implements NodeExtension {
     }
     if (application.outdated().isEmpty()) {
       // Also without a home, so that a type which the codec lacks fails the start.
-      SchemaChangeCheck types = new SchemaChangeCheck(machine, settings.tables());
+      SchemaChangeCheck types = new SchemaChangeCheck(machine, settings.tables(), run.genesis());
       run.file(HomeFileNames.MACHINE_SCHEMA)
           .ifPresent(
               file -> types.update(file, run.hasRun(), application.regime().hasFourthRules()));

@@ -3,6 +3,8 @@ package io.hotshot4j.state;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.state.internal.exec.L1Calls;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.typed.Codec;
 import io.hotshot4j.state.typed.Table;
@@ -13,12 +15,14 @@ import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Stores the state machine's call, result and table types at each start, and compares them with
@@ -27,6 +31,7 @@ import java.util.TreeMap;
  */
 final class SchemaChangeCheck {
   private static final String RESULTS = "the results of version ";
+  private static final String L1_CALLS = "l1Calls";
 
   private final int version;
 
@@ -36,8 +41,16 @@ final class SchemaChangeCheck {
    */
   private final Map<String, Codec<?>> codecs = new TreeMap<>();
 
-  SchemaChangeCheck(StateMachine<?> machine, List<Table<?, ?>> tables) {
+  /** The versions of the machine that run calls from L1. */
+  private final List<Integer> withL1Calls;
+
+  SchemaChangeCheck(StateMachine<?> machine, List<Table<?, ?>> tables, Genesis genesis) {
     version = machine.machineVersion();
+    withL1Calls =
+        IntStream.rangeClosed(1, version)
+            .filter(each -> L1Calls.areEnabled(machine, each, genesis))
+            .boxed()
+            .toList();
     if (machine instanceof TypedMachine<?, ?> typed) {
       codecs.put("the calls", Codec.of(typed.callType()));
     }
@@ -55,24 +68,27 @@ final class SchemaChangeCheck {
    * Compares the current types with those in the file, and then writes the current ones to it.
    *
    * @param hasRun whether the node may have used the file's types
-   * @param coversResults whether the commitment covers the results of a declared type
+   * @param hasFourthRules whether declared results and calls from L1 affect the commitment
    * @throws HotShotException if they conflict
    */
-  void update(Path file, boolean hasRun, boolean coversResults) {
+  void update(Path file, boolean hasRun, boolean hasFourthRules) {
     try {
       Map<String, Json> types = new TreeMap<>();
       for (var each : codecs.entrySet()) {
         types.put(each.getKey(), Json.parse("a schema", each.getValue().schema().getBytes(UTF_8)));
       }
-      byte[] content = Json.write(new TreeMap<>(Map.of("version", version, "types", types)));
+      byte[] content =
+          Json.write(
+              new TreeMap<>(Map.of("version", version, "types", types, L1_CALLS, withL1Calls)));
       if (hasRun && Files.exists(file)) {
         byte[] stored = Files.readAllBytes(file);
         if (Arrays.equals(stored, content)) {
           return;
         }
         Json before = Json.parse("it", stored);
-        if (coversResults) {
+        if (hasFourthRules) {
           requireSameDeclarations(before, file);
+          requireSameL1Calls(before, file);
         }
         compare(before, types, file);
       }
@@ -96,6 +112,26 @@ final class SchemaChangeCheck {
                     + " as it was up to version %d, raise the machine's version, and change it from"
                     + " there on. If the last start had the wrong code, delete %s")
                 .formatted(each, isDeclared ? "declares a type" : "is empty", shared, file));
+      }
+    }
+  }
+
+  /** Throws if a version that both starts have runs calls from L1 in only one of them. */
+  private void requireSameL1Calls(Json stored, Path file) throws IOException {
+    List<Long> before = new ArrayList<>();
+    for (Json each : stored.has(L1_CALLS) ? stored.field(L1_CALLS).items() : List.<Json>of()) {
+      before.add(each.integer());
+    }
+    long shared = Math.min(version, stored.field("version").integer());
+    for (int each = 1; each <= shared; each++) {
+      boolean runs = withL1Calls.contains(each);
+      if (runs != before.contains((long) each)) {
+        throw new HotShotException(
+            ("Version %d of the machine %s calls from L1, unlike at this node's last start. The"
+                    + " node would diverge. Keep runsL1Calls as it was up to version %d, raise the"
+                    + " machine's version, and change it from there on. If the last start had the"
+                    + " wrong code, delete %s")
+                .formatted(each, runs ? "runs" : "does not run", shared, file));
       }
     }
   }

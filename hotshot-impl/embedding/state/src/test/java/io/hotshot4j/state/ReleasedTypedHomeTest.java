@@ -116,7 +116,7 @@ class ReleasedTypedHomeTest {
 
     @Override
     public void onL1Message(Store state, L1Message deposit, BlockInfo block) {
-      CASH.add(state, Account.recipientOf(deposit), deposit.gwei());
+      CASH.add(state, Account.recipientOf(state, deposit), deposit.gwei());
       if (deposit.gwei() == 700) {
         state.charge(6_000); // Within the limit of a call, but not of a message.
       }

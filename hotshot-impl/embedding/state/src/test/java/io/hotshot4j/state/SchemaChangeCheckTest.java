@@ -140,7 +140,40 @@ class SchemaChangeCheckTest {
     update(new Declaring(2, 1), false);
   }
 
-  private void update(StateMachine<?> machine, boolean coversResults) {
-    new SchemaChangeCheck(machine, List.of()).update(home.resolve("types"), true, coversResults);
+  /** Runs calls from L1 from a version on. */
+  private record OptingIn(int machineVersion, int since) implements TypedMachine<First, Long> {
+    @Override
+    public Class<First> callType() {
+      return First.class;
+    }
+
+    @Override
+    public boolean runsL1Calls(int version, boolean byDefault) {
+      return version >= since;
+    }
+
+    @Override
+    public Outcome<Long> execute(Store state, First call, Account caller, BlockInfo block) {
+      return Outcome.done(1L);
+    }
+  }
+
+  @Test
+  void underRules4OnlyANewVersionMayBeginOrEndCallsFromL1() {
+    update(new Machine<>(First.class, 1), true);
+    Driver.mentions(
+        assertThrows(HotShotException.class, () -> update(new OptingIn(2, 1), true)),
+        "Version 1 of the machine runs calls from L1");
+    update(new OptingIn(2, 2), true);
+    Driver.mentions(
+        assertThrows(HotShotException.class, () -> update(new Machine<>(First.class, 2), true)),
+        "Version 2 of the machine does not run");
+    update(new OptingIn(2, 1), false);
+  }
+
+  /** Checks a machine on a network that has begun before state rules version 4. */
+  private void update(StateMachine<?> machine, boolean hasFourthRules) {
+    new SchemaChangeCheck(machine, List.of(), Driver.GENESIS)
+        .update(home.resolve("types"), true, hasFourthRules);
   }
 }

@@ -19,11 +19,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 
 /**
  * Four processes of the exchange as an earlier release has compiled it. That release creates the
- * keys, the genesis and the contracts. An upgrade replaces only a node's libraries.
+ * keys, the genesis and the contracts. An upgrade keeps that release's machine, and compiles it for
+ * this tree's libraries.
  */
 final class MixedRollup implements AutoCloseable {
   static final List<Integer> NODES = List.of(0, 1, 2, 3);
@@ -45,9 +47,12 @@ final class MixedRollup implements AutoCloseable {
     this.directory = directory;
     Path old = release.resolve("examples/hello-consensus/target");
     // Not the jar, whose manifest would add the old libraries behind the new ones.
-    String exchange = old.resolve("classes") + File.pathSeparator;
-    oldClassPath = exchange + old + "/lib/*";
-    newClassPath = exchange + Path.of("target").toAbsolutePath() + "/lib/*";
+    oldClassPath = old.resolve("classes") + File.pathSeparator + old + "/lib/*";
+    newClassPath =
+        compileExchange(release)
+            + File.pathSeparator
+            + Path.of("target").toAbsolutePath()
+            + "/lib/*";
     environment =
         Map.of("ROLLUP_L1_PROVIDER", l1.toString(), "ROLLUP_GENESIS", "" + file("genesis.json"));
 
@@ -102,6 +107,21 @@ final class MixedRollup implements AutoCloseable {
   @Override
   public void close() {
     processes.forEach(Program::close);
+  }
+
+  /** Applies the steps of doc/upgrading.md to a release's exchange, and returns its classes. */
+  private Path compileExchange(Path release) throws IOException {
+    String name = Exchange.class.getName().replace('.', '/') + ".java";
+    String source =
+        Files.readString(release.resolve("examples/hello-consensus/src/main/java/" + name))
+            .replace("Account.recipientOf(deposit)", "Account.recipientOf(state, deposit)");
+    Path copy = Files.writeString(file("Exchange.java"), source);
+    Path classes = Files.createDirectories(file("classes"));
+    String[] arguments = {"-proc:none", "-d", "" + classes, "" + copy};
+    if (ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err, arguments) != 0) {
+      throw new IOException("the previous release's exchange does not compile for this tree");
+    }
+    return classes;
   }
 
   private void awaitReady(int node) {

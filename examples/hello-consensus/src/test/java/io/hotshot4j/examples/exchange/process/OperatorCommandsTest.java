@@ -97,7 +97,8 @@ class OperatorCommandsTest {
             .stream()
             .mapToLong(CompletableFuture::join)
             .sum();
-    assertEquals(cashBefore - restingFees - 3 * RESTING_ORDERS, balance(1, "cash", bank));
+    assertEquals(cashBefore - restingFees, balance(1, "cash", bank));
+    assertEquals(3 * RESTING_ORDERS, counter(1, "cash_reserved", bank));
     List.of(1, 2).forEach(i -> load.add(inThread(() -> trade(i))));
 
     replaceNode3();
@@ -107,8 +108,8 @@ class OperatorCommandsTest {
     isTrading = false;
     load.forEach(CompletableFuture::join);
 
-    assertEquals(
-        cashBefore - restingFees, balance(2, "cash", bank), "the migration refunds orders");
+    assertEquals(cashBefore - restingFees, balance(2, "cash", bank));
+    assertEquals(0, counter(2, "cash_reserved", bank), "the migration cancels orders");
     Request odd = bank.sign(place("BUY", 1, 3).formatted(fees.incrementAndGet()));
     String refusal =
         "" + assertThrows(RequestException.class, () -> bank.execute(odd)).getMessage();
@@ -238,7 +239,7 @@ class OperatorCommandsTest {
         confirmed.stream().map(fee -> "fee " + fee).sorted().toList(),
         events.stream().filter(it -> it.startsWith("fee ")).sorted().toList());
     assertTrue(Collections.frequency(events, "migrate 2") > 3, "the migration spans blocks");
-    assertTrue(events.stream().anyMatch(it -> it.startsWith("trade ")));
+    assertTrue(events.stream().anyMatch(it -> it.startsWith("Trade ")));
   }
 
   /** Every member proves balances that, with the fees and the open orders, add up to the supply. */
@@ -248,8 +249,8 @@ class OperatorCommandsTest {
       assertEquals(last * (last + 1) / 2, cash);
       long gold = 0;
       for (RollupClient owner : wallets.subList(0, 3)) {
-        cash += balance(node, "cash", owner);
-        gold += balance(node, "gold", owner);
+        cash += balance(node, "cash", owner) - counter(node, "cash_reserved", owner);
+        gold += balance(node, "gold", owner) - counter(node, "gold_reserved", owner);
       }
       for (Json order :
           operators.get(node, "/v0/tables/orders?limit=1000").orElseThrow().field("rows").items()) {
@@ -263,11 +264,15 @@ class OperatorCommandsTest {
   }
 
   private long balance(int node, String asset, RollupClient owner) throws InterruptedException {
-    Counters<Account> table = Counters.of(asset, Account.class);
-    Bytes key = table.storeKey(Account.of(owner.client()));
-    long balance = table.values().decode(wallets.get(node).prove(key).value().orElseThrow());
+    long balance = counter(node, asset, owner);
     assertTrue(balance > 0);
     return balance;
+  }
+
+  private long counter(int node, String name, RollupClient owner) throws InterruptedException {
+    Counters<Account> table = Counters.of(name, Account.class);
+    Bytes key = table.storeKey(Account.of(owner.client()));
+    return wallets.get(node).prove(key).value().map(table.values()::decode).orElse(0L);
   }
 
   private long trade(int trader) {

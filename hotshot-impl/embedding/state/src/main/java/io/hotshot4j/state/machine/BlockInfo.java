@@ -4,8 +4,10 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Proposer;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.l1.L1Message;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Describes the block in which a transaction is executed, and the transaction's sender. The values
@@ -33,9 +35,14 @@ public interface BlockInfo {
   /**
    * Returns the key that has signed the request with this transaction. Unless a client has signed
    * it itself, this is the key of the node that it was submitted to. For an Ethereum account, it
-   * has the 20 bytes of the address.
+   * has the 20 bytes of the address, and for a call from L1 those of the message's sender.
    *
-   * @throws IllegalStateException in a hook, a migration or a message from L1
+   * @throws IllegalStateException in a hook, a migration or {@link StateMachine#onL1Message}
    */
   PublicKey client();
+
+  /** Returns the message that has carried this call, if it has come through L1. */
+  default Optional<L1Message> l1Message() {
+    return Optional.empty();
+  }
 }

@@ -64,6 +64,7 @@ public interface StateMachine<R> {
    * Each is delivered once and in order, after {@link #beginBlock} and before the block's
    * transactions. It has a {@linkplain WorkLimits#perMessage work limit}. Adding this method to the
    * machine of a network that already follows L1 needs a new {@linkplain #machineVersion version}.
+   * A message that a {@code TypedMachine} runs as a call does not reach this method.
    *
    * <p>A {@linkplain L1Message#gwei deposit} is refunded if its message fails. Otherwise the
    * machine {@linkplain StateView#bridgedGwei holds} it, even if it has credited nobody.

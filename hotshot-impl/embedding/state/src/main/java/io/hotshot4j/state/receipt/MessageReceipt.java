@@ -12,14 +12,14 @@ public interface MessageReceipt {
   L1Message message();
 
   /**
-   * Returns the first 1,024 characters of the exception if the message has failed. It has then had
-   * no effect, and is not delivered again.
+   * Returns the first 1,024 characters of the reason if the message has failed. It is not delivered
+   * again, and has had no effect, except for what a call has kept, such as its fee.
    */
   Optional<String> failure();
 
   /** Returns the withdrawal that gives a failed deposit back to its sender. */
   Optional<Withdrawal> refund();
 
-  /** Returns the message's events. One that has failed has none. */
+  /** Returns the message's events. One that has failed has only those that a call has kept. */
   List<Event> events();
 }

@@ -5,7 +5,11 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.l1.L1Message;
+import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.l1.internal.Recipients;
+import io.hotshot4j.l1.internal.UnspendableAccounts;
+import io.hotshot4j.state.internal.typed.EarlierRules;
+import io.hotshot4j.state.machine.Store;
 import java.util.Optional;
 
 /**
@@ -56,13 +60,28 @@ public record Account(Bytes bytes) {
   }
 
   /**
-   * Returns the account that a deposit names in its data.
+   * Returns the account that a deposit names in its data, by the state rules in force. From version
+   * 4 on, an address may be padded to 32 bytes, as by Solidity's {@code abi.encode}.
    *
-   * @throws IllegalArgumentException unless that is an address other than zero, or a valid key. In
-   *     {@code onL1Message}, this refunds the deposit
+   * @throws IllegalArgumentException if the data is no account, or one that nobody can control,
+   *     such as the bridge. In {@code onL1Message}, this refunds the deposit. Before version 4,
+   *     only address zero and invalid keys count as such accounts
    */
-  public static Account recipientOf(L1Message deposit) {
-    Bytes data = deposit.data();
+  public static Account recipientOf(Store state, L1Message deposit) {
+    if (EarlierRules.apply()) {
+      return recipientBeforeRules4(deposit.data());
+    }
+    Account account = new Account(UnspendableAccounts.withoutPadding(deposit.data()));
+    Optional<Bytes> bridge = state.l1Position().map(L1Position::inbox);
+    Optional<String> objection =
+        UnspendableAccounts.objectionTo(account.bytes, bridge, Ed25519.verifier());
+    if (objection.isPresent()) {
+      throw new IllegalArgumentException(objection.get());
+    }
+    return account;
+  }
+
+  private static Account recipientBeforeRules4(Bytes data) {
     if (data.equals(ZERO_ADDRESS)
         || (data.length() == KEY_BYTES && !Ed25519.verifier().isValidKey(new PublicKey(data)))) {
       throw new IllegalArgumentException(

@@ -3,7 +3,9 @@ package io.hotshot4j.state.typed;
 import io.hotshot4j.api.types.Bytes;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Converts between values and JSON in printable ASCII. Each value has exactly one encoding, and all
@@ -103,6 +105,13 @@ public final class Codec<T> {
           "expected values that the records' constructors leave unchanged");
     }
     return value;
+  }
+
+  /** Returns the accounts in a value at any depth, each once and in the order of the encoding. */
+  public List<Account> accountsIn(T value) {
+    Set<Account> accounts = new LinkedHashSet<>();
+    shape.addAccounts(Shape.present(value), accounts);
+    return List.copyOf(accounts);
   }
 
   /** Returns a description of the type for clients, in JSON. */

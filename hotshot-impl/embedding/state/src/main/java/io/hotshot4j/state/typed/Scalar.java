@@ -12,6 +12,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /** A type without parts, which can also be in a table's key. */
@@ -234,6 +235,13 @@ interface Scalar extends Shape {
     @Override
     public void write(Object value, StringBuilder out) {
       out.append('"').append(toKey(value)).append('"');
+    }
+
+    @Override
+    public void addAccounts(Object value, Set<Account> accounts) {
+      if (isAccount) {
+        accounts.add((Account) value);
+      }
     }
 
     @Override

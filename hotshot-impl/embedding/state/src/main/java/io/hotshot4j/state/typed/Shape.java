@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.function.Function;
@@ -20,6 +21,9 @@ interface Shape {
   void write(Object value, StringBuilder out);
 
   String schema();
+
+  /** Adds the accounts in a value, at any depth. */
+  default void addAccounts(Object value, Set<Account> accounts) {}
 
   static Object present(@Nullable Object value) {
     if (value == null) {
@@ -55,6 +59,11 @@ interface Shape {
     }
 
     @Override
+    public void addAccounts(Object value, Set<Account> accounts) {
+      ((List<?>) value).forEach(each -> item.addAccounts(present(each), accounts));
+    }
+
+    @Override
     public String schema() {
       return "{\"type\":\"list\",\"item\":" + item.schema() + "}";
     }
@@ -70,6 +79,11 @@ interface Shape {
     @Override
     public void write(Object value, StringBuilder out) {
       ((Optional<?>) value).ifPresentOrElse(it -> item.write(it, out), () -> out.append("null"));
+    }
+
+    @Override
+    public void addAccounts(Object value, Set<Account> accounts) {
+      ((Optional<?>) value).ifPresent(it -> item.addAccounts(it, accounts));
     }
 
     @Override
@@ -123,6 +137,13 @@ interface Shape {
         each.shape().write(each.of(value), out.append(each.label()));
       }
       out.append('}');
+    }
+
+    @Override
+    public void addAccounts(Object value, Set<Account> accounts) {
+      for (Component each : components) {
+        each.shape().addAccounts(each.of(value), accounts);
+      }
     }
 
     @Override
@@ -183,10 +204,18 @@ interface Shape {
 
     @Override
     public void write(Object value, StringBuilder out) {
-      String name = value.getClass().getSimpleName();
-      out.append("{\"").append(name).append("\":");
-      cases.find(name, Integer.MAX_VALUE).orElseThrow().write(value, out);
+      out.append("{\"").append(value.getClass().getSimpleName()).append("\":");
+      caseOf(value).write(value, out);
       out.append('}');
+    }
+
+    @Override
+    public void addAccounts(Object value, Set<Account> accounts) {
+      caseOf(value).addAccounts(value, accounts);
+    }
+
+    private Shape caseOf(Object value) {
+      return cases.find(value.getClass().getSimpleName(), Integer.MAX_VALUE).orElseThrow();
     }
 
     @Override

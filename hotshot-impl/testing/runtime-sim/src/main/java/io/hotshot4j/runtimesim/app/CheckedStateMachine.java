@@ -16,6 +16,7 @@ import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.machine.Store;
 import io.hotshot4j.state.machine.WorkLimits;
+import io.hotshot4j.state.typed.TypedMachine;
 import java.lang.reflect.RecordComponent;
 import java.time.temporal.Temporal;
 import java.util.ArrayList;
@@ -25,7 +26,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the outcomes of a state machine, because the state commitment omits some of them. */
-final class CheckedStateMachine<R> implements StateMachine<R> {
+sealed class CheckedStateMachine<R> implements StateMachine<R> permits CheckedTypedMachine {
   private static final List<Class<?>> VALUES =
       List.of(
           String.class,
@@ -49,6 +50,12 @@ final class CheckedStateMachine<R> implements StateMachine<R> {
     this.machine = machine;
     this.member = member;
     this.history = history;
+  }
+
+  static <R> CheckedStateMachine<R> of(StateMachine<R> machine, Member<?> member, History history) {
+    return machine instanceof TypedMachine<?, R> typed
+        ? new CheckedTypedMachine<>(typed, member, history)
+        : new CheckedStateMachine<>(machine, member, history);
   }
 
   /** Adds the checks to the application that runs this machine. */
@@ -85,7 +92,7 @@ final class CheckedStateMachine<R> implements StateMachine<R> {
   /** The state commitment covers whether a message has failed. */
   @Override
   public void onL1Message(Store state, L1Message message, BlockInfo block) throws Exception {
-    position = new CanonicalWriter(40).hash(position).i64(message.index()).sha256();
+    advanceTo(message);
     try {
       machine.onL1Message(state, message, block);
       history.hasHandled = true;
@@ -94,6 +101,10 @@ final class CheckedStateMachine<R> implements StateMachine<R> {
       history.lastMessageFailure = e.toString();
       throw e;
     }
+  }
+
+  private void advanceTo(L1Message message) {
+    position = new CanonicalWriter(40).hash(position).i64(message.index()).sha256();
   }
 
   @Override
@@ -119,6 +130,7 @@ final class CheckedStateMachine<R> implements StateMachine<R> {
   @Override
   public Outcome<R> execute(Store state, Transaction transaction, BlockInfo block)
       throws Exception {
+    block.l1Message().ifPresent(this::advanceTo);
     Hash call =
         new CanonicalWriter(128)
             .hash(position)
@@ -132,7 +144,7 @@ final class CheckedStateMachine<R> implements StateMachine<R> {
     } catch (Exception e) {
       // Failure policy: an outcome like any other. The JVM may omit the message of a frequent one.
       compare(call, transaction, block, "threw " + e.getClass().getName());
-      history.lastFailure = e.toString();
+      noteFailure(block, e.toString());
       throw e;
     } catch (VirtualMachineError | LinkageError e) {
       // Failure policy: recorded here, because a leader only logs it and skips the request.
@@ -142,11 +154,20 @@ final class CheckedStateMachine<R> implements StateMachine<R> {
     compare(call, transaction, block, "returned " + describe(outcome, 0));
     if (outcome instanceof Outcome.Done<R>) {
       position = call;
-      history.hasDone = true;
+      history.hasDone |= block.l1Message().isEmpty();
+      history.hasHandled |= block.l1Message().isPresent();
     } else {
-      history.lastFailure = describe(outcome, 0);
+      noteFailure(block, describe(outcome, 0));
     }
     return outcome;
+  }
+
+  private void noteFailure(BlockInfo block, String reason) {
+    if (block.l1Message().isPresent()) {
+      history.lastMessageFailure = reason;
+    } else {
+      history.lastFailure = reason;
+    }
   }
 
   private void compare(Hash call, Transaction transaction, BlockInfo block, String outcome) {

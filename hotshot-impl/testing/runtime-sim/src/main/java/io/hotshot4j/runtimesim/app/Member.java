@@ -95,7 +95,7 @@ final class Member<A extends Application> {
 
   private CheckedApplication nextMachine() {
     CheckedStateMachine<?> checked =
-        new CheckedStateMachine<>(run.settings.machine.orElseThrow().get(), this, run.history);
+        CheckedStateMachine.of(run.settings.machine.orElseThrow().get(), this, run.history);
     CryptoSuite suite =
         run.settings.crypto.isPresent() ? crypto : PaddedSignatures.accepting(crypto);
     StateApplication<?> next =

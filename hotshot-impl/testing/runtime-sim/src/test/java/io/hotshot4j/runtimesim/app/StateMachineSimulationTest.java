@@ -17,6 +17,9 @@ import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.Store;
 import io.hotshot4j.state.machine.WorkLimits;
+import io.hotshot4j.state.typed.Account;
+import io.hotshot4j.state.typed.Codec;
+import io.hotshot4j.state.typed.TypedMachine;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -25,6 +28,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -310,6 +314,37 @@ class StateMachineSimulationTest {
           throw new AssertionError("as asked");
         };
     assertReported(new Handling(failing), "AssertionError: as asked for L1 message 0");
+  }
+
+  /** Has no handler for messages. A call from L1 returns what the function returns. */
+  private record Counting(LongUnaryOperator next) implements TypedMachine<Long, Long> {
+    @Override
+    public Class<Long> callType() {
+      return Long.class;
+    }
+
+    @Override
+    public Outcome<Long> execute(Store state, Long call, Account caller, BlockInfo block) {
+      return Outcome.done(block.l1Message().isPresent() ? next.applyAsLong(call) : call);
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void aTypedMachineRunsCallsFromL1AndTheirOutcomesAreCompared() {
+    Bytes call = Codec.of(Long.class).encode(7L);
+    Consumer<LongUnaryOperator> simulate =
+        next ->
+            ApplicationSimulation.ofStateMachine(new Counting(next))
+                .l1Messages(index -> new L1Message(index, Bytes.ofHex("5a".repeat(20)), 0, 0, call))
+                .transactions(_ -> Transaction.of(call))
+                .seed(1)
+                .run();
+    simulate.accept(number -> number);
+    long[] count = {0};
+    String report =
+        assertThrows(AssertionError.class, () -> simulate.accept(_ -> ++count[0])).toString();
+    assertTrue(report.contains("Determinism"), report);
   }
 
   @Test

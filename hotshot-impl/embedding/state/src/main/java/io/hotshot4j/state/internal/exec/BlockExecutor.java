@@ -105,7 +105,8 @@ public final class BlockExecutor<R> {
       Proposer proposer,
       Committee committee,
       Supplier<List<Proposer>> missed,
-      Optional<PublicKey> sender)
+      Optional<PublicKey> sender,
+      Optional<L1Message> l1Message)
       implements BlockInfo {
     @Override
     public List<Proposer> missedLeaders() {
@@ -258,13 +259,14 @@ public final class BlockExecutor<R> {
     if (objection.isEmpty()) {
       L1Batch batch = entry.batch();
       L1ProgressTable.advance(state, batch.position());
-      List<CallResult<Boolean>> results = new ArrayList<>();
+      List<CallResult<?>> results = new ArrayList<>();
       for (L1Message message : batch.messages()) {
-        CallResult<Boolean> result =
-            reported("L1 message " + message.index(), null, deliver(message));
-        results.add(result);
-        // A failed message's result holds its refund, which is no event of the machine.
-        addOutputs(Bytes.EMPTY, result.thrown() == null ? result.events() : List.of());
+        String what = "L1 message " + message.index();
+        CallResult<?> result = reported(what, null, deliver(what, message));
+        results.add(result.withoutEncoding());
+        // A failed deposit's result holds its refund, which is no event of the machine.
+        boolean isRefunded = message.gwei() > 0 && result.thrown() != null;
+        addOutputs(result.encoded(), isRefunded ? List.of() : result.events());
       }
       deliveredBatch = Optional.of(new DeliveredL1Batch(batch, results));
     }
@@ -282,13 +284,38 @@ public final class BlockExecutor<R> {
     return lastMessage;
   }
 
-  private CallResult<Boolean> deliver(L1Message message) {
+  private CallResult<?> deliver(String what, L1Message message) {
     lastMessage = message.index();
     state.begin(); // A message that is skipped must not report the writes of the step before.
     if (L1ProgressTable.takeSkip(state, message.index())) {
       return fail(message, new HotShotException("the operators have agreed to fail this message"));
     }
-    String what = "L1 message " + message.index();
+    Optional<L1Calls<?, R>> calls = L1Calls.of(message, machine, regime, blockContext);
+    return calls.isPresent() ? runAsCall(what, message, calls.get()) : runHandler(what, message);
+  }
+
+  /**
+   * Runs a message as its sender's call. It fails as a signed call would, so what it has kept
+   * stays: otherwise a caller could try again for free by going through L1.
+   */
+  private CallResult<R> runAsCall(String what, L1Message message, L1Calls<?, R> calls) {
+    CallResult<R> result =
+        run(
+            what,
+            info(Optional.of(new PublicKey(message.sender())), Optional.of(message)),
+            Math.min(limits.perCall(), limits.perMessage()),
+            block -> calls.execute(store, message, block),
+            resultCodec);
+    work = WorkMeter.sum(work, meter.used());
+    if (result.status() != CallResult.Status.DONE) {
+      L1ProgressTable.addFailure(state, message.index(), blockContext.height());
+    }
+    return result.status() == CallResult.Status.LATER
+        ? CallResult.refused("the call is postponed, but a message cannot wait; send it again")
+        : result;
+  }
+
+  private CallResult<Boolean> runHandler(String what, L1Message message) {
     CallResult<Boolean> result =
         run(
             what,
@@ -417,6 +444,10 @@ public final class BlockExecutor<R> {
   }
 
   private Info info(Optional<PublicKey> client) {
+    return info(client, Optional.empty());
+  }
+
+  private Info info(Optional<PublicKey> client, Optional<L1Message> message) {
     Instant time = Instant.ofEpochMilli(blockContext.millis());
     return new Info(
         blockContext.height(),
@@ -424,7 +455,8 @@ public final class BlockExecutor<R> {
         blockContext.proposer(),
         blockContext.epoch().committee(),
         missedLeaders,
-        client);
+        client,
+        message);
   }
 
   private CallResult<R> execute(SignedRequest request, Transaction call, Info info) {

@@ -45,8 +45,7 @@ public record CallResult<R>(
         Bytes encoded = codec.isPresent() ? encode(codec.get(), result) : Bytes.EMPTY;
         yield new CallResult<>(Status.DONE, result, encoded, null, null, List.of());
       }
-      case Outcome.Never<R>(String reason) ->
-          new CallResult<>(Status.REFUSED, null, Bytes.EMPTY, reason, null, List.of());
+      case Outcome.Never<R>(String reason) -> refused(reason);
       case Outcome.Later<R> _ -> of(Status.LATER);
     };
   }
@@ -63,6 +62,10 @@ public record CallResult<R>(
 
   static <R> CallResult<R> threw(Throwable thrown) {
     return new CallResult<>(Status.THREW, null, Bytes.EMPTY, thrown.toString(), thrown, List.of());
+  }
+
+  static <R> CallResult<R> refused(String reason) {
+    return new CallResult<>(Status.REFUSED, null, Bytes.EMPTY, reason, null, List.of());
   }
 
   CallResult<R> with(List<Event> emitted) {

@@ -6,9 +6,9 @@ import io.hotshot4j.state.machine.Event;
 import java.util.List;
 
 /** A batch from L1 that a block has delivered, with a result for each of its messages. */
-public record DeliveredL1Batch(L1Batch batch, List<CallResult<Boolean>> results) {
+public record DeliveredL1Batch(L1Batch batch, List<CallResult<?>> results) {
   /**
-   * Returns a failed message's result with the refund attached as its only event. A failed message
+   * Returns a failed deposit's result with the refund attached as its only event. A failed deposit
    * has no events of its own, so its receipt can store the refund there.
    */
   static CallResult<Boolean> refunded(CallResult<Boolean> failed, Withdrawal refund) {
@@ -19,7 +19,7 @@ public record DeliveredL1Batch(L1Batch batch, List<CallResult<Boolean>> results)
   public String failures() {
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < results.size(); i++) {
-      if (results.get(i).thrown() != null) {
+      if (results.get(i).status() != CallResult.Status.DONE) {
         text.append(
             ". On this node, L1 message %d fails with %s"
                 .formatted(batch.first() + i, results.get(i).reason()));

@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.l1.Withdrawal;
 import io.hotshot4j.l1.internal.Recipients;
@@ -167,6 +168,9 @@ public class ReadOnlyStateView implements StateView, TableScan.View {
 
   @Override
   public Optional<String> objectionToAccount(Bytes account) {
+    if (account.length() != EthereumAddress.LENGTH) {
+      meter.write(0); // Validating a key takes about as long, and a call may name thousands.
+    }
     return recipients.objectionToAccount(
         account, L1ProgressTable.position(overlay).map(L1Position::inbox), Ed25519.verifier());
   }

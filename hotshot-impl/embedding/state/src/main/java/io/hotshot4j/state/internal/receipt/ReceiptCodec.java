@@ -170,18 +170,19 @@ final class ReceiptCodec {
   }
 
   /**
-   * Returns the receipt of an L1 message. The only event that is stored with a failed message is
+   * Returns the receipt of an L1 message. The only event that is stored with a failed deposit is
    * its refund.
    */
   private static MessageReceipt receipt(L1Message message, Ending how) throws DecodeException {
     if (how.status() == Status.DONE) {
       return new OfMessage(message, Optional.empty(), Optional.empty(), how.events());
     }
-    Optional<Withdrawal> refund =
-        how.events().isEmpty()
-            ? Optional.empty()
-            : Optional.of(Withdrawal.read(new CanonicalReader(how.events().getFirst().data())));
-    return new OfMessage(message, Optional.of(how.reason().orElse("")), refund, List.of());
+    Optional<String> failure = Optional.of(how.reason().orElse(""));
+    if (message.gwei() == 0 || how.events().isEmpty()) {
+      return new OfMessage(message, failure, Optional.empty(), how.events());
+    }
+    Withdrawal refund = Withdrawal.read(new CanonicalReader(how.events().getFirst().data()));
+    return new OfMessage(message, failure, Optional.of(refund), List.of());
   }
 
   private static Ending ending(CanonicalReader reader) throws DecodeException {

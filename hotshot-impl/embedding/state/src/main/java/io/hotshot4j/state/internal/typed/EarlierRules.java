@@ -1,9 +1,9 @@
 package io.hotshot4j.state.internal.typed;
 
 /**
- * Tells tables and codecs that their thread executes a block under state rules before version 4.
- * They must then behave as they did when such blocks were decided. The store cannot tell them,
- * because a codec is given none, and a machine may wrap its store.
+ * Tells tables, codecs and accounts that their thread executes a block under state rules before
+ * version 4. They must then behave as they did when such blocks were decided. The store cannot tell
+ * them, because a codec is given none, and a machine may wrap its store.
  */
 public final class EarlierRules {
   private static final ScopedValue<Boolean> APPLY = ScopedValue.newInstance();

@@ -12,6 +12,8 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.l1.L1Batch;
+import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.internal.app.SimulatedL1Inbox;
@@ -45,6 +47,7 @@ final class Chain {
   static final StateMachine<Object> NOTHING = (_, _, _) -> Outcome.done(true);
   static final long EXPIRY = MemberUpgradeOrSkipConsent.expiry(0);
   static final int WALLET = 9;
+  static final Bytes BRIDGE = Bytes.ofHex("bb".repeat(20));
   private static final Verifier KEYS = Ed25519.suite(Ed25519.insecureKeyPair(0)).verifier();
 
   final Genesis genesis;
@@ -96,12 +99,35 @@ final class Chain {
 
   SpeculativeState<Object> block(SignedRequest... requests) {
     BlockExecutor<Object> run = begin(() -> false);
-    inbox
-        .entry(L1ProgressTable.position(state), genesis.committee())
-        .ifPresent(entry -> assertEquals(Optional.empty(), run.deliver(entry)));
+    deliver(run);
     for (SignedRequest request : requests) {
       assertEquals(Optional.empty(), run.add(request, _ -> false));
     }
+    return finish(run);
+  }
+
+  /** Executes the messages that wait in the inbox, as those of {@link #BRIDGE}. */
+  void deliver(BlockExecutor<Object> run) {
+    inbox
+        .entry(L1ProgressTable.position(state), genesis.committee())
+        .map(L1Entry::batch)
+        .map(it ->
+            inbox.signed(
+                new L1Batch(BRIDGE, it.block(), it.first(), it.messages()), genesis.committee()))
+        .ifPresent(entry -> assertEquals(Optional.empty(), run.deliver(entry)));
+  }
+
+  /** Lets all members consent to other state rules, and switches to them. */
+  void switchRules(int rules) {
+    for (int member = 0; member < 4; member++) {
+      block(signed(member, MemberUpgradeOrSkipConsent.ofRules(rules), EXPIRY));
+    }
+    BlockExecutor<Object> run = begin(() -> false);
+    assertEquals(Optional.empty(), run.switchRules(rules));
+    finish(run);
+  }
+
+  private SpeculativeState<Object> finish(BlockExecutor<Object> run) {
     SpeculativeState<Object> layer = run.finish();
     state = layer.trie();
     height = height.next();

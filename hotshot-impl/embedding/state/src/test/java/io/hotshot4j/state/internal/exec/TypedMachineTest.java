@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
@@ -17,11 +18,13 @@ import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.machine.Store;
 import io.hotshot4j.state.typed.Account;
+import io.hotshot4j.state.typed.Codec;
 import io.hotshot4j.state.typed.Since;
 import io.hotshot4j.state.typed.Table;
 import io.hotshot4j.state.typed.TypedMachine;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class TypedMachineTest {
@@ -109,6 +112,52 @@ class TypedMachineTest {
     for (String call : ADDED) {
       assertTrue(check(chain, call).isAccepted());
       assertEquals(CallResult.Status.DONE, chain.run(call).getFirst().status());
+    }
+  }
+
+  private sealed interface Payment {
+    record Line(Bytes memo, Optional<Account> to) {}
+
+    record Pay(Account first, List<Line> lines) implements Payment {}
+
+    record Burn(Account at) implements Payment {}
+  }
+
+  private static final class Payments implements TypedMachine<Payment, Object> {
+    @Override
+    public Class<Payment> callType() {
+      return Payment.class;
+    }
+
+    @Override
+    public boolean allowsAccount(int version, Payment call, Account account) {
+      return call instanceof Payment.Burn;
+    }
+
+    @Override
+    public Outcome<Object> execute(Store state, Payment call, Account caller, BlockInfo block) {
+      return Outcome.done(true);
+    }
+  }
+
+  @Test
+  void anAccountThatNobodyControlsIsNotAdmittedInAnyFieldUnlessTheMachineAllowsIt() {
+    Chain chain = new Chain(Chain.THIRD, new Payments());
+    Account own = Account.of(WALLET);
+    Function<Payment, String> json = call -> Codec.of(Payment.class).encode(call).utf8();
+    for (String hex :
+        List.of("00".repeat(20), "00".repeat(12) + "ab".repeat(20), "ff".repeat(32))) {
+      Account lost = Account.parse(hex);
+      var memo = new Payment.Line(lost.bytes(), Optional.empty());
+      var line = new Payment.Line(Bytes.EMPTY, Optional.of(lost));
+      for (Payment call :
+          List.of(new Payment.Pay(lost, List.of()), new Payment.Pay(own, List.of(memo, line)))) {
+        Driver.mentions(check(chain, json.apply(call)).reason(), "would be lost");
+        // Admission is local policy, so the blocks that have such a call still replay.
+        assertEquals(CallResult.Status.DONE, chain.run(json.apply(call)).getFirst().status());
+      }
+      assertTrue(check(chain, json.apply(new Payment.Pay(own, List.of(memo)))).isAccepted());
+      assertTrue(check(chain, json.apply(new Payment.Burn(lost))).isAccepted());
     }
   }
 

@@ -132,7 +132,7 @@ class QuestionsTest {
 
     @Override
     public void onL1Message(Store state, L1Message deposit, BlockInfo block) {
-      Account.recipientOf(deposit);
+      Account.recipientOf(state, deposit);
     }
 
     @Override
