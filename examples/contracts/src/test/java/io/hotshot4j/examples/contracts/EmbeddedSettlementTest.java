@@ -18,6 +18,7 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.ethereum.internal.http.JsonRpc;
+import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.node.Node;
@@ -114,9 +115,10 @@ class EmbeddedSettlementTest {
     List<NodeHome> all =
         IntStream.range(0, 6).mapToObj(i -> NodeHome.of(directory.resolve("node" + i))).toList();
     List<NodeHome> homes = all.subList(0, 4);
+    long l1ChainId = Anvil.CHAIN_ID;
     // snippet:genesis
     List<Seat> seats = homes.stream().map(home -> Seat.of(home.key())).toList();
-    Genesis genesis = Settlement.genesis(seats);
+    Genesis genesis = Settlement.genesis(seats, l1ChainId);
     // end:genesis
     all.subList(0, 5).forEach(home -> start(home, genesis));
     startWithSuite(all.get(5), genesis);

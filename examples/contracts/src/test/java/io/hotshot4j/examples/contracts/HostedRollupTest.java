@@ -58,7 +58,8 @@ class HostedRollupTest {
   @Test
   void aDepositArrivesAndAWithdrawalIsPaidOnce(@TempDir Path home) throws Exception {
     assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 26 or later");
-    Genesis genesis = Rollup.genesis(List.of(Seat.of(NodeHome.of(home).key())), new Till());
+    Genesis genesis =
+        Rollup.genesis(List.of(Seat.of(NodeHome.of(home).key())), new Till(), Anvil.CHAIN_ID);
     MemoryNetwork network = MemoryNetwork.create();
     try (HostedProvider l1 = HostedProvider.start(Tools.anvil(Program.tools()))) {
       l1.anvil().fund(StakeTable.accountOf(USER));

@@ -15,6 +15,7 @@ import io.hotshot4j.ethereum.internal.l1.L1Client;
 import io.hotshot4j.ethereum.internal.l1.Payer;
 import io.hotshot4j.ethereum.internal.l1.Sender;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
+import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.Founders;
 import io.hotshot4j.harness.Program;
@@ -66,7 +67,7 @@ class StakedStateTest {
   private final List<KeyPair> keys =
       IntStream.range(0, 5).mapToObj(Ed25519::insecureKeyPair).toList();
   private final Genesis genesis =
-      Rollup.genesis(keys.stream().limit(4).map(Seat::of).toList(), new Faucet());
+      Rollup.genesis(keys.stream().limit(4).map(Seat::of).toList(), new Faucet(), Anvil.CHAIN_ID);
   private final int port = FreePorts.next();
   private final URI provider = URI.create("http://127.0.0.1:" + port);
   private final JsonRpc l1 = new JsonRpc(provider, Duration.ofSeconds(20));

@@ -24,6 +24,7 @@ import io.hotshot4j.ethereum.internal.l1.Contract;
 import io.hotshot4j.ethereum.internal.l1.Payer;
 import io.hotshot4j.ethereum.internal.types.AbiWriter;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
+import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.l1.Claim;
@@ -185,7 +186,8 @@ class StateRollupTest {
   }
 
   private Genesis genesis(int members) {
-    return Rollup.genesis(keys.subList(0, members).stream().map(Seat::of).toList(), new Bank());
+    return Rollup.genesis(
+        keys.subList(0, members).stream().map(Seat::of).toList(), new Bank(), Anvil.CHAIN_ID);
   }
 
   private void finalizeL1() throws IOException {
@@ -242,8 +244,9 @@ class StateRollupTest {
     String secret = funded(2);
     List<Seat> seats = keys.subList(0, 3).stream().map(Seat::of).toList();
     Bank machine = new Bank();
+    long l1ChainId = Anvil.CHAIN_ID;
     // snippet:deploy
-    Genesis genesis = Rollup.genesis(seats, machine);
+    Genesis genesis = Rollup.genesis(seats, machine, l1ChainId);
     String bridge = Rollup.deploy(l1, payer, genesis);
     // end:deploy
     long deployedIn = rpc.call("eth_blockNumber").counter();

@@ -129,7 +129,8 @@ class JavaClientTest {
     String address = Payer.of(SECRET).requireKey().address().toString();
     l1.fund(address);
     l1.fund(Payer.of(PAYER).requireKey().address().toString());
-    Genesis genesis = Rollup.genesis(List.of(Seat.of(NodeHome.of(home).key())), new Bank());
+    Genesis genesis =
+        Rollup.genesis(List.of(Seat.of(NodeHome.of(home).key())), new Bank(), Anvil.CHAIN_ID);
     String bridge = Rollup.deploy(l1.url(), PAYER, secondEpoch(genesis), 1, Duration.ofHours(1));
     Rollup<Long> rollup =
         own(

@@ -10,6 +10,7 @@ import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.support.internal.file.DurableFiles;
+import io.hotshot4j.support.internal.genesis.GenesisL1;
 import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonFileFieldReader;
@@ -39,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  *   "maxBlockBytes": 4194304,
  *   "daCommittee": 4,
  *   "application": "<hex digits>",
+ *   "l1ChainId": 1,
  *   "stateRules": 4,
  *   "machineVersion": 1,
  *   "initialState": "0x...",
@@ -53,7 +55,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@code stateRules} and {@code machineVersion} are for state machines. An absent {@code
  * machineVersion} is 1, and from {@code stateRules} 3 on is recorded as unspecified. An EVM chain
- * with {@code stateRules} 2 allows fee addresses.
+ * with {@code stateRules} 2 allows fee addresses. {@code l1ChainId} names the only L1 on which the
+ * network may settle.
  *
  * <p>To read a file whose members have {@code ethereum} fields, call {@code read(path, new
  * EthereumFields())}, as the builder of a node does.
@@ -71,6 +74,7 @@ public final class GenesisFile {
           "maxBlockBytes",
           "daCommittee",
           "application",
+          "l1ChainId",
           "stateRules",
           "machineVersion",
           "initialState",
@@ -165,8 +169,10 @@ public final class GenesisFile {
     // data.
     Genesis plain = genesis.withApplication(GenesisRulesAndMachineVersion.otherData(genesis));
     boolean hasRules = rules.isSupported() && rules.applyTo(plain).equals(genesis);
-    fields.add("\"application\" : \"" + (hasRules ? plain : genesis).application().toHex() + '"');
+    Bytes application = hasRules ? GenesisL1.otherData(genesis) : genesis.application();
+    fields.add("\"application\" : \"" + application.toHex() + '"');
     if (hasRules) {
+      GenesisL1.chainId(genesis).ifPresent(id -> fields.add("\"l1ChainId\" : " + id));
       fields.add("\"stateRules\" : " + rules.rules());
       if (rules.machineVersion() != GenesisRulesAndMachineVersion.UNNAMED) {
         fields.add("\"machineVersion\" : " + rules.machineVersion());
@@ -198,6 +204,9 @@ public final class GenesisFile {
     Genesis genesis =
         plain.withApplication(
             extension.application(plain, entries.stream().map(Entry::additions).toList()));
+    if (root.has("l1ChainId")) {
+      genesis = GenesisL1.naming(genesis, root.number("l1ChainId", 0, 1, Long.MAX_VALUE));
+    }
     if (root.has("stateRules") || root.has("machineVersion")) {
       int rules = (int) root.number("stateRules", 1, 1, GenesisRulesAndMachineVersion.NEWEST);
       int version = (int) root.number("machineVersion", rules < 3 ? 1 : 0, 1, Integer.MAX_VALUE);

@@ -1,6 +1,7 @@
 package io.hotshot4j.storage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,11 +13,14 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.support.internal.genesis.GenesisL1;
+import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,6 +71,31 @@ class GenesisFileTest {
         """
             .formatted(Hash.ZERO, GENESIS.hash()),
         GenesisFile.format(GENESIS));
+  }
+
+  @Test
+  void theHashCoversTheL1WhichIsStoredBeforeTheVersions() {
+    var versions = new GenesisRulesAndMachineVersion(4, 2);
+    Genesis plain = GENESIS.withApplication(Bytes.ofHex("abcd"));
+    Genesis named = versions.applyTo(GenesisL1.naming(plain, 11_155_111));
+    assertEquals(named, GenesisL1.naming(versions.applyTo(GenesisL1.naming(plain, 1)), 11_155_111));
+    assertNotEquals(named.hash(), GenesisL1.naming(named, 1).hash());
+    assertEquals(
+        "abcd%s00%016x%s000000000400000002"
+            .formatted(
+                Bytes.ofUtf8("hotshot4j/l1-chain").toHex(),
+                11_155_111,
+                Bytes.ofUtf8("hotshot4j/state-rules").toHex()),
+        named.application().toHex());
+    assertEquals(OptionalLong.empty(), GenesisL1.chainId(versions.applyTo(plain)));
+
+    String text = GenesisFile.format(named);
+    assertTrue(text.contains("\"abcd\",\n  \"l1ChainId\" : 11155111,"), text);
+    assertEquals(named, GenesisFile.parse(text));
+    for (String other : List.of("1", "0", "-1", "\"1\"")) {
+      assertThrows(
+          IllegalArgumentException.class, () -> GenesisFile.parse(text.replace("11155111", other)));
+    }
   }
 
   /** The hash is the one that release 8 computes for this file. */

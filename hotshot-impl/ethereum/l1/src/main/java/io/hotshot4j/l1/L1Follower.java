@@ -141,6 +141,7 @@ public final class L1Follower implements L1Source {
 
     Ed25519Only.require("following L1", genesis, IllegalStateException::new);
     L1Client l1 = clients.get();
+    Runnable endRestriction = l1.restrictTo(genesis);
     Provider rpc = new PacedProvider(l1, inbox, isPaced);
     BatchReader reader = new BatchReader(rpc, inbox.bytes(), genesis.hash(), bridge, needsBridge);
     try {
@@ -148,6 +149,7 @@ public final class L1Follower implements L1Source {
         checkAtStart(l1, reader, limit);
       }
     } catch (BatchReader.WrongInbox e) {
+      endRestriction.run();
       l1.close();
       throw new IllegalStateException(e.getMessage(), e);
     } catch (IOException e) {
@@ -170,6 +172,7 @@ public final class L1Follower implements L1Source {
     worker.start();
     return () -> {
       worker.close();
+      endRestriction.run();
       l1.close();
     };
   }

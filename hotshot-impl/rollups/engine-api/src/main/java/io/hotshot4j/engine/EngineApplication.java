@@ -69,10 +69,11 @@ import org.jspecify.annotations.Nullable;
  *       {@code NodeExtension.following}. Changes of members then need {@code Members} with {@code
  *       ChainFormat.EXECUTED}. A chain that has begun with {@code Members.create()} cannot follow
  *       L1, and such a node refuses to start.
- *   <li>For a bridge, build the follower with {@code allowBridge}, whose function <b>must make both
- *       checks that its Javadoc names</b>. The {@code Settlement} needs the root and the paths of
- *       the block tree, and {@code Members} with {@code keepAddresses}. Give the writer that posts
- *       states to L1 the bridge's address as {@code inbox}, which keeps the bridge open.
+ *   <li>For a bridge, create the genesis with {@code Settlement.genesis(members, l1ChainId)}. Build
+ *       the follower with {@code allowBridge}, whose function <b>must make both checks that its
+ *       Javadoc names</b>. The {@code Settlement} needs the root and the paths of the block tree,
+ *       and {@code Members} with {@code keepAddresses}. Give the writer that posts states to L1 the
+ *       bridge's address as {@code inbox}, which keeps the bridge open.
  * </ul>
  */
 public abstract sealed class EngineApplication implements ManagedApplication

@@ -12,6 +12,7 @@ import io.hotshot4j.ethereum.L1Connection;
 import io.hotshot4j.ethereum.PaymentOptions;
 import io.hotshot4j.ethereum.internal.l1.L1Client;
 import io.hotshot4j.ethereum.internal.l1.MessageQueue;
+import io.hotshot4j.ethereum.internal.l1.ParentChain;
 import io.hotshot4j.ethereum.internal.l1.Payer;
 import io.hotshot4j.ethereum.internal.l1.Sender;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
@@ -96,12 +97,15 @@ public final class Rollup<R> implements AutoCloseable {
    * StateRules#newest newest state rules}, the machine's version and a random chain id. Create it
    * once, and give it to all nodes. Never use a genesis for a second chain.
    *
+   * @param l1ChainId the only L1 on which the bridge can be deployed and the nodes start, as {@code
+   *     eth_chainId} returns it: 1 for Ethereum's main network. A rehearsal on another L1 thus
+   *     needs its own genesis, whose states are worthless on the real one
    * @throws IllegalArgumentException unless every member has an address with a valid proof
    */
-  public static Genesis genesis(List<Seat> members, StateMachine<?> machine) {
+  public static Genesis genesis(List<Seat> members, StateMachine<?> machine, long l1ChainId) {
     requireAddresses(new Roster(members));
     long chainId = new SecureRandom().nextLong(1, 1L << 53); // JSON parsers keep 53 bits.
-    return StateRules.newest(Settlement.genesis(members).withChainId(chainId), machine);
+    return StateRules.newest(Settlement.genesis(members, l1ChainId).withChainId(chainId), machine);
   }
 
   private static void requireAddresses(Roster roster) {
@@ -119,6 +123,7 @@ public final class Rollup<R> implements AutoCloseable {
    *
    * @param payer as for {@link Builder#payer}
    * @return the bridge's address
+   * @throws IOException also if the genesis names another L1
    * @throws IllegalArgumentException if a member has no Ethereum address
    */
   public static String deploy(URI provider, String payer, Genesis genesis)
@@ -187,6 +192,7 @@ public final class Rollup<R> implements AutoCloseable {
     }
     Payer account = Payer.of(payer);
     try (L1Client l1 = L1Client.borrow(connection)) {
+      ParentChain.requireNamedBy(l1, first.genesis());
       BridgeCreation contracts =
           BridgeKind.state(l1.call("eth_chainId").counter()).startingWith(first, step, window);
       return Sender.wallet(l1, account, options)
@@ -463,8 +469,8 @@ public final class Rollup<R> implements AutoCloseable {
      *
      * @throws IllegalStateException also if the node has {@code Members}, a {@code Settlement} or
      *     {@code followL1}
-     * @throws HotShotException also if the provider shows that the address is not that of a genuine
-     *     bridge for this genesis
+     * @throws HotShotException also if the provider serves another L1 than the genesis names, or
+     *     shows that the address is not that of a genuine bridge for this genesis
      */
     public Rollup<R> start() {
       return new Rollup<>(this);

@@ -11,6 +11,7 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.ethereum.internal.http.JsonRpc;
@@ -30,6 +31,7 @@ import io.hotshot4j.settlement.internal.l1.BridgeKind;
 import io.hotshot4j.state.StateBuilder;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.request.RequestException;
+import io.hotshot4j.support.internal.genesis.GenesisL1;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -47,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Which contracts a member follows, and a wallet trusts. */
 class ActivationTest {
   private static final String SECRET = "%064x".formatted(1);
+  private static final String OTHER_L1 = "chain id 1, but the genesis is for chain id 31337";
 
   private Path home;
   private Genesis genesis;
@@ -129,10 +132,43 @@ class ActivationTest {
   @Test
   @Tag("slow")
   void refusesTheBridgeOfAnotherL1() throws Exception {
+    genesis = GenesisL1.unnamed(genesis);
     try (FakeBridge bridge = new FakeBridge(FakeBridge.genuine(genesis))) {
       bridge.chainId = 1;
       assertForged(bridge);
     }
+  }
+
+  @Test
+  void neitherDeploysNorStartsOnAnotherL1ThanTheGenesisNames() throws Exception {
+    try (FakeBridge bridge = genuineOnMainNetwork()) {
+      assertFails(IOException.class, OTHER_L1, () -> Rollup.deploy(bridge.url(), SECRET, genesis));
+      assertFails(HotShotException.class, OTHER_L1, OneMember.rollup(home, genesis, bridge)::start);
+      assertEquals(List.of(), bridge.calls);
+      assertEquals(List.of(), bridge.sent);
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void neverUsesAnotherL1WhoseProviderWasDownAtTheStart() throws Exception {
+    try (FakeBridge bridge = genuineOnMainNetwork()) {
+      bridge.behave(FakeL1Provider.Behavior.DEAD);
+      try (Rollup<Long> rollup = OneMember.rollup(home, genesis, bridge).payer(SECRET).start()) {
+        bridge.behave(FakeL1Provider.Behavior.CORRECT);
+        awaitRefusal(rollup, OTHER_L1);
+        assertEquals(List.of(), bridge.calls);
+      }
+    }
+  }
+
+  /** Returns the contracts that anybody could create for the genesis on the L1 with chain id 1. */
+  private FakeBridge genuineOnMainNetwork() throws IOException {
+    FakeBridge bridge =
+        new FakeBridge(
+            BridgeKind.state(1).startingWith(Membership.of(genesis), 1, FakeBridge.WINDOW));
+    bridge.chainId = 1;
+    return bridge;
   }
 
   private void assertForged(FakeBridge bridge) {
@@ -222,7 +258,7 @@ class ActivationTest {
     assertFails(
         IllegalArgumentException.class,
         "Seat.of(KeyPair)",
-        () -> Rollup.genesis(List.of(without), (_, _, _) -> Outcome.done(0)));
+        () -> Rollup.genesis(List.of(without), (_, _, _) -> Outcome.done(0), 1));
     try (FakeBridge bridge = new FakeBridge(FakeBridge.genuine(genesis));
         Rollup<Long> rollup = OneMember.rollup(home, genesis, bridge).start()) {
       assertFails(

@@ -39,7 +39,8 @@ final class OneMember {
   }
 
   static Genesis genesis(Path home) {
-    return Rollup.genesis(List.of(Seat.of(NodeHome.of(home).key())), new Machine());
+    return Rollup.genesis(
+        List.of(Seat.of(NodeHome.of(home).key())), new Machine(), FakeBridge.CHAIN_ID);
   }
 
   static StateBuilder<Long> node(Path home, Genesis genesis) {

@@ -357,7 +357,10 @@ class RollupClientTest {
   @Test
   void nothingIsDepositedUnlessTheBridgeIsTheNetworksOwn() throws Exception {
     Genesis other =
-        Rollup.genesis(List.of(Seat.of(Ed25519.insecureKeyPair(1))), (_, _, _) -> Outcome.done(0));
+        Rollup.genesis(
+            List.of(Seat.of(Ed25519.insecureKeyPair(1))),
+            (_, _, _) -> Outcome.done(0),
+            FakeBridge.CHAIN_ID);
     try (var l1 = new FakeBridge(FakeBridge.genuine(other))) {
       RollupClient client = client(it -> it.bridge(l1.address.toString(), List.of(l1.url())));
       answer(info(l1.address, 3), served(proof(FIRST, STATE, "\0")));

@@ -1,7 +1,10 @@
 package io.hotshot4j.settlement;
 
+import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.ethereum.L1Connection;
 import io.hotshot4j.ethereum.internal.l1.L1Client;
 import io.hotshot4j.ethereum.internal.l1.MessageQueue;
@@ -14,9 +17,11 @@ import io.hotshot4j.l1.internal.Recipients;
 import io.hotshot4j.node.Node;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
+import io.hotshot4j.node.internal.L1StartupTimeBudget;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.settlement.internal.l1.ChainKind;
 import io.hotshot4j.settlement.internal.l1.StateKind;
+import io.hotshot4j.support.internal.genesis.GenesisL1;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -49,6 +54,8 @@ import java.util.stream.Stream;
  * Logs and errors contain neither the payer's secret nor more of a URL than its host and port.
  */
 public final class Ethereum implements NodeExtension {
+  private static final Duration CHECK_LIMIT = Duration.ofSeconds(3);
+
   private final L1Client l1;
   private final Optional<EthereumAddress> table;
   private final Optional<Duration> pollInterval;
@@ -60,6 +67,7 @@ public final class Ethereum implements NodeExtension {
   private final List<Object> parts = new CopyOnWriteArrayList<>();
 
   private final AtomicBoolean isUsed = new AtomicBoolean();
+  private final AtomicBoolean hasStarted = new AtomicBoolean();
 
   private Ethereum(Builder builder) {
     settings = builder.posting.connect();
@@ -153,6 +161,26 @@ public final class Ethereum implements NodeExtension {
     }
     node.with(
         new Settling(settings, pollInterval.orElse(L1Client.FASTEST_PACE), follower, monitor));
+  }
+
+  /**
+   * Restricts the providers to the L1 that the genesis names. It runs before the extensions that
+   * {@link #prepare} has added, which send the requests.
+   *
+   * @throws HotShotException if the node is starting, and all providers serve another L1
+   */
+  @Override
+  public void attach(NodeRun run, HotShotNode engine) {
+    Genesis genesis = run.genesis();
+    AutoCloseable restriction = l1.restrictTo(genesis)::run;
+    var _ = run.own(restriction);
+    if (!hasStarted.getAndSet(true) && GenesisL1.chainId(genesis).isPresent()) {
+      Duration limit = L1StartupTimeBudget.limit(run.find(L1StartupTimeBudget.class), CHECK_LIMIT);
+      Optional<String> objection = l1.objectionToChain(limit);
+      if (objection.isPresent()) {
+        throw new HotShotException(objection.get());
+      }
+    }
   }
 
   /** Returns the node's extension of a type, and adds one if it has none. */

@@ -157,11 +157,15 @@ public final class L1Contracts implements AutoCloseable {
   public String deployLightClient(Membership first, List<URI> nodes)
       throws IOException, InterruptedException {
     try (HttpCertificates network = new HttpCertificates(first.genesis(), () -> nodes)) {
-      return deploy(
-          "LightClient",
-          ContractCode.lightClient(
-              first.genesis().hash(), first.epoch(), network.committee(first)));
+      return deployLightClient(first, network.committee(first));
     }
+  }
+
+  String deployLightClient(Membership first, Hash committee)
+      throws IOException, InterruptedException {
+    ParentChain.requireNamedBy(l1, first.genesis());
+    return deploy(
+        "LightClient", ContractCode.lightClient(first.genesis().hash(), first.epoch(), committee));
   }
 
   /**
@@ -204,6 +208,7 @@ public final class L1Contracts implements AutoCloseable {
       throws IOException {
     MessageQueue.requireStep(step);
     MessageQueue.requireWindow(window);
+    ParentChain.requireNamedBy(l1, epochs.getFirst().genesis());
     BridgeCreation contracts =
         BridgeDeployment.plan(l1, epochs, height, nodes, first, step, window);
     EthereumAddress bridge = contracts.bridge();
@@ -239,6 +244,7 @@ public final class L1Contracts implements AutoCloseable {
       throw new IllegalArgumentException(
           "the bridge was not planned for these members of epoch " + first.epoch());
     }
+    ParentChain.requireNamedBy(l1, first.genesis());
     BridgeDeployment.requireUnopened(l1, contracts.bridge());
     sender()
         .pay(payment -> {

@@ -16,7 +16,6 @@ import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.settlement.internal.l1.ChainGuard;
 import io.hotshot4j.settlement.internal.l1.ChainKind;
 import io.hotshot4j.settlement.internal.l1.Committees;
-import io.hotshot4j.settlement.internal.l1.ContractCode;
 import io.hotshot4j.settlement.internal.l1.HttpCertificates;
 import io.hotshot4j.settlement.internal.l1.SettledHeights;
 import io.hotshot4j.settlement.internal.l1.StateUpdates;
@@ -153,7 +152,7 @@ public final class LightClient implements AutoCloseable {
       throws IOException, InterruptedException {
     try (L1Contracts l1 =
         L1Contracts.connect(Collections.singletonList(provider), payer, LOG::info)) {
-      return l1.deploy(ContractCode.lightClient(first.genesis().hash(), first.epoch(), committee));
+      return l1.deployLightClient(first, committee);
     }
   }
 

@@ -44,6 +44,7 @@ import io.hotshot4j.settlement.internal.signing.SignatureFile;
 import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.settlement.types.SettlementTree;
+import io.hotshot4j.support.internal.genesis.GenesisL1;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.time.Scheduler;
 import io.hotshot4j.transport.PeerId;
@@ -119,13 +120,25 @@ public final class Settlement implements NodeExtension {
 
   /**
    * Returns a genesis with these members. Its application data holds their Ethereum addresses, so
-   * do not replace that data.
+   * do not replace that data. For a network that will have a bridge, use {@link #genesis(List,
+   * long)}.
    *
    * @throws IllegalArgumentException if an address lacks a valid proof, or if the members with
    *     addresses are not a quorum
    */
   public static Genesis genesis(List<Seat> members) {
     return Committees.genesis(new Roster(members));
+  }
+
+  /**
+   * Like {@link #genesis(List)}, for a network that may settle only on one L1. Deploying its
+   * contracts or starting a node with the provider of another fails, so that a rehearsal's states
+   * can never be posted to the real contracts.
+   *
+   * @param l1ChainId as {@code eth_chainId} returns it: 1 for Ethereum's main network
+   */
+  public static Genesis genesis(List<Seat> members, long l1ChainId) {
+    return GenesisL1.naming(genesis(members), l1ChainId);
   }
 
   /**

@@ -22,6 +22,9 @@ public final class Anvil implements AutoCloseable, ProxyProvider.Backend {
   /** That of anvil's public test accounts. */
   public static final String MNEMONIC = "test ".repeat(11) + "junk";
 
+  /** Anvil's default. */
+  public static final long CHAIN_ID = 31_337;
+
   private static final String FIRST_ACCOUNT = "0xf39fd6e51aad88f6f4ce6ab8827279cfffb92266";
 
   private final URI url = URI.create("http://127.0.0.1:" + FreePorts.next());

@@ -10,6 +10,7 @@ import io.hotshot4j.examples.evmnode.settlement.SettlementArguments;
 import io.hotshot4j.examples.sequencer.cli.NodeProgram;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
+import io.hotshot4j.program.internal.cli.L1Arguments;
 import io.hotshot4j.program.internal.cli.ProgramNames;
 import io.hotshot4j.program.internal.cli.Programs;
 import io.hotshot4j.program.internal.commands.MemberKey;
@@ -58,6 +59,12 @@ public final class EvmNodeProgram extends NodeProgram {
           .put("--evm-genesis", NodeOptions.variable("--evm-genesis"))
           .buildOrThrow();
 
+  private static final Map<String, String> GENESIS_VARIABLES =
+      ImmutableMap.<String, String>builder()
+          .putAll(NodeOptions.VARIABLES)
+          .putAll(L1Arguments.VARIABLES)
+          .buildOrThrow();
+
   /** Those of {@code deposit} and {@code withdraw}, whose {@code --bridge} is an address. */
   private static final Map<String, String> BRIDGE_VARIABLES =
       ImmutableMap.<String, String>builder()
@@ -98,8 +105,7 @@ public final class EvmNodeProgram extends NodeProgram {
   static Optional<CommandLine> command(String name, Map<String, String> environment) {
     return switch (name) {
       case "genesis" ->
-          Optional.of(
-              Programs.commandLine(new GenesisProgram(), NodeOptions.VARIABLES, environment));
+          Optional.of(Programs.commandLine(new GenesisProgram(), GENESIS_VARIABLES, environment));
       case "fee-key" ->
           Optional.of(
               Programs.commandLine(

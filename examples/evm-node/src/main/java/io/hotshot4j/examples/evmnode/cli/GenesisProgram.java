@@ -10,10 +10,12 @@ import io.hotshot4j.engine.FeeRecipients;
 import io.hotshot4j.examples.sequencer.cli.BlockSize;
 import io.hotshot4j.examples.sequencer.node.ExecutedChain;
 import io.hotshot4j.program.internal.ProgramException;
+import io.hotshot4j.program.internal.cli.GenesisL1Arguments;
 import io.hotshot4j.program.internal.cli.Program;
 import io.hotshot4j.program.internal.cli.Programs;
 import io.hotshot4j.program.internal.cli.Removed;
 import io.hotshot4j.program.internal.members.GenesisFile;
+import io.hotshot4j.support.internal.genesis.GenesisL1;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.text.TextFileDecoder;
@@ -35,7 +37,7 @@ import picocli.CommandLine.Parameters;
     name = "evm-node genesis",
     sortOptions = false,
     description =
-        "Prints the genesis file of a new EVM chain. It names the members, in the given order, and"
+        "Prints the genesis file of a new EVM chain. It names the members, in the given order, its L1, and"
             + " the hash of one block of a running execution client. Give the same file to every"
             + " node.")
 @Removed(
@@ -49,6 +51,7 @@ final class GenesisProgram extends Program {
   private static final int MAX_ENTRY_BYTES = 4096;
 
   @Mixin private ClientArguments client = new ClientArguments();
+  @Mixin private GenesisL1Arguments l1 = new GenesisL1Arguments();
 
   @Option(
       names = "--anchor",
@@ -79,7 +82,7 @@ final class GenesisProgram extends Program {
   public Integer call() {
     Genesis members =
         FeeRecipients.allowFeeAddresses(
-            members()
+            GenesisL1.naming(members(), l1.chainId(this::tell))
                 .withProtocolVersion(SigningDomain.NEWEST_VERSION)
                 .withMaxBlockBytes(maxBlockBytes));
     try (EngineClient engine = client.builder().build()) {

@@ -63,7 +63,8 @@ public final class Chain {
   /** Starts the founders' clients, and writes the genesis. */
   void prepare() {
     say("starting %s members, each with its own execution client ...".formatted(founders));
-    List<String> genesis = new ArrayList<>(List.of("genesis"));
+    // The demo's L1, if it has one, is anvil.
+    List<String> genesis = new ArrayList<>(List.of("genesis", "--l1-chain-id=31337"));
     genesis.addAll(engineOptions(1));
     for (int i = 0; i < founders; i++) {
       genesis.add(entry(add().number()).toString());

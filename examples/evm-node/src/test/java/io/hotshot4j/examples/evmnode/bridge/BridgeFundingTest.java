@@ -47,6 +47,17 @@ class BridgeFundingTest extends WithWorld {
   }
 
   @Test
+  void nothingIsDeployedOnAnotherL1ThanTheGenesisNames() {
+    world.followed = Optional.empty();
+    world.l1.put("eth_chainId", "0x5");
+    world.contractsSee(5, 9);
+    String reason = "chain id 5, but the genesis is for chain id 1";
+    assertRefused(reason, deploy());
+    assertRefused(
+        reason, run(variables(), List.of("deploy", "--sequencer-url=" + world.node.url())));
+  }
+
+  @Test
   void aSupplyThatCannotBeEstablishedIsRefused() {
     world.followed = Optional.empty();
     world.client.put("eth_getBalance " + ZERO, World.ether("8"));

@@ -40,7 +40,7 @@ abstract class WithWorld {
 
   @BeforeEach
   void start() throws Exception {
-    try (LocalChain chain = new LocalChain(directory, 1)) {
+    try (LocalChain chain = new LocalChain(directory, 1, "--l1-chain-id=1")) {
       genesis = chain.genesis();
     }
     Files.writeString(

@@ -23,7 +23,7 @@ class AnchoredRouteTest {
       node.stop();
       long anchor = node.client.latest().number();
       // The second member never starts.
-      List<String> command = new ArrayList<>(List.of("genesis", "--anchor=latest"));
+      List<String> command = new ArrayList<>(List.of("genesis", LocalChain.L1, "--anchor=latest"));
       command.addAll(node.clientOptions());
       command.addAll(List.of(node.entry().toString(), chain.add().entry().toString()));
       Path genesis = chain.file("anchored.json");

@@ -50,6 +50,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** An EVM chain in this process: nodes that are started from their options, on scripted clients. */
 public final class LocalChain implements AutoCloseable {
+  /** The option with which a genesis names anvil, or the fake L1, which has the same chain id. */
+  static final String L1 = "--l1-chain-id=31337";
 
   private final Path directory;
   private final List<Node> nodes = new ArrayList<>();
@@ -67,6 +69,9 @@ public final class LocalChain implements AutoCloseable {
     node(0).client.writeJwtFile(file("jwt.hex"));
     node(0).client.writeGenesisFile(file("evm-genesis.json"));
     List<String> command = new ArrayList<>(List.of("genesis"));
+    if (Stream.of(genesisOptions).noneMatch(option -> option.startsWith("--l1-"))) {
+      command.add(L1);
+    }
     command.addAll(node(0).clientOptions());
     command.addAll(List.of(genesisOptions));
     nodes.forEach(node -> command.add(node.entry().toString()));

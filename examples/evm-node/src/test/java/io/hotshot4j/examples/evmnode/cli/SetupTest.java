@@ -13,6 +13,7 @@ import io.hotshot4j.ethereum.internal.types.EthereumKey;
 import io.hotshot4j.examples.evmnode.cli.LocalChain.Node;
 import io.hotshot4j.examples.sequencer.cli.DerivedProgram;
 import io.hotshot4j.program.internal.members.GenesisFile;
+import io.hotshot4j.support.internal.genesis.GenesisL1;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -42,7 +44,7 @@ class SetupTest {
   }
 
   private Command genesis(Path... entries) {
-    List<String> arguments = new ArrayList<>(List.of("genesis"));
+    List<String> arguments = new ArrayList<>(List.of("genesis", LocalChain.L1));
     arguments.addAll(first.clientOptions());
     Stream.of(entries).forEach(entry -> arguments.add(entry.toString()));
     return Command.run(Map.of(), arguments);
@@ -57,6 +59,15 @@ class SetupTest {
     Genesis genesis = GenesisFile.parse(genesis(first.entry()).output());
     assertEquals(SigningDomain.NEWEST_VERSION, genesis.protocolVersion());
     assertEquals(FeeRecipients.allowFeeAddresses(genesis), genesis);
+  }
+
+  @Test
+  void aNewChainMustNameItsL1() {
+    Genesis genesis = GenesisFile.parse(genesis(first.entry()).output());
+    assertEquals(OptionalLong.of(31_337), GenesisL1.chainId(genesis));
+    List<String> unnamed = new ArrayList<>(List.of("genesis", first.entry().toString()));
+    unnamed.addAll(first.clientOptions());
+    Command.run(Map.of(), unnamed).assertFails(1, "give --l1-provider, or --l1-chain-id");
   }
 
   @Test
@@ -113,7 +124,7 @@ class SetupTest {
   }
 
   private Command genesisWith(String option) {
-    List<String> arguments = new ArrayList<>(List.of("genesis", option));
+    List<String> arguments = new ArrayList<>(List.of("genesis", LocalChain.L1, option));
     arguments.addAll(first.clientOptions());
     arguments.add(first.entry().toString());
     return Command.run(Map.of(), arguments);

@@ -1,6 +1,7 @@
 package io.hotshot4j.bench.load;
 
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.support.internal.genesis.GenesisL1;
 import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import java.io.File;
 import java.util.List;
@@ -17,11 +18,12 @@ public final class Release8 {
         .anyMatch(entry -> new File(new File(entry).getParent(), "hotshot-api-0.8.0.jar").isFile());
   }
 
-  /** Returns a state machine's genesis with the newest state rules that these jars can run. */
+  /** Returns a state machine's genesis in the newest form that these jars can run. */
   public static Genesis limitRules(Genesis genesis, List<String> jars) {
     int machineVersion = GenesisRulesAndMachineVersion.of(genesis).machineVersion();
     return isIn(jars)
-        ? new GenesisRulesAndMachineVersion(STATE_RULES, machineVersion).applyTo(genesis)
+        ? new GenesisRulesAndMachineVersion(STATE_RULES, machineVersion)
+            .applyTo(GenesisL1.unnamed(genesis))
         : genesis;
   }
 }

@@ -32,6 +32,8 @@ import java.util.stream.Stream;
 public final class RollupNetwork implements AutoCloseable {
   public static final int MEMBERS = 4;
 
+  private static final long ANVIL_CHAIN_ID = 31_337;
+
   /** The first of anvil's public test accounts. */
   private static final String PAYER = Mnemonic.secret("test ".repeat(11) + "junk", 0).toHex();
 
@@ -107,7 +109,8 @@ public final class RollupNetwork implements AutoCloseable {
     Users.create(addresses, settings.accounts);
     List<Seat> seats =
         IntStream.range(0, MEMBERS).mapToObj(i -> Seat.of(NodeHome.of(home(i)).key())).toList();
-    Genesis genesis = Release8.limitRules(Rollup.genesis(seats, new Token(addresses)), jars);
+    Genesis genesis =
+        Release8.limitRules(Rollup.genesis(seats, new Token(addresses), ANVIL_CHAIN_ID), jars);
     Files.writeString(directory.resolve("genesis.json"), GenesisFile.format(genesis));
     Files.writeString(
         directory.resolve("bridge"), Rollup.deploy(l1, PAYER, genesis, 1, Duration.ofDays(30)));

@@ -2,6 +2,7 @@ package io.hotshot4j.chaos.bridge;
 
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.chaos.bridge.Evidence.Sample;
+import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.harness.ProxyProvider;
 import io.hotshot4j.harness.ScenarioException;
@@ -65,7 +66,9 @@ final class Network implements AutoCloseable {
     }
     genesis =
         Rollup.genesis(
-            founders().stream().map(it -> Seat.of(it.home().key())).toList(), new Coins());
+            founders().stream().map(it -> Seat.of(it.home().key())).toList(),
+            new Coins(),
+            Anvil.CHAIN_ID);
     GenesisFile.write(directory.resolve("genesis.json"), genesis);
   }
 

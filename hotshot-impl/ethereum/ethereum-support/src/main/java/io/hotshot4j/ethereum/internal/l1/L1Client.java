@@ -1,5 +1,6 @@
 package io.hotshot4j.ethereum.internal.l1;
 
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.ethereum.L1Connection;
 import io.hotshot4j.ethereum.internal.http.Http;
 import io.hotshot4j.ethereum.internal.http.JsonRpc;
@@ -7,6 +8,7 @@ import io.hotshot4j.ethereum.internal.http.ProviderUrls;
 import io.hotshot4j.ethereum.internal.http.Rpc;
 import io.hotshot4j.ethereum.internal.http.RpcErrorException;
 import io.hotshot4j.ethereum.internal.http.RpcException;
+import io.hotshot4j.support.internal.genesis.GenesisL1;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.time.Scheduler;
@@ -19,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -173,6 +176,30 @@ public final class L1Client implements Rpc, L1Connection, AutoCloseable {
     return providers.all().stream()
         .<Rpc>map(each -> new Pinned(providers, lagGuard, each, retryTime))
         .toList();
+  }
+
+  /**
+   * Refuses every provider of another L1 than a genesis names, if it names one. Such a provider
+   * gets no request but {@code eth_chainId}. This applies to all who share the connection.
+   *
+   * @return ends the restriction
+   */
+  public Runnable restrictTo(Genesis genesis) {
+    OptionalLong named = GenesisL1.chainId(genesis);
+    return named.isPresent() ? providers.restrictTo(named.getAsLong()) : () -> {};
+  }
+
+  /**
+   * Returns why no provider can be used, if within {@code limit} each has shown that it serves
+   * another chain than {@link #restrictTo} allows.
+   */
+  public Optional<String> objectionToChain(Duration limit) {
+    try {
+      within(limit, provider -> provider.call("eth_chainId"));
+      return Optional.empty();
+    } catch (IOException _) {
+      return providers.refusalOfAll();
+    }
   }
 
   /** Sends the calling thread's requests to the provider with this index until it fails. */

@@ -1,13 +1,17 @@
 package io.hotshot4j.ethereum.internal.l1;
 
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.ethereum.internal.http.Rpc;
 import io.hotshot4j.ethereum.internal.http.RpcErrorException;
 import io.hotshot4j.ethereum.internal.http.RpcException;
+import io.hotshot4j.support.internal.genesis.GenesisL1;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
+import java.net.URI;
 import java.util.Map;
+import java.util.OptionalLong;
 
 /** Checks, before anything is deployed, that HotShot's contracts can run on the given L1. */
 public final class ParentChain {
@@ -73,6 +77,24 @@ public final class ParentChain {
     } catch (RpcException e) {
       throw unconfirmed("a finalized block", FailureText.text(e));
     }
+  }
+
+  /** Throws if the genesis names an L1, and the provider serves another. */
+  public static void requireNamedBy(Rpc l1, Genesis genesis) throws IOException {
+    OptionalLong named = GenesisL1.chainId(genesis);
+    if (named.isPresent()) {
+      long served = l1.call("eth_chainId").counter();
+      if (served != named.getAsLong()) {
+        throw new IOException(otherL1(l1.server(), served, named.getAsLong()));
+      }
+    }
+  }
+
+  static String otherL1(URI provider, long served, long named) {
+    return ("%s serves the L1 with chain id %d, but the genesis is for chain id %d. Check the"
+            + " provider's URL. To use another L1, create a new genesis, because the states that"
+            + " members sign on one L1 would be valid on the other")
+        .formatted(provider, served, named);
   }
 
   private static Bytes probe(Rpc l1, String block) throws IOException {

@@ -10,7 +10,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +21,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides which L1 provider is asked first, and rejects providers that serve another chain. If
- * there is only one provider, it sends no requests of its own. Thread-safe.
+ * there is only one provider and no genesis names its chain, it sends no requests of its own.
+ * Thread-safe.
  */
 final class ProviderChoice {
   private static final Logger LOG = LoggerFactory.getLogger(ProviderChoice.class);
@@ -50,6 +53,12 @@ final class ProviderChoice {
 
   /** The chain ID of the first provider that returned data for a contract call; 0 until then. */
   private final AtomicLong provenChain = new AtomicLong();
+
+  /** The chain IDs that the geneses of the nodes that use these providers name. */
+  private final List<Long> named = new CopyOnWriteArrayList<>();
+
+  /** Why each provider that serves another chain than a genesis names was last refused. */
+  private final Map<Endpoint, String> refusals = new ConcurrentHashMap<>();
 
   ProviderChoice(List<Endpoint> all, Scheduler time) {
     this.all = all;
@@ -120,16 +129,29 @@ final class ProviderChoice {
     provenChain.compareAndSet(0, chains.getOrDefault(provider, 0L));
   }
 
+  /** Refuses the providers of all other chains, until the result is run. */
+  Runnable restrictTo(long chainId) {
+    named.add(chainId);
+    refusals.clear();
+    return () -> named.remove(Long.valueOf(chainId));
+  }
+
+  /** Returns the reason if every provider has been refused because of {@link #restrictTo}. */
+  Optional<String> refusalOfAll() {
+    return Optional.ofNullable(refusals.get(current)).filter(_ -> refusals.size() == all.size());
+  }
+
   /**
-   * Throws if a provider's chain ID differs from that of the chain on which a contract first
-   * answered, or, until one has, from the current provider's.
+   * Throws if a provider's chain ID differs from the one that a genesis names. Without that, it
+   * must be that of the chain on which a contract first answered, or, until one has, the current
+   * provider's.
    *
    * @param seeksContract whether to accept any chain until a contract has answered, because the
    *     current provider may be the one on the wrong chain
    */
   void requireChain(Endpoint provider, Duration retryTime, boolean seeksContract)
       throws RpcException {
-    if (all.size() == 1) {
+    if (all.size() == 1 && named.isEmpty()) {
       return;
     }
     Long own = chains.get(provider);
@@ -146,6 +168,14 @@ final class ProviderChoice {
         throw Contract.malformed(provider.server(), "eth_chainId", FailureText.text(e));
       }
       chains.put(provider, own);
+    }
+    for (long chainId : named) {
+      if (own != chainId) {
+        String refusal = ParentChain.otherL1(provider.server(), own, chainId);
+        chains.remove(provider);
+        refusals.put(provider, refusal);
+        throw new RpcException(refusal);
+      }
     }
     long proven = provenChain.get();
     long expected = proven != 0 ? proven : seeksContract ? own : chains.getOrDefault(current, own);

@@ -9,7 +9,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
-import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
+import io.hotshot4j.support.internal.genesis.GenesisL1;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -74,7 +74,7 @@ public record EthereumCommittee(SortedMap<EthereumAddress, Long> stakes) {
   private static Optional<List<Optional<MemberAddress>>> read(Genesis genesis)
       throws DecodeException {
     Bytes tag = CanonicalWriter.tagged(TAG, 0).toBytes();
-    Bytes application = GenesisRulesAndMachineVersion.otherData(genesis);
+    Bytes application = GenesisL1.otherData(genesis);
     if (application.length() < tag.length() || !application.slice(0, tag.length()).equals(tag)) {
       return Optional.empty();
     }

@@ -90,7 +90,12 @@ public final class Commands extends Program {
         switch (name) {
           case "dev" -> plain.apply(new DevProgram(rollup));
           case "keys" -> KeyProgram.commandLine(names, environment);
-          case "genesis" -> plain.apply(new GenesisProgram(rollup.machine()));
+          case "genesis" ->
+              Programs.commandLine(
+                  new GenesisProgram(rollup.machine()),
+                  names,
+                  Map.of("--l1-provider", names.prefix() + "L1_PROVIDER"),
+                  environment);
           case "deploy" -> DeployProgram.commandLine(names, environment);
           case "run" -> RunProgram.commandLine(rollup, environment);
           case "approve" ->

@@ -19,6 +19,9 @@ import java.util.List;
  */
 record DevL1(Process process, URI url, Path log, boolean isKept) implements AutoCloseable {
 
+  /** Anvil's default. */
+  static final long CHAIN_ID = 31_337;
+
   private static final int SAVING_SECONDS = 20;
   private static final String MNEMONIC = "test ".repeat(11) + "junk";
 

@@ -193,7 +193,7 @@ final class DevProgram extends Subcommand {
         IntStream.rangeClosed(1, MEMBERS)
             .mapToObj(n -> Seat.of(NodeHome.of(state.home(n)).key()))
             .toList();
-    Genesis genesis = Rollup.genesis(seats, rollup.machine());
+    Genesis genesis = Rollup.genesis(seats, rollup.machine(), DevL1.CHAIN_ID);
     Files.writeString(state.genesis(), GenesisFile.format(genesis));
     for (int n = 1; n <= MEMBERS; n++) {
       // Marked keys sign at once, so no member waits for those that start after it.
@@ -284,7 +284,7 @@ final class DevProgram extends Subcommand {
         IntStream.rangeClosed(1, MEMBERS)
             .mapToObj(n -> "http://" + ApiSettings.LOOPBACK + ":" + (port + n))
             .toList();
-    say("L1       " + l1.url() + " (chain id 31337)");
+    say("L1       " + l1.url() + " (chain id " + DevL1.CHAIN_ID + ")");
     say("bridge   " + bridge);
     say("genesis  " + genesis.hash());
     say("nodes    " + String.join(" ", urls));

@@ -21,6 +21,7 @@ import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.ethereum.internal.http.Http;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.Exposure;
+import io.hotshot4j.harness.FakeL1;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.members.ChangeFile;
 import io.hotshot4j.program.internal.cli.ProgramNames;
@@ -35,6 +36,7 @@ import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.typed.Counters;
+import io.hotshot4j.support.internal.genesis.GenesisL1;
 import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.text.SettingName;
@@ -53,6 +55,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -231,11 +234,34 @@ class CommandsTest {
   }
 
   @Test
+  void aGenesisNamesTheL1OfTheProviderUnlessAnOptionNamesAnother() throws IOException {
+    setUp("a");
+    environment.remove("ROLLUP_L1_PROVIDER");
+    refused(1, "give --l1-provider, or --l1-chain-id", "genesis ~/a.json --out ~/other.json");
+    refused(2, "--l1-chain-id", "genesis --l1-chain-id 0 ~/a.json --out ~/other.json");
+    try (FakeL1 l1 = new FakeL1()) {
+      environment.put("ROLLUP_L1_PROVIDER", l1.provider().url().toString());
+      String notice = run("genesis ~/a.json --out ~/asked.json").err();
+      assertTrue(notice.contains("only for the L1 with chain id 31337"), notice);
+      succeed("genesis --l1-chain-id 1 ~/a.json --out ~/given.json");
+      assertEquals(OptionalLong.of(31_337), l1Of("asked.json"));
+      assertEquals(OptionalLong.of(1), l1Of("given.json"));
+
+      environment.put("ROLLUP_PAYER", "%064x".formatted(1));
+      refused(1, "the genesis is for chain id 1.", "deploy --genesis ~/given.json");
+    }
+  }
+
+  private OptionalLong l1Of(String genesis) {
+    return GenesisL1.chainId(GenesisFile.read(directory.resolve(genesis)));
+  }
+
+  @Test
   void aGenesisIsNeverOverwritten() throws IOException {
     String hash = setUp("a");
-    refused(1, "already exists", "genesis ~/a.json --out ~/genesis.json");
+    refused(1, "already exists", "genesis --l1-chain-id 31337 ~/a.json --out ~/genesis.json");
     assertEquals(hash, GenesisFile.read(directory.resolve("genesis.json")).hash().toString());
-    refused(1, "twice", "genesis ~/a.json ~/a.json --out ~/other.json");
+    refused(1, "twice", "genesis --l1-chain-id 31337 ~/a.json ~/a.json --out ~/other.json");
     assertFalse(Files.exists(directory.resolve("other.json")));
   }
 
@@ -517,7 +543,7 @@ class CommandsTest {
   }
 
   private String setUp(String... members) throws IOException {
-    StringBuilder command = new StringBuilder("genesis --out ~/genesis.json");
+    StringBuilder command = new StringBuilder("genesis --l1-chain-id 31337 --out ~/genesis.json");
     for (String name : members) {
       Files.writeString(
           directory.resolve(name + ".json"), succeed("keys --member ~/" + name + "/key.pem"));

@@ -112,7 +112,7 @@ final class World {
             .mapToObj(i -> sites.get(i).seat(plan.stakes().get(i)))
             .toList();
     Genesis latest =
-        Rollup.genesis(seats, workload.machine(1))
+        Rollup.genesis(seats, workload.machine(1), ModelL1.CHAIN_ID)
             .withChainId(1)
             .withProtocolVersion(1 + dice.below(SigningDomain.NEWEST_VERSION));
     genesis =

@@ -55,7 +55,8 @@ class SimHostTest {
   /** Four members of a rollup, of which the first posts its states. */
   private static final class Network {
     final Genesis genesis =
-        Rollup.genesis(KEYS.stream().map(Seat::of).toList(), COUNTER).withChainId(7);
+        Rollup.genesis(KEYS.stream().map(Seat::of).toList(), COUNTER, ModelL1.CHAIN_ID)
+            .withChainId(7);
     final Map<Integer, Rollup<Long>> nodes = new TreeMap<>();
     final SimScheduler time;
     final SimHosts hosts;
