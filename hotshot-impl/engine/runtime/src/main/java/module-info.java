@@ -32,5 +32,6 @@ module io.hotshot4j.runtime {
   exports io.hotshot4j.runtime.internal.shared to
       io.hotshot4j.node,
       io.hotshot4j.program,
+      io.hotshot4j.query,
       io.hotshot4j.settlement;
 }

@@ -6,6 +6,7 @@ module io.hotshot4j.query {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.api;
   requires transitive io.hotshot4j.light;
+  requires io.hotshot4j.runtime;
   requires io.hotshot4j.support;
   requires com.zaxxer.hikari;
   requires com.google.common;

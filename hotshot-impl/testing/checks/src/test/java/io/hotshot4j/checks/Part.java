@@ -91,7 +91,7 @@ enum Part {
   QUERY(
       "hotshot-impl/rollups/query",
       "query..",
-      List.of(API, LIGHT, SUPPORT),
+      List.of(API, RUNTIME, LIGHT, SUPPORT),
       List.of("com.google.common..", "com.zaxxer.hikari..", "org.sqlite..", "org.slf4j..")),
   NODE(
       "hotshot-impl/embedding/node",

@@ -1,6 +1,8 @@
 package io.hotshot4j.examples.sequencer.node;
 
+import com.google.common.base.Suppliers;
 import io.hotshot4j.api.PoolLimits;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
 import io.hotshot4j.examples.sequencer.http.ApiServer;
 import io.hotshot4j.node.Disk;
@@ -12,8 +14,10 @@ import io.hotshot4j.program.internal.recovery.Reporter;
 import io.hotshot4j.query.store.QueryStore;
 import io.hotshot4j.server.internal.log.LogOutput;
 import io.hotshot4j.settlement.Ethereum;
+import io.hotshot4j.storage.internal.shared.StorageView;
 import io.hotshot4j.support.internal.lifecycle.CloseableStack;
 import io.hotshot4j.transport.cdn.CdnRefusedException;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -21,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -84,7 +89,7 @@ public final class Sequencer implements AutoCloseable {
               .orElse(List.of());
       database.pruner().retain(settings.retention());
       database.expect(
-          state.map(StoredChain::heightOf).orElse(() -> 0),
+          state.map(Sequencer::heightOf).orElse(() -> 0),
           execution.isEmpty() || Retainer.needsSnapshots(settings, state));
       SequencerExtension participation =
           new SequencerExtension(
@@ -218,5 +223,23 @@ public final class Sequencer implements AutoCloseable {
     } else if (!parts.isClosed()) {
       ended.complete(null);
     }
+  }
+
+  /**
+   * Returns a supplier of the highest decided height in a data directory, read at its first call.
+   */
+  private static LongSupplier heightOf(NodeHome home) {
+    if (!home.hasRun()) {
+      return () -> 0;
+    }
+    return Suppliers.memoize(() -> {
+      try (StorageView view = StorageView.openInUse(home.consensus())) {
+        return view.state().lastDecided().map(BlockHeight::value).orElse(0L);
+      } catch (IOException e) {
+        LOG.debug("the engine reports what is wrong with the log: {}", e.toString());
+        return 0L;
+      }
+    })
+        ::get;
   }
 }

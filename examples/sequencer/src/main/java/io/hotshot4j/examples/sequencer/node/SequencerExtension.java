@@ -21,6 +21,7 @@ import io.hotshot4j.node.members.ChainFormat;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.query.ArchiveWriter;
 import io.hotshot4j.query.QueryException;
+import io.hotshot4j.query.internal.shared.StoredChain;
 import io.hotshot4j.query.store.ForgettingSequencer;
 import io.hotshot4j.query.store.QueryStore;
 import io.hotshot4j.query.store.SequencerApplication;

@@ -13,6 +13,7 @@ import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.query.internal.db.QueryDatabase;
+import io.hotshot4j.query.internal.shared.StoredChain;
 import io.hotshot4j.query.store.QueryStore;
 import io.hotshot4j.runtime.internal.shared.StoredRecords;
 import io.hotshot4j.storage.FileStorage;

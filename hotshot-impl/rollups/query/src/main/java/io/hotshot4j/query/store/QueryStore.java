@@ -2,6 +2,7 @@ package io.hotshot4j.query.store;
 
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.query.ArchiveWriter;
@@ -11,12 +12,14 @@ import io.hotshot4j.query.DecidedLog;
 import io.hotshot4j.query.PayloadLog;
 import io.hotshot4j.query.Pruner;
 import io.hotshot4j.query.QueryException;
+import io.hotshot4j.query.Retention;
 import io.hotshot4j.query.internal.db.Backfill;
 import io.hotshot4j.query.internal.db.EmptyBlockDeferringWriter;
 import io.hotshot4j.query.internal.db.FileCheck;
 import io.hotshot4j.query.internal.db.LocalWriter;
 import io.hotshot4j.query.internal.db.LogCopier;
 import io.hotshot4j.query.internal.db.QueryDatabase;
+import io.hotshot4j.query.internal.shared.StoredChain;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -139,6 +142,17 @@ public final class QueryStore implements AutoCloseable {
     return isEmbedded
         ? new EmptyBlockDeferringWriter(database)
         : LogCopier.start(database, log, retrieves);
+  }
+
+  /**
+   * Like {@link #writer(DecidedLog, boolean)}, for the storage of a node that fetches the payloads
+   * that it lacks.
+   *
+   * @param treeFile where the writer keeps the Merkle tree of the blocks, so that a start need not
+   *     read them all
+   */
+  public ArchiveWriter writer(ConsensusStorage storage, Path treeFile) {
+    return writer(new StoredChain(storage, Optional.of(treeFile), _ -> {}, Retention.ALL), true);
   }
 
   /**

@@ -1,4 +1,4 @@
-package io.hotshot4j.examples.sequencer.node;
+package io.hotshot4j.query.internal.shared;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,6 +1,5 @@
-package io.hotshot4j.examples.sequencer.node;
+package io.hotshot4j.query.internal.shared;
 
-import com.google.common.base.Suppliers;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.StoredBlock;
 import io.hotshot4j.api.types.BlockHeight;
@@ -9,12 +8,10 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.light.NamespaceTree;
-import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.query.DecidedLog;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.runtime.internal.shared.StoredRecords;
-import io.hotshot4j.storage.internal.shared.StorageView;
 import io.hotshot4j.support.internal.file.PrivateFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.LongConsumer;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * @param retention which blocks the node keeps. Only a node that prunes can replace an unreadable
  *     block with a snapshot when it starts
  */
-record StoredChain(
+public record StoredChain(
     ConsensusStorage storage, Optional<Path> file, LongConsumer repair, Retention retention)
     implements DecidedLog {
   private static final Logger LOG = LoggerFactory.getLogger(StoredChain.class);
@@ -64,24 +60,6 @@ record StoredChain(
   @Override
   public boolean hasItsFiles() {
     return storage.lostFiles().isEmpty();
-  }
-
-  /**
-   * Returns a supplier of the highest decided height in a data directory, read at its first call.
-   */
-  static LongSupplier heightOf(NodeHome home) {
-    if (!home.hasRun()) {
-      return () -> 0;
-    }
-    return Suppliers.memoize(() -> {
-      try (StorageView view = StorageView.openInUse(home.consensus())) {
-        return view.state().lastDecided().map(BlockHeight::value).orElse(0L);
-      } catch (IOException e) {
-        LOG.debug("the engine reports what is wrong with the log: {}", e.toString());
-        return 0L;
-      }
-    })
-        ::get;
   }
 
   private static Entry decode(StoredBlock stored) throws DecodeException {
