@@ -100,8 +100,10 @@ class SettlementAlertsTest {
 
       // A forced member is held while it cannot read the light client.
       node.stop();
-      Command.run("rejoin", "--force", node.storage().toString(), "--key=" + node.keyFile())
-          .output();
+      String home = node.storage().toString();
+      String key = "--key=" + node.keyFile();
+      String code = Command.run("rejoin", "--force", home, key).err().replaceAll("(?s).* |\\s", "");
+      Command.run("rejoin", "--force", home, key, "--confirm", code).output();
       node.start(options);
       await(prometheus, node, "HotShotCannotSign");
       assertEquals(prometheus.names().get(GROUP), fired);

@@ -292,7 +292,11 @@ class ProductionRecipesTest {
     member.kill();
     member.run(clear);
     member.run(restore);
-    awaitMember(member.start(Recipe.of("network/recovery.md", "rejoin --force")), member);
+    Recipe force = Recipe.of("network/recovery.md", "rejoin --force");
+    Program refusal = member.start(force.with(" --confirm \"\\$CODE\"", ""));
+    assertEquals(1, refusal.awaitEnd());
+    String code = refusal.log().replaceFirst("(?s).*--confirm (\\w+).*", "$1");
+    awaitMember(member.start(force.with("\\$CODE", code)), member);
     member.api(API).awaitTransaction(later);
     assertDecides(members);
   }

@@ -1,9 +1,11 @@
 package io.hotshot4j.examples.sequencer.process;
 
 import static io.hotshot4j.examples.sequencer.state.SequencerChain.tools;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.harness.ProcessNetwork;
+import io.hotshot4j.harness.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +59,7 @@ class WipedMemberTest {
       network.sequencer(1).kill();
       ProcessNetwork.wipe(network.state(1));
       tools(network.state(1)).restore(backup);
-      network.prepare(1, "rejoin", "--force");
+      forceRejoin(network);
       network.start(1);
       network
           .sequencer(1)
@@ -83,11 +85,18 @@ class WipedMemberTest {
       network.sequencer(1).kill();
       ProcessNetwork.wipe(network.state(1));
       assertTrue(tools(network.state(1)).restore(backup).needsForce());
-      network.prepare(1, "rejoin", "--force");
+      forceRejoin(network);
       network.start(1);
       awaitMember(network, 1);
       submit(network, 1, 5);
       awaitAll(network, 1);
     }
+  }
+
+  private static void forceRejoin(ProcessNetwork network) {
+    var refusal =
+        assertThrows(ScenarioException.class, () -> network.prepare(1, "rejoin", "--force"));
+    String code = refusal.toString().replaceFirst("(?s).*--confirm (\\w+).*", "$1");
+    network.prepare(1, "rejoin", "--force", "--confirm", code);
   }
 }

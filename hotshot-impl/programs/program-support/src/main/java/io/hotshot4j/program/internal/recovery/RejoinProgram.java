@@ -1,6 +1,7 @@
 package io.hotshot4j.program.internal.recovery;
 
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.runtime.NextStart;
@@ -22,8 +23,14 @@ final class RejoinProgram extends PrepareProgram {
       description =
           "Do not wait for the others, in a network of one to three members, where they are no quorum."
               + " The chain continues from the highest block that the members still have. Needs the"
-              + " key, and genesis.json in DIR.")
+              + " key, genesis.json in DIR, and --confirm.")
   private boolean force;
+
+  @Option(
+      names = "--confirm",
+      paramLabel = "CODE",
+      description = "The code that --force prints without this option. It works only once.")
+  private String code = "";
 
   @Option(
       names = "--again",
@@ -42,6 +49,9 @@ final class RejoinProgram extends PrepareProgram {
     }
     NextStart next = home.requireReadable().nextStart().again(number);
     if (!force) {
+      if (!code.isEmpty()) {
+        throw new ProgramException("--confirm needs --force");
+      }
       next.rejoin();
       return "discarded the safety record";
     }
@@ -51,7 +61,9 @@ final class RejoinProgram extends PrepareProgram {
                 new ProgramException(
                     home.genesisFile()
                         + " is missing: restore a backup, or copy the file from another node"));
-    next.forceRejoin(genesis, key.read(home, this));
+    PublicKey member = key.read(home, this);
+    ForceCode.redeem(home, code);
+    next.forceRejoin(genesis, member);
     return "discarded the safety record, and the next start forces the rejoin";
   }
 }

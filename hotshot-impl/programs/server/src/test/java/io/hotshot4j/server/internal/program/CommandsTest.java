@@ -257,6 +257,27 @@ class CommandsTest {
   }
 
   @Test
+  void aForcedRejoinThatIsLeftInAScriptDoesNothingOnANewDisk() throws IOException {
+    setUp("a");
+    Files.copy(directory.resolve("genesis.json"), directory.resolve("a/genesis.json"));
+    Files.createDirectory(directory.resolve("new"));
+    for (String name : List.of("key.pem", "genesis.json")) {
+      Files.copy(directory.resolve("a/" + name), directory.resolve("new/" + name));
+    }
+    String code = run("rejoin --force ~/a").err().replaceAll("(?s).* |\\s", "");
+    assertFalse(NodeHome.of(directory.resolve("a")).hasRun());
+
+    succeed("rejoin --force ~/a --confirm " + code);
+
+    refused(1, "--confirm", "rejoin --force ~/a --confirm " + code);
+    for (int start = 0; start < 2; start++) {
+      refused(1, "--confirm", "rejoin --force ~/new --confirm " + code);
+      refused(1, "--confirm", "rejoin --force ~/new");
+    }
+    assertFalse(Files.exists(directory.resolve("new/consensus")));
+  }
+
+  @Test
   void aGenesisIsNeverOverwritten() throws IOException {
     String hash = setUp("a");
     refused(1, "already exists", "genesis --l1-chain-id 31337 ~/a.json --out ~/genesis.json");
@@ -282,6 +303,7 @@ class CommandsTest {
         "2 | run 'bank rejoin' once | run --home ~/a --rejoin",
         "1 | no safety record to discard | rejoin ~/a",
         "1 | genesis.json is missing | rejoin --force ~/a",
+        "1 | --confirm needs --force | rejoin ~/a --confirm 12",
         "2 | or --cancel alone | recover-from ~/a",
         "1 | no node has run | recover-from ~/a --cancel",
         "2 | needs --tls-certificate | run --home ~/a --tls-key ~/a.json",
