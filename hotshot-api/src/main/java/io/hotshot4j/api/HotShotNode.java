@@ -209,8 +209,8 @@ public interface HotShotNode extends AutoCloseable {
   /**
    * Takes a snapshot now, whatever the {@linkplain NodeOptions#snapshotEvery interval}, and even if
    * the network has halted. Does not block. The stage completes on the application thread with the
-   * snapshot's height, once it is stored. Calls share a pending request. The stage fails if the
-   * snapshot does, if the node stops, and if the node lacks support for snapshots or has a DA
+   * snapshot's height, once peers can fetch it. Calls share a pending request. The stage fails if
+   * the snapshot does, if the node stops, and if the node lacks support for snapshots or has a DA
    * committee.
    */
   CompletionStage<BlockHeight> takeSnapshot();

@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +86,7 @@ public final class NodeBuilder {
   private Consumer<String> onStartStep = _ -> {};
   private Optional<BlockRetentionPolicy> history = Optional.empty();
   private BlockHeight databaseHeight = BlockHeight.GENESIS;
+  private Optional<Supplier<BlockHeight>> oldestRetainedState = Optional.empty();
   private InstantSource clock = InstantSource.system();
   private boolean started;
 
@@ -399,6 +401,23 @@ public final class NodeBuilder {
   }
 
   /**
+   * Keeps what a replay needs to rebuild the state at a height and at every later one, whatever the
+   * retention: a snapshot at or below that height, and all blocks above it. A newer streamed
+   * snapshot replaces the stored one only once the height has reached it, so backups and new peers
+   * get the older one too. Only a snapshot from {@link HotShotNode#takeSnapshot} is offered to
+   * peers before that. With other snapshots, the node prunes only while the latest is old enough.
+   *
+   * @param oldest returns the height, which must not fall, or 0 while it is unknown. It is called
+   *     on any thread, and must not block. The lowest height of repeated calls applies
+   */
+  public NodeBuilder retainStatesFrom(Supplier<BlockHeight> oldest) {
+    Objects.requireNonNull(oldest, "oldest");
+    Supplier<BlockHeight> earlier = oldestRetainedState.orElse(oldest);
+    oldestRetainedState = Optional.of(() -> Collections.min(List.of(earlier.get(), oldest.get())));
+    return this;
+  }
+
+  /**
    * Adds a listener for the steps of {@link #start}, such as a wait for peers or a restore, for
    * example to show them in a health check. It is called on any thread, and must not block or
    * throw. The texts are for people, and may change.
@@ -452,6 +471,7 @@ public final class NodeBuilder {
                 history,
                 bootstrapObjection)
             .withDatabaseHeight(databaseHeight)
+            .withOldestRetainedState(oldestRetainedState)
             .withPacing(blockSpacing, trailingBlock),
         frames instanceof Scheduling.Source simulated
             ? simulated.scheduling()

@@ -7,6 +7,7 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.storage.SnapshotStore;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.crypto.Ed25519;
@@ -43,6 +44,9 @@ final class StreamingNode {
   final StreamedSnapshotManager snapshots;
   final List<String> log = new ArrayList<>();
   private final VirtualScheduling time;
+
+  /** The lowest height whose state must be retained. */
+  long oldestRetainedState = View.MAX_VALUE;
 
   /** The size of the disk that holds the files of chunks. */
   long diskBytes = Long.MAX_VALUE;
@@ -86,6 +90,7 @@ final class StreamingNode {
             log::add,
             log::add,
             Assertions::fail);
+    snapshots.retainStatesFrom(() -> new BlockHeight(oldestRetainedState));
     snapshots.load();
     snapshots.start(new BlockHeight(tally.height));
   }

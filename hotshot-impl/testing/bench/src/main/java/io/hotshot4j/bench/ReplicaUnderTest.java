@@ -77,7 +77,8 @@ final class ReplicaUnderTest implements LocalCluster.Replica {
                     BlockPacing.NONE,
                     /* history= */ Optional.empty(),
                     /* bootstrapObjection= */ Optional::empty,
-                    /* databaseHeight= */ BlockHeight.GENESIS),
+                    /* databaseHeight= */ BlockHeight.GENESIS,
+                    /* oldestRetainedState= */ Optional.empty()),
                 new SystemScheduling(
                     key.toPeerId().toString(), settings.spinWait(), 0, InstantSource.system()))
             : HotShot.node(genesis)

@@ -270,9 +270,11 @@ final class CompositionRoot {
               due -> change.book().proposal(due.committee()).isPresent());
       durable = new DurableHeightTracker(app, node::nanoTime, node.reporter()::trouble);
       SnapshotManager snapshots = base.startup.snapshots();
-      // Peers that restore a node's snapshot need the blocks above it, whatever state is durable.
+      // Peers and replays that restore a node's snapshot need the blocks above it, whatever state
+      // is durable.
+      boolean needsSnapshot = snapshots.isScheduled() || own.oldestRetainedState().isPresent();
       Consumer<BlockHeight> followDurable =
-          at -> durable.update(snapshots.isScheduled() ? 0 : snapshots.retainedFrom(at));
+          at -> durable.update(needsSnapshot ? 0 : snapshots.retainedFrom(at));
       applied =
           new AppliedHeightNotifier(
               node, application, stalls, change, votes, followDurable, height, log.lastDecided());

@@ -45,6 +45,7 @@ import java.util.function.Supplier;
  * @param history the blocks that the application keeps
  * @param bootstrapObjection why no network may be bootstrapped on this genesis, if so
  * @param databaseHeight the height of a database that only this node writes, or 0
+ * @param oldestRetainedState the lowest height whose state a replay must be able to rebuild
  */
 public record NodeComponents(
     Genesis genesis,
@@ -59,7 +60,8 @@ public record NodeComponents(
     BlockPacing pacing,
     Optional<BlockRetentionPolicy> history,
     Supplier<Optional<String>> bootstrapObjection,
-    BlockHeight databaseHeight) {
+    BlockHeight databaseHeight,
+    Optional<Supplier<BlockHeight>> oldestRetainedState) {
   /**
    * Creates components that store payloads or shares as the genesis specifies, with no limit on the
    * rate of proposed blocks.
@@ -88,7 +90,8 @@ public record NodeComponents(
         BlockPacing.NONE,
         history,
         bootstrapObjection,
-        BlockHeight.GENESIS);
+        BlockHeight.GENESIS,
+        /* oldestRetainedState= */ Optional.empty());
   }
 
   /** Uses the default settings for votes and epochs, and none of the optional ones. */
@@ -114,12 +117,12 @@ public record NodeComponents(
 
   /** Returns a copy with this application. */
   public NodeComponents withApplication(Application other) {
-    return copy(transport, other, options, pacing, databaseHeight);
+    return copy(transport, other, options, pacing, databaseHeight, oldestRetainedState);
   }
 
   /** Returns a copy with this transport. */
   public NodeComponents withTransport(Transport other) {
-    return copy(other, application, options, pacing, databaseHeight);
+    return copy(other, application, options, pacing, databaseHeight, oldestRetainedState);
   }
 
   /**
@@ -130,11 +133,20 @@ public record NodeComponents(
     Duration chosen = spacing.isZero() ? BlockSpacingCodec.spacing(options.timing()) : spacing;
     NodeOptions plain = options.withTiming(BlockSpacingCodec.withoutSpacing(options.timing()));
     return copy(
-        transport, application, plain, new BlockPacing(chosen, trailingBlock), databaseHeight);
+        transport,
+        application,
+        plain,
+        new BlockPacing(chosen, trailingBlock),
+        databaseHeight,
+        oldestRetainedState);
   }
 
   public NodeComponents withDatabaseHeight(BlockHeight height) {
-    return copy(transport, application, options, pacing, height);
+    return copy(transport, application, options, pacing, height, oldestRetainedState);
+  }
+
+  public NodeComponents withOldestRetainedState(Optional<Supplier<BlockHeight>> height) {
+    return copy(transport, application, options, pacing, databaseHeight, height);
   }
 
   private NodeComponents copy(
@@ -142,7 +154,8 @@ public record NodeComponents(
       Application other,
       NodeOptions settings,
       BlockPacing pace,
-      BlockHeight database) {
+      BlockHeight database,
+      Optional<Supplier<BlockHeight>> oldestState) {
     return new NodeComponents(
         genesis,
         crypto,
@@ -156,7 +169,8 @@ public record NodeComponents(
         pace,
         history,
         bootstrapObjection,
-        database);
+        database,
+        oldestState);
   }
 
   public PublicKey self() {

@@ -21,11 +21,11 @@ public final class RequestedSnapshot {
     this.busyNanos = snapshots.now();
   }
 
-  /** Completes the result once the snapshot is stored or has failed. */
+  /** Completes the result once the snapshot is on offer or has failed. */
   public void report(CompletableFuture<BlockHeight> result) {
     boolean isTaking = snapshots.isTaking(); // Read first: it ends after the height has risen.
-    if (snapshots.keptHeight() >= height) {
-      result.complete(new BlockHeight(snapshots.keptHeight()));
+    if (snapshots.newestHeight() >= height) {
+      result.complete(new BlockHeight(snapshots.newestHeight()));
     } else if (isTaking) {
       busyNanos = snapshots.now();
     } else if (snapshots.requested == SnapshotManager.NONE) {
@@ -40,7 +40,7 @@ public final class RequestedSnapshot {
 
   /** Returns whether the snapshot waits only for a block after which it can be taken. */
   public boolean isWaiting() {
-    return snapshots.requested > snapshots.keptHeight() && !snapshots.isTaking();
+    return snapshots.requested > snapshots.newestHeight() && !snapshots.isTaking();
   }
 
   /** Tries the last applied block, because a halted network decides no other. */

@@ -75,6 +75,15 @@ public abstract sealed class SnapshotManager
   /** Whether the stored snapshot cannot be offered, so that the next one is due at once. */
   private volatile boolean lost;
 
+  /** Whether an attempt to replace a lost snapshot has begun, and none has been stored since. */
+  private volatile boolean isReplacingLost;
+
+  /** The lowest height whose state must stay within reach of a replay from the stored snapshot. */
+  private volatile LongSupplier oldestRetainedState = () -> Long.MAX_VALUE;
+
+  /** The lowest height of the snapshot that the host has last requested, or {@code NONE}. */
+  private volatile long lastRequested = NONE;
+
   /** The height of a peer's snapshot that has replaced this node's. Guarded by this. */
   private long replacedBy = NONE;
 
@@ -154,6 +163,31 @@ public abstract sealed class SnapshotManager
     }
   }
 
+  /** Applies {@code NodeBuilder.retainStatesFrom}. Must be called before {@link #start}. */
+  public final void retainStatesFrom(Supplier<BlockHeight> oldest) {
+    oldestRetainedState = () -> oldest.get().value();
+  }
+
+  /**
+   * Returns whether a snapshot at this height may replace the stored one, which the retained states
+   * may need. A lost one is replaced at once, because a pruned node cannot do without. Any thread.
+   */
+  final boolean mayStore(long height) {
+    return lost || isReplacingLost || height <= oldestRetainedState.getAsLong();
+  }
+
+  /** Returns whether a snapshot at this height serves a request that the stored one does not. */
+  final boolean servesRequest(long height) {
+    return lastRequested > keptHeight && height >= lastRequested;
+  }
+
+  /**
+   * Returns the height of the newest complete snapshot, whether it is stored or deferred, or -1.
+   */
+  long newestHeight() {
+    return keptHeight;
+  }
+
   /** Returns whether the node takes snapshots by itself. */
   public final boolean isScheduled() {
     return every > 0;
@@ -218,6 +252,7 @@ public abstract sealed class SnapshotManager
   /** Makes a snapshot of this height or above due at once, and returns its lowest height. */
   final long request(BlockHeight applied) {
     requested = Math.max(Math.max(1, applied.value()), lost ? keptHeight + 1 : 0);
+    lastRequested = requested;
     return requested;
   }
 
@@ -359,6 +394,7 @@ public abstract sealed class SnapshotManager
     reloadNanos = Long.MAX_VALUE;
     keptBytes = lengthOf(record);
     lost = false;
+    isReplacingLost = false;
   }
 
   /**
@@ -438,11 +474,11 @@ public abstract sealed class SnapshotManager
 
   /**
    * Returns the lowest height that this node or a peer needs after a restore of one of this node's
-   * snapshots, or 0 without a checked snapshot. Any thread.
+   * snapshots, or 0 without a checked snapshot at or below the oldest retained state. Any thread.
    */
   public long neededFrom() {
     long kept = keptHeight; // Read first: the file of a snapshot is known before its height.
-    long needed = isFileVerified() ? kept : NONE;
+    long needed = isFileVerified() && kept <= oldestRetainedState.getAsLong() ? kept : NONE;
     long now = nanoTime.getAsLong();
     handedOut.values().removeIf(until -> now >= until);
     Map.Entry<Long, Long> lowest = handedOut.firstEntry();
@@ -478,7 +514,7 @@ public abstract sealed class SnapshotManager
 
   /** Returns whether a snapshot after this block is requested, or replaces a lost one. */
   final boolean isUrgent(DecidedBlock block) {
-    return (lost || requested > keptHeight) && block.height().value() > keptHeight;
+    return (lost || requested > newestHeight()) && block.height().value() > newestHeight();
   }
 
   /**
@@ -489,7 +525,7 @@ public abstract sealed class SnapshotManager
   final boolean isDue(DecidedBlock block, BlockHeight decided, boolean urgent) {
     long height = block.height().value();
     long interval = every == NodeOptions.AUTOMATIC ? SnapshotSchedule.BLOCKS : every;
-    if (requested <= keptHeight && (every == 0 || decided.value() - height >= interval)) {
+    if (requested <= newestHeight() && (every == 0 || decided.value() - height >= interval)) {
       return false;
     }
     if (due == 0) { // Computes the first due height since the node started.
@@ -510,6 +546,7 @@ public abstract sealed class SnapshotManager
     retryDistance = urgent || height >= due ? 0 : retryDistance;
     // An urgent attempt replaces a lost snapshot. Clears that flag now, so that if the attempt
     // fails, the next one waits for its scheduled height.
+    isReplacingLost |= lost && urgent;
     lost &= !urgent;
     requested = urgent ? NONE : requested;
     due =

@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  * Snapshots that are a stream of chunks. A loop of its own copies the application's chunks to a
  * file, one per iteration, verifies the files that are served to peers, and deletes unused files.
  * Any thread unless stated otherwise.
+ *
+ * <p>A snapshot that {@linkplain #mayStore may not be stored} yet is <i>deferred</i>: its file
+ * stays, and no other is scheduled until it has been stored. A restart discards it.
  */
 public final class StreamedSnapshotManager extends SnapshotManager {
   private static final long SWEEP_NANOS = 5_000_000_000L;
@@ -156,7 +159,8 @@ public final class StreamedSnapshotManager extends SnapshotManager {
   @Override
   public SnapshotResponse answer(SnapshotRequest request, BlockLogReader log) {
     reloadIfDue();
-    SnapshotWithBlockRecord record = offers.hold(request.snapshot()).orElse(null);
+    SnapshotWithBlockRecord record =
+        offers.hold(request.snapshot(), this::servesRequest).orElse(null);
     if (checks.request()) {
       loop.wake();
     }
@@ -211,8 +215,8 @@ public final class StreamedSnapshotManager extends SnapshotManager {
     boolean urgent = isUrgent(block) && !isTaking();
     if (isDue(block, decided, urgent)) {
       boolean isRetry = claim(block, urgent);
-      if (block.height().value() > keptHeight()) {
-        take(block, urgent || isRetry);
+      if (block.height().value() > newestHeight()) {
+        take(block, urgent, isRetry);
       }
     }
     return CompletableFuture.completedFuture(null);
@@ -232,13 +236,22 @@ public final class StreamedSnapshotManager extends SnapshotManager {
   }
 
   @Override
+  long newestHeight() {
+    // Read first: a snapshot stops being deferred after it has been stored.
+    long deferred = offers.deferred().map(it -> it.block().height().value()).orElse(NONE);
+    return Math.max(deferred, keptHeight());
+  }
+
+  @Override
   boolean isTaking() {
     return inProgress.get() != null;
   }
 
   /** Starts to take a snapshot, unless it is too soon and not urgent. On the application lane. */
-  private void take(DecidedBlock at, boolean urgent) {
-    if (!period.admits(at.block().header().timestampMillis()) && !urgent || isTaking()) {
+  private void take(DecidedBlock at, boolean urgent, boolean isRetry) {
+    boolean isAdmitted = period.admits(at.block().header().timestampMillis()) || isRetry;
+    // Keeps a deferred snapshot: if each were replaced by the next, none might ever be stored.
+    if (isTaking() || !urgent && (!isAdmitted || offers.deferred().isPresent())) {
       return;
     }
     try {
@@ -284,6 +297,7 @@ public final class StreamedSnapshotManager extends SnapshotManager {
           millis(current));
       abandon();
     }
+    offers.deferred().ifPresent(this::storeOrDefer);
     long untilCheck = checks.step();
     try {
       return untilCheck > 0 && files.sweep(applied)
@@ -296,8 +310,21 @@ public final class StreamedSnapshotManager extends SnapshotManager {
   }
 
   /**
-   * Copies the application's next chunk to the file, or stores the snapshot after the last one.
-   * Returns true once the snapshot is stored or has failed.
+   * Stores a complete snapshot, or defers it. The file of a deferred one keeps the loop sweeping,
+   * and so trying again.
+   */
+  private void storeOrDefer(SnapshotWithBlockRecord record) {
+    if (mayStore(record.block().height().value())) {
+      write(record);
+      offers.setDeferred(Optional.empty());
+    } else {
+      offers.setDeferred(Optional.of(record));
+    }
+  }
+
+  /**
+   * Copies the application's next chunk to the file, or completes the snapshot after the last one.
+   * Returns true once the snapshot is stored, is deferred or has failed.
    */
   private boolean copyChunk(SnapshotInProgress current) {
     DecidedBlock at = current.at();
@@ -313,7 +340,7 @@ public final class StreamedSnapshotManager extends SnapshotManager {
       }
       var record = file.finish(at.block(), at.proof(), at.payload().encoded());
       offers.onVerified(file.name());
-      write(record.with(current.attachment()));
+      storeOrDefer(record.with(current.attachment()));
       if (file.position() >= REPORT_BYTES) {
         info.accept(
             "took the snapshot at height %s (%d bytes) in %d ms"

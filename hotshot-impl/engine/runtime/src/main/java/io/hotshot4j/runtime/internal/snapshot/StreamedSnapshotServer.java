@@ -14,8 +14,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +60,9 @@ final class StreamedSnapshotServer {
 
   /** The stored snapshot, while its file cannot be verified. */
   private @Nullable SnapshotWithBlockRecord withdrawn;
+
+  /** A complete snapshot that may not replace the stored one yet. */
+  private @Nullable SnapshotWithBlockRecord deferred;
 
   /** Files that have passed the verifier in this run. */
   private final Set<SnapshotFileName> verified = new HashSet<>();
@@ -111,6 +116,14 @@ final class StreamedSnapshotServer {
     record.ifPresent(it -> verified.removeIf(file -> file.height() < it.block().height().value()));
   }
 
+  synchronized Optional<SnapshotWithBlockRecord> deferred() {
+    return Optional.ofNullable(deferred);
+  }
+
+  synchronized void setDeferred(Optional<SnapshotWithBlockRecord> record) {
+    deferred = record.orElse(null);
+  }
+
   /** Returns the file of the latest snapshot, unless it has passed the verifier in this run. */
   synchronized Optional<SnapshotFileName> unverifiedFile() {
     return Optional.ofNullable(latest)
@@ -138,6 +151,7 @@ final class StreamedSnapshotServer {
   /** Stops offering a damaged file, and returns whether it was the latest snapshot. */
   synchronized boolean withdraw(SnapshotFileName file) {
     held.removeIf(each -> isIn(each.record, file));
+    setDeferred(deferred().filter(record -> !isIn(record, file)));
     if (latest == null || !isIn(latest, file)) {
       return false;
     }
@@ -152,6 +166,7 @@ final class StreamedSnapshotServer {
    */
   synchronized void release() {
     held.clear();
+    deferred = null;
     withdrawn = null; // The file may have been downloaded again.
   }
 
@@ -159,18 +174,23 @@ final class StreamedSnapshotServer {
   synchronized List<SnapshotWithBlockRecord> available() {
     long now = nanoTime.getAsLong();
     held.removeIf(each -> now >= each.untilNanos);
-    return Stream.concat(held.stream().map(each -> each.record), Stream.ofNullable(latest))
+    return Stream.concat(
+            held.stream().map(each -> each.record),
+            Stream.of(latest, deferred).filter(Objects::nonNull))
         .toList();
   }
 
   /**
    * Returns the requested snapshot, or else the newest one that can be kept for a peer, and extends
    * the time for which it is kept.
+   *
+   * @param isOffered tests whether the deferred snapshot is offered, given its height
    */
-  synchronized Optional<SnapshotWithBlockRecord> hold(Hash id) {
+  synchronized Optional<SnapshotWithBlockRecord> hold(Hash id, LongPredicate isOffered) {
     long now = nanoTime.getAsLong();
     held.removeIf(each -> now >= each.untilNanos);
-    SnapshotWithBlockRecord newest = latest;
+    SnapshotWithBlockRecord newest =
+        deferred != null && isOffered.test(deferred.block().height().value()) ? deferred : latest;
     Optional<Held> found = find(id);
     if (found.isEmpty() && newest != null) {
       found = find(id(newest.block()));

@@ -68,6 +68,7 @@ public final class ApplicationStartup {
     this.components = node.components();
     this.applicationLane = applicationLane;
     this.snapshots = SnapshotManagers.create(node, io, applicationLane);
+    components.oldestRetainedState().ifPresent(snapshots::retainStatesFrom);
     this.skips = new LogSkipCheck(node, snapshots);
     this.loop = new StartupLoop(node);
     this.listener = new StartupListener(node, loop, () -> hasChain);
