@@ -1,5 +1,5 @@
 /** A replicated state machine in one method, built on the public API of the engine. */
-@SuppressWarnings("module") // The simulator is built after this module.
+@SuppressWarnings("module") // The rollup and the simulator are built after this module.
 module io.hotshot4j.state {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.crypto;
@@ -21,6 +21,8 @@ module io.hotshot4j.state {
   exports io.hotshot4j.state.typed;
   exports io.hotshot4j.state.internal.app to
       io.hotshot4j.runtimesim;
+  exports io.hotshot4j.state.internal.bridge to
+      io.hotshot4j.rollup;
   exports io.hotshot4j.state.internal.front to
       io.hotshot4j.runtimesim;
   exports io.hotshot4j.state.internal.wire to

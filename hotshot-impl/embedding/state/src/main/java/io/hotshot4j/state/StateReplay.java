@@ -6,6 +6,7 @@ import io.hotshot4j.api.app.SnapshotChunks;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.crypto.QuorumScheme;
 import io.hotshot4j.api.crypto.Verifier;
+import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
@@ -22,6 +23,7 @@ import io.hotshot4j.state.internal.store.BackendBatchSettings;
 import io.hotshot4j.state.internal.store.DecidedHeader;
 import io.hotshot4j.state.internal.store.VersionedStore;
 import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,14 +51,31 @@ public final class StateReplay {
   private Optional<BlockHeight> from = Optional.empty();
   private Progress progress = (_, _, _) -> {};
 
-  private StateReplay(Path source, StateMachine<?> machine) {
-    this.replay = Replay.of(source);
+  private StateReplay(Replay replay, StateMachine<?> machine) {
+    this.replay = replay;
     this.machine = Objects.requireNonNull(machine, "machine");
   }
 
   /** Returns the replay of a home, whose node may be running, a backup or an export. */
   public static StateReplay of(Path source, StateMachine<?> machine) {
-    return new StateReplay(source, machine);
+    return new StateReplay(Replay.of(source), machine);
+  }
+
+  /**
+   * Returns the replay of a stopped node's storage, as {@link Replay#of(Genesis, ConsensusStorage)}
+   * does.
+   */
+  public static StateReplay of(Genesis genesis, ConsensusStorage storage, StateMachine<?> machine) {
+    return new StateReplay(Replay.of(genesis, storage), machine);
+  }
+
+  /**
+   * Reads the genesis of the source.
+   *
+   * @throws HotShotException if the source cannot be read
+   */
+  public Genesis genesis() {
+    return replay.source().genesis();
   }
 
   /**
@@ -133,6 +152,28 @@ public final class StateReplay {
    *     have no call, or the migration fails
    */
   public ReplayReport run(StateBackend scratch) {
+    return execute(scratch, state -> finish(replay.run(_ -> state), state));
+  }
+
+  /**
+   * Rebuilds the state after a block on this thread, and runs a query on it. The replay begins with
+   * the snapshot unless that is above the block, needs no call, and migrates nothing afterwards.
+   *
+   * @param scratch as for {@link #run}
+   * @throws DivergenceException for the first block whose state differs
+   * @throws HotShotException if the source cannot be replayed, ends below that height or is pruned
+   *     above it, or the backend is not empty
+   */
+  public <T> T read(BlockHeight height, StateBackend scratch, Function<StateView, T> query) {
+    return execute(
+        scratch,
+        state -> {
+          replay.rebuild(height, _ -> state);
+          return state.decided().read(query);
+        });
+  }
+
+  private <T> T execute(StateBackend scratch, Function<StateApplication<?>, T> job) {
     try (scratch) {
       Optional<Path> file = report.map(Path::toAbsolutePath);
       if (file.filter(it -> Files.exists(it) || !Files.isDirectory(it.resolveSibling("")))
@@ -147,7 +188,7 @@ public final class StateReplay {
       StateApplication<?> state = open(source, scratch);
       begin(source, state);
       try {
-        return finish(replay.run(_ -> state), state);
+        return job.apply(state);
       } catch (DivergenceException e) {
         file.filter(Files::notExists).ifPresent(it -> state.reporter().write(e, it));
         throw e;

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.DivergenceException;
 import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
@@ -16,6 +17,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.chain.ChainReport;
+import io.hotshot4j.node.chain.ChainTools;
 import io.hotshot4j.node.chain.ReplayReport;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.state.internal.app.Driver;
@@ -23,6 +25,7 @@ import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.Store;
+import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -41,7 +44,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -307,6 +312,76 @@ class StateReplayTest {
           () -> StateReplay.of(source, TURKISH).members(Members.create()).run(Backend.memory()));
     }
     assertEquals(before, contents());
+  }
+
+  private static long wordsAt(StateReplay replay, BlockHeight height) {
+    return replay.read(height, Backend.memory(), it -> it.getLong("WORD"));
+  }
+
+  @Test
+  void aStateBelowTheSnapshotOfAnUnprunedChainIsRebuiltFromTheGenesis() {
+    try (var node = node(home, MACHINE, Backend.memory()).start()) {
+      BlockHeight first = call(node, "word");
+      call(node, "word");
+      BlockHeight snapshot = node.engine().takeSnapshot().toCompletableFuture().join();
+
+      assertEquals(1, wordsAt(StateReplay.of(home, MACHINE), first));
+      StateMachine<Long> unable = (_, _, _) -> Outcome.done(0L);
+      assertEquals(2, wordsAt(StateReplay.of(home, unable), snapshot), "no block is executed");
+      assertEquals(1, wordsAt(StateReplay.of(home, new Later("throws")), first));
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void everyRetainedStateIsRebuiltFromAHomeABackupOrAStorage() throws IOException {
+    AtomicReference<BlockHeight> oldest = new AtomicReference<>(BlockHeight.GENESIS);
+    Supplier<ReplicatedState<Long>> start =
+        () ->
+            node(home, MACHINE, sqlite("state.db"))
+                .with(Members.create())
+                .options(it -> it.withSnapshotEvery(4).withRetainedBlocks(0))
+                .engine(it -> it.retainStatesFrom(oldest::get))
+                .start();
+    ChainTools tools = ReplicatedState.chainTools(home);
+    List<BlockHeight> heights = new ArrayList<>();
+    try (var node = start.get()) {
+      do {
+        heights.add(call(node, "word"));
+        oldest.set(heights.getLast());
+      } while (tools.check(_ -> {}).first() <= heights.getFirst().next().value());
+      heights.add(call(node, "word"));
+      oldest.set(heights.getLast());
+    }
+    int anchor = heights.size() - 1;
+    Path older = directory.resolve("older");
+    tools.backup(older);
+    for (BlockHeight known : List.of(BlockHeight.GENESIS, heights.get(anchor))) {
+      oldest.set(known);
+      try (var node = start.get()) {
+        IntStream.range(0, 8).forEach(_ -> heights.add(call(node, "word")));
+        node.engine().takeSnapshot().toCompletableFuture().join();
+        IntStream.range(0, 4).forEach(_ -> heights.add(call(node, "word")));
+      }
+    }
+    Path backup = directory.resolve("backup");
+    tools.backup(backup);
+
+    StateReplay ofHome = StateReplay.of(home, MACHINE);
+    for (int i : List.of(anchor, anchor + 9, heights.size() - 1)) {
+      assertEquals(i + 1, wordsAt(ofHome, heights.get(i)));
+      assertEquals(i + 1, wordsAt(StateReplay.of(backup, MACHINE), heights.get(i)));
+    }
+    Genesis genesis = ofHome.genesis();
+    try (ConsensusStorage storage = FileStorage.open(home.resolve("consensus"))) {
+      StateReplay replay = StateReplay.of(genesis, storage, MACHINE);
+      assertEquals(anchor + 1, wordsAt(replay, heights.get(anchor)));
+      assertEquals(heights.size(), wordsAt(replay, heights.getLast()));
+      assertRefused("only the states from its snapshot", () -> wordsAt(replay, heights.getFirst()));
+    }
+    assertRefused(
+        "but height " + heights.getLast() + " is needed: use a newer backup",
+        () -> wordsAt(StateReplay.of(older, MACHINE), heights.getLast()));
   }
 
   @Test

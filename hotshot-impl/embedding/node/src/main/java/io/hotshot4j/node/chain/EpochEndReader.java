@@ -13,9 +13,9 @@ import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.storage.internal.shared.StorageView;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Reads and verifies the end of each past epoch (its last block and finality proof) from a node's
@@ -28,18 +28,18 @@ final class EpochEndReader {
   private EpochEndReader() {}
 
   private static Epochs verify(
-      NodeHome home, Genesis genesis, ChainToolSettings settings, List<Bytes> ends) {
+      Object file, Genesis genesis, ChainToolSettings settings, List<Bytes> ends) {
     Epochs epochs = settings.firstEpoch(genesis);
     for (Bytes end : ends) {
       Optional<String> objection = append(epochs, end);
       if (objection.isPresent() && isSecondEnd(epochs, end)) {
         throw new NodeException(
-            file(home)
+            file
                 + " has two ends of the first epoch: this node was stopped on a second chain. Move"
                 + " its data directory away, keep its key, and start it again");
       }
       if (objection.isPresent()) {
-        throw new NodeException(file(home) + ": " + objection.get() + REMEDY);
+        throw new NodeException(file + ": " + objection.get() + REMEDY);
       }
     }
     return epochs;
@@ -83,21 +83,33 @@ final class EpochEndReader {
   static Epochs read(
       NodeHome home, Genesis genesis, ChainToolSettings settings, StorageView storage)
       throws IOException {
-    Epochs epochs = verify(home, genesis, settings, storage.ends());
-    Optional<ChainBlock> top = block(storage, last(storage));
+    var log = new Log(first(storage), last(storage), storage::decided);
+    return read(home.consensus().resolve("ends"), genesis, settings, storage.ends(), log);
+  }
+
+  /** The decided blocks of a storage, from height {@code first} to {@code last}. */
+  record Log(long first, long last, Function<BlockHeight, Optional<StoredBlock>> decided) {}
+
+  /**
+   * Like the other {@code read}, for any storage. Messages call the place of its ends {@code file}.
+   */
+  static Epochs read(
+      Object file, Genesis genesis, ChainToolSettings settings, List<Bytes> ends, Log storage) {
+    Epochs epochs = verify(file, genesis, settings, ends);
+    Optional<ChainBlock> top = block(storage, storage.last());
     while (top.filter(block -> isPast(block, epochs.latest().epoch())).isPresent()) {
       Epoch epoch = epochs.latest().epoch();
       Optional<EpochEnd> end = search(storage, epoch);
       if (end.isEmpty() || epochs.add(end.get()).isPresent()) {
-        throw new NodeException(file(home) + " lacks the end of epoch " + epoch + REMEDY);
+        throw new NodeException(file + " lacks the end of epoch " + epoch + REMEDY);
       }
     }
     return epochs;
   }
 
-  private static Optional<EpochEnd> search(StorageView storage, Epoch epoch) {
-    long low = first(storage);
-    long high = last(storage);
+  private static Optional<EpochEnd> search(Log storage, Epoch epoch) {
+    long low = storage.first();
+    long high = storage.last();
     while (low < high) {
       long middle = (low + high) >>> 1;
       if (block(storage, middle).filter(block -> isPast(block, epoch)).isPresent()) {
@@ -121,9 +133,9 @@ final class EpochEndReader {
    * Returns the decided block at a height, or empty if it is missing or damaged. Damage is reported
    * later, when the block itself is needed.
    */
-  private static Optional<ChainBlock> block(StorageView storage, long height) {
+  private static Optional<ChainBlock> block(Log storage, long height) {
     try {
-      Optional<StoredBlock> stored = storage.decided(new BlockHeight(height));
+      Optional<StoredBlock> stored = storage.decided().apply(new BlockHeight(height));
       return stored.isEmpty() ? Optional.empty() : Optional.of(ChainBlock.of(stored.get()));
     } catch (DecodeException | UncheckedIOException _) {
       return Optional.empty();
@@ -136,9 +148,5 @@ final class EpochEndReader {
 
   static long last(StorageView storage) {
     return storage.state().lastDecided().map(BlockHeight::value).orElse(0L);
-  }
-
-  private static Path file(NodeHome home) {
-    return home.consensus().resolve("ends");
   }
 }

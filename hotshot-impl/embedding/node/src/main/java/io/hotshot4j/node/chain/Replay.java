@@ -4,9 +4,11 @@ import io.hotshot4j.api.DivergenceException;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.crypto.QuorumScheme;
 import io.hotshot4j.api.crypto.Verifier;
+import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.node.NodeException;
+import io.hotshot4j.node.chain.StoredChainView.WithSnapshot;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.support.internal.lifecycle.CloseableStack;
 import io.hotshot4j.support.internal.text.FailureText;
@@ -22,21 +24,35 @@ import java.util.function.Function;
  * ChainTools#check}. Not thread-safe.
  */
 public final class Replay {
-  private final Path source;
+  private final String name;
+  private final ReplaySource.Opener source;
   private final ChainToolSettings settings = new ChainToolSettings();
   private Optional<BlockHeight> from = Optional.empty();
   private Optional<BlockHeight> to = Optional.empty();
   private Optional<Members> members = Optional.empty();
 
-  private Replay(Path source) {
-    this.source = Objects.requireNonNull(source, "source");
+  private Replay(String name, ReplaySource.Opener source) {
+    this.name = name;
+    this.source = source;
     // The node's limit is unknown here, so accept any snapshot that the heap can hold.
     settings.maxSnapshotBytes = (int) Math.min(1 << 30, Runtime.getRuntime().maxMemory() / 2);
   }
 
   /** Returns the replay of a data directory, whose node may be running, a backup or an export. */
   public static Replay of(Path source) {
-    return new Replay(source);
+    return new Replay(
+        Objects.requireNonNull(source, "source").toString(),
+        (settings, wanted, files) -> ReplaySource.open(source, settings, wanted, files));
+  }
+
+  /**
+   * Returns the replay of a stopped node's storage, for a node without a data directory.
+   *
+   * @param storage not recovered yet. The replay recovers it, which repairs it as a start would,
+   *     and the caller closes it
+   */
+  public static Replay of(Genesis genesis, ConsensusStorage storage) {
+    return new Replay("the storage", new StorageReplaySource(genesis, storage));
   }
 
   /**
@@ -54,6 +70,7 @@ public final class Replay {
    */
   public Source source() {
     return reading(
+        WithSnapshot.IF_PRUNED,
         chain -> new Source(chain.genesis(), new BlockHeight(chain.first()), chain.hasMembers()));
   }
 
@@ -107,28 +124,53 @@ public final class Replay {
    *     have no transaction, so that the replay has tested nothing
    */
   public ReplayReport run(Function<Genesis, ? extends Application> scratch) {
-    Optional<Members> extension =
-        members.or(() -> source().hasMembers() ? Optional.of(Members.create()) : Optional.empty());
-    return reading(chain -> {
-      Application application = Objects.requireNonNull(scratch.apply(chain.genesis()));
-      try (var replay = new ReplayRun(chain, application, settings, extension)) {
-        return replay.run(from, to);
-      }
-    });
+    Optional<Members> extension = extension();
+    return reading(
+        WithSnapshot.IF_PRUNED,
+        chain -> {
+          try (var replay =
+              new ReplayRun(chain, scratch.apply(chain.genesis()), settings, extension)) {
+            return replay.test(from, to);
+          }
+        });
+  }
+
+  /**
+   * Like {@link #run}, to get the state after a block instead of testing the code. It begins with
+   * the snapshot unless that is above the block, and needs no transaction.
+   *
+   * @throws NodeException also if the source ends below that height, or is pruned above it
+   */
+  public void rebuild(BlockHeight height, Function<Genesis, ? extends Application> scratch) {
+    Optional<Members> extension = extension();
+    reading(
+        from.isPresent() ? WithSnapshot.IF_PRUNED : WithSnapshot.ALWAYS,
+        stored -> {
+          ReplaySource chain = from.isPresent() ? stored : stored.reaching(height.value(), name);
+          try (var replay =
+              new ReplayRun(chain, scratch.apply(chain.genesis()), settings, extension)) {
+            return replay.rebuild(from, height);
+          }
+        });
+  }
+
+  private Optional<Members> extension() {
+    return members.or(
+        () -> source().hasMembers() ? Optional.of(Members.create()) : Optional.empty());
   }
 
   private interface Reader<T> {
     T read(ReplaySource chain) throws IOException;
   }
 
-  private <T> T reading(Reader<T> reader) {
+  private <T> T reading(WithSnapshot wanted, Reader<T> reader) {
     // The files are only read, so a failure to close one loses nothing.
     try (CloseableStack files = new CloseableStack(_ -> {})) {
-      return reader.read(ReplaySource.open(source, settings, files));
+      return reader.read(source.open(settings, wanted, files));
     } catch (BlockPrunedException e) {
       throw new NodeException(e.getMessage() + ", or replay a backup", e);
     } catch (IOException e) {
-      throw new NodeException("cannot replay " + source + ": " + FailureText.describe(e), e);
+      throw new NodeException("cannot replay " + name + ": " + FailureText.describe(e), e);
     }
   }
 }

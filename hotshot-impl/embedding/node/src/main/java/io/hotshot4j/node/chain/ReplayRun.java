@@ -59,14 +59,31 @@ final class ReplayRun implements AutoCloseable {
       ChainToolSettings settings,
       Optional<Members> members) {
     this.chain = chain;
-    this.application = application;
+    this.application = Objects.requireNonNull(application, "application");
     this.settings = settings;
     this.members = members;
   }
 
-  ReplayReport run(Optional<BlockHeight> from, Optional<BlockHeight> to) throws IOException {
-    long start = begin(from, to);
-    long last = to.map(BlockHeight::value).orElse(chain.last());
+  /** Replays the blocks, and fails unless they have a transaction. */
+  ReplayReport test(Optional<BlockHeight> from, Optional<BlockHeight> to) throws IOException {
+    long start = begin(from, to, 1);
+    ReplayReport done = run(start, to.map(BlockHeight::value).orElse(chain.last()));
+    if (done.calls() == 0) {
+      throw new NodeException(
+          ("the replay has tested nothing: it began after block %s, and found no transaction up to"
+                  + " block %s. Begin at an earlier state with from, replay an older backup, or wait"
+                  + " for more transactions")
+              .formatted(start, done.last()));
+    }
+    return done;
+  }
+
+  /** Brings the application to the state after a block, which may be the snapshot's. */
+  ReplayReport rebuild(Optional<BlockHeight> from, BlockHeight to) throws IOException {
+    return run(begin(from, Optional.of(to), 0), to.value());
+  }
+
+  private ReplayReport run(long start, long last) {
     if (start > 1 && start > chain.first()) {
       leaves.put(start - 1, chain.blocks().apply(start - 1).block().leaf());
     }
@@ -92,13 +109,6 @@ final class ReplayRun implements AutoCloseable {
       transactions += parent.header().transactionCount();
       settings.progress.at("blocks replayed", height - start, last - start);
     }
-    if (transactions == 0) {
-      throw new NodeException(
-          ("the replay has tested nothing: it began after block %s, and found no transaction up to"
-                  + " block %s. Begin at an earlier state with from, replay an older backup, or wait"
-                  + " for more transactions")
-              .formatted(start, last));
-    }
     return new ReplayReport(start + 1, last, bytes, transactions);
   }
 
@@ -108,7 +118,8 @@ final class ReplayRun implements AutoCloseable {
   }
 
   /** Starts the application, restores the snapshot if one is needed, and returns the height. */
-  private long begin(Optional<BlockHeight> from, Optional<BlockHeight> to) throws IOException {
+  private long begin(Optional<BlockHeight> from, Optional<BlockHeight> to, int minBlocks)
+      throws IOException {
     if (chain.genesis().availability().isDispersed()
         && !(application instanceof DispersedApplication)) {
       throw new NodeException("a chain with a DA committee needs a DispersedApplication");
@@ -146,7 +157,7 @@ final class ReplayRun implements AutoCloseable {
               .formatted(chain.first(), chain.last(), kept));
     }
     height = snapshot.map(it -> it.block().height().value()).orElse(kept);
-    if (to.filter(it -> it.value() <= height || it.value() > chain.last()).isPresent()) {
+    if (to.filter(it -> it.value() < height + minBlocks || it.value() > chain.last()).isPresent()) {
       throw new NodeException(
           "cannot replay block %s: the replay begins after block %s, and the last block is %s"
               .formatted(to.get(), height, chain.last()));

@@ -17,9 +17,9 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /**
- * A chain in a data directory or a chain file, opened for reading.
+ * A chain in a data directory, a chain file or a storage, opened for reading.
  *
- * @param snapshot the snapshot, if the chain is pruned
+ * @param snapshot the snapshot of one of the blocks, if there is one and it was asked for
  * @param blocks returns the block at a height, which must be above that of the call before
  */
 record ReplaySource(
@@ -37,11 +37,16 @@ record ReplaySource(
   }
 
   /** Opens a chain, which can be read until the caller closes {@code files}. */
-  static ReplaySource open(Path path, ChainToolSettings settings, CloseableStack files)
+  interface Opener {
+    ReplaySource open(ChainToolSettings settings, WithSnapshot wanted, CloseableStack files)
+        throws IOException;
+  }
+
+  static ReplaySource open(
+      Path path, ChainToolSettings settings, WithSnapshot wanted, CloseableStack files)
       throws IOException {
     if (Files.isDirectory(path)) {
-      StoredChainView home =
-          files.add(StoredChainView.open(NodeHome.of(path), settings, WithSnapshot.IF_PRUNED));
+      StoredChainView home = files.add(StoredChainView.open(NodeHome.of(path), settings, wanted));
       return new ReplaySource(
           home.genesis,
           home.epochs,
@@ -57,7 +62,9 @@ record ReplaySource(
         file.epochs,
         file.first,
         file.last,
-        file.extra(ChainFileFormat.SNAPSHOT).filter(_ -> file.first > 1).map(StoredSnapshot::of),
+        file.extra(ChainFileFormat.SNAPSHOT)
+            .filter(_ -> file.first > 1 || wanted == WithSnapshot.ALWAYS)
+            .map(StoredSnapshot::of),
         height -> block(file, height),
         () -> {
           // The chunks follow the blocks, so they need a pass of their own.
@@ -65,6 +72,30 @@ record ReplaySource(
           rest.skipTo(rest.last + 1);
           return rest::nextChunk;
         });
+  }
+
+  /**
+   * Returns this chain with only a snapshot from which the state at a height can be rebuilt.
+   *
+   * @throws NodeException if the chain ends below that height, or begins above it
+   */
+  ReplaySource reaching(long height, String name) {
+    if (height > last) {
+      throw new NodeException(
+          "%s ends at height %s, but height %s is needed: use a newer backup, or another node's data"
+              .formatted(name, last, height));
+    }
+    long begin = snapshot.map(it -> it.block().height().value()).orElse(0L);
+    if (begin <= height) {
+      return this;
+    }
+    if (first > 1) {
+      throw new NodeException(
+          ("%s has only the states from its snapshot at height %s on, but height %s is needed: use"
+                  + " an older backup that reaches that height, or another node's data")
+              .formatted(name, begin, height));
+    }
+    return new ReplaySource(genesis, epochs, first, last, Optional.empty(), blocks, chunks);
   }
 
   /** Returns whether the first block that an application has built has the data of members. */

@@ -1,6 +1,5 @@
 package io.hotshot4j.node.chain;
 
-import io.hotshot4j.api.app.StreamingSnapshotApplication;
 import io.hotshot4j.api.crypto.Epochs;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
@@ -218,11 +217,7 @@ final class StoredChainView implements Closeable {
 
   Bytes nextChunk() throws IOException, DecodeException {
     try {
-      int length = chunks.readInt();
-      if (length < 1 || length > StreamingSnapshotApplication.MAX_CHUNK_BYTES) {
-        throw new DecodeException("a chunk cannot have " + length + " bytes");
-      }
-      byte[] chunk = new byte[length];
+      byte[] chunk = new byte[StoredSnapshot.requireChunkLength(chunks.readInt())];
       chunks.readFully(chunk);
       return Bytes.wrap(chunk);
     } catch (EOFException _) {

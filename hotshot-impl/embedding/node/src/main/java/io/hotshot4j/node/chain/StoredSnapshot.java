@@ -2,6 +2,7 @@ package io.hotshot4j.node.chain;
 
 import io.hotshot4j.api.app.SnapshotChunks;
 import io.hotshot4j.api.app.SnapshotVerifier;
+import io.hotshot4j.api.app.StreamingSnapshotApplication;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
@@ -42,6 +43,14 @@ record StoredSnapshot(Bytes encoded, Block block, Optional<StoredRecords.Streame
 
   static NodeException unreadable(DecodeException e) {
     return new NodeException("the snapshot cannot be read: " + e.getMessage(), e);
+  }
+
+  /** Returns the length that a file declares for its next chunk, if a chunk can have it. */
+  static int requireChunkLength(int length) throws DecodeException {
+    if (length < 1 || length > StreamingSnapshotApplication.MAX_CHUNK_BYTES) {
+      throw new DecodeException("a chunk cannot have " + length + " bytes");
+    }
+    return length;
   }
 
   /** Copies the chunks, if there are any, and verifies them if the application has a verifier. */

@@ -12,6 +12,7 @@ import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.state.internal.trie.Trie;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
@@ -115,6 +116,24 @@ public final class BridgeLedger {
     return state
         .scan(prefix, recipientKey(to, fromIndex))
         .map(entry -> withdrawal(entry.getKey().slice(prefix.length(), Long.BYTES).toLong()));
+  }
+
+  /** Returns each address that has a withdrawal, lazily and in order. */
+  public Stream<Bytes> recipients() {
+    return Stream.iterate(
+            firstRecipient(KeySpace.RECIPIENTS.prefix()),
+            Optional::isPresent,
+            last ->
+                firstRecipient(recipientKey(last.orElseThrow(), -1))) // -1 sorts above all indexes.
+        .map(Optional::orElseThrow);
+  }
+
+  private Optional<Bytes> firstRecipient(Bytes from) {
+    Bytes prefix = KeySpace.RECIPIENTS.prefix();
+    return state
+        .scan(prefix, from)
+        .findFirst()
+        .map(entry -> entry.getKey().slice(prefix.length(), ZERO_ADDRESS.length()));
   }
 
   /**
