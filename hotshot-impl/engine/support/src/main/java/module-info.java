@@ -71,6 +71,7 @@ module io.hotshot4j.support {
       io.hotshot4j.node,
       io.hotshot4j.program,
       io.hotshot4j.query,
+      io.hotshot4j.rollup,
       io.hotshot4j.runtime,
       io.hotshot4j.runtimesim,
       io.hotshot4j.server,
