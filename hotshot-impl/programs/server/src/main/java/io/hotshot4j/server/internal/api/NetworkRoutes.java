@@ -28,7 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
  * claimed from the bridge on L1. They may block.
  */
 record NetworkRoutes(ReplicatedState<?> node, Optional<Bridge> bridge, ObjectNode declared) {
-  private static final int ADDRESS_BYTES = 20;
+  static final int ADDRESS_BYTES = 20;
 
   record Bridge(Rollup<?> rollup, String address) {}
 

@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.l1.Withdrawal;
 import io.hotshot4j.program.internal.http.AddressRange;
 import io.hotshot4j.program.internal.http.ApiError;
 import io.hotshot4j.program.internal.http.ClientBudget;
@@ -44,6 +45,7 @@ final class ReadRoutes {
   static final int DEFAULT_ROWS = 100;
   static final int MAX_ROWS = 1_000;
   private static final int PAGE_BYTES = 64 * 1024;
+  private static final int OWED_BYTES = 44;
 
   /** The memory reserved per byte read: the byte, its hex digits, and the response's copy. */
   private static final long EXPANSION = 5;
@@ -63,6 +65,18 @@ final class ReadRoutes {
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean proven) {}
 
   record Delivery(String height, String status, boolean proven) {}
+
+  record Owed(String index, String to, String gwei, @Nullable String refundOf) {
+    static Owed of(Withdrawal it) {
+      return new Owed(
+          Long.toString(it.index()),
+          Responses.hex(it.to()),
+          Long.toString(it.gwei()),
+          Responses.decimal(it.refundOf()));
+    }
+  }
+
+  record Withdrawals(String height, List<Owed> withdrawals, boolean proven) {}
 
   record Proof(String height, String proof) {}
 
@@ -131,6 +145,21 @@ final class ReadRoutes {
           var delivery =
               new Delivery(state.height().toString(), isDelivered ? outcome : "pending", false);
           return new Found(0, () -> delivery);
+        });
+  }
+
+  /** Lists a page of the withdrawals and refunds to an address, confirmed on L1 or not. */
+  void withdrawals(Exchange exchange) {
+    UrlQuery query = new UrlQuery(exchange.query(), "to", "from", "consistency");
+    Bytes to = query.bytes("to", NetworkRoutes.ADDRESS_BYTES, NetworkRoutes.ADDRESS_BYTES);
+    long from = query.number("from", 0, Long.MAX_VALUE, 0);
+    read(
+        exchange,
+        query,
+        state -> {
+          List<Owed> page = state.withdrawals(to, from).limit(DEFAULT_ROWS).map(Owed::of).toList();
+          var response = new Withdrawals(state.height().toString(), page, false);
+          return new Found((long) page.size() * OWED_BYTES, () -> response);
         });
   }
 

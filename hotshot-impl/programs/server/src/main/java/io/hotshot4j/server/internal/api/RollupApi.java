@@ -82,6 +82,7 @@ public final class RollupApi implements AutoCloseable {
     get(routes, "/v0/state", reads::state);
     get(routes, "/v0/proof", reads::proof);
     get(routes, "/v0/deposits", reads::deposit);
+    get(routes, "/v0/withdrawals", reads::withdrawals);
     get(routes, "/v0/events", streams::open);
     routes.options(
         "/v0/events",

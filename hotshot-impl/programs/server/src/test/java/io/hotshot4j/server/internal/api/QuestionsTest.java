@@ -254,7 +254,8 @@ class QuestionsTest {
     "calls?id=0x12, 400, 32 bytes",
     "calls?account=0x0000000000000000000000000000000000000000&from=x, 400, cursor",
     "calls?account=0x0000000000000000000000000000000000000000&from=999999-0, 503, not reached",
-    "deposits, 400, index"
+    "deposits, 400, index",
+    "withdrawals?to=0x00, 400, 20 bytes"
   })
   void saysWhatIsAllowed(String path, int status, String hint) {
     JsonNode error = visitor.get("/v0/" + path);
@@ -353,6 +354,12 @@ class QuestionsTest {
         List.of(DepositStatus.CREDITED, DepositStatus.REFUNDED),
         List.of(reader.deposit(0).value(), reader.deposit(1).value()));
     assertEquals("pending", visitor.get("/v0/deposits?index=2").path("status").asString());
+
+    String withdrawals = "/v0/withdrawals?consistency=linearizable&to=0x" + sender.toHex();
+    assertEquals(
+        "[{\"index\":\"0\",\"to\":\"0x%s\",\"gwei\":\"1\",\"refund_of\":\"1\"}]".formatted(sender.toHex()),
+        visitor.get(withdrawals).path("withdrawals").toString());
+    assertEquals("[]", visitor.get(withdrawals + "&from=1").path("withdrawals").toString());
   }
 
   @Test
