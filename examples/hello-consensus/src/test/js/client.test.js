@@ -1,20 +1,14 @@
-// The client against scripted nodes and a scripted wallet, in virtual time.
+// The client against scripted nodes, in virtual time.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { concat, toFunctionSelector } from "viem";
-import { decodeClaim } from "./bridge.js";
 import { uint } from "./bytes.js";
 import { virtualTime } from "./clock.js";
 import { block, genesis, genesisHash, proof } from "./forge.js";
-import { connect, privateKeyToAccount } from "./hotshot.js";
+import { connect } from "./hotshot.js";
 import { Nodes } from "./nodes.js";
 
-const vectors = JSON.parse(readFileSync("wallet-vectors.json"));
 const DOWN = undefined;
 const REQUEST = "0x04";
-const OWNER = privateKeyToAccount(uint(1, 32));
-const INFO = { bridge: uint(2, 20), rules: 3 };
 
 /** Connects to nodes a and b, which give these responses in turn, and are then down. */
 async function script(t, responses, options) {
@@ -129,146 +123,6 @@ test("a cursor must advance in the order of the table's keys", async (t) => {
     for (const next of rest) assert.equal((from = (await scan("t", { order, from })).next), next);
     await assert.rejects(scan("t", { order, from }), /does not advance/);
   }
-});
-
-/** A wallet that records each transaction, and then fails with `code`. */
-function wallet({
-  chain = "0x1",
-  bytecode = "0x60",
-  code = 4001,
-  signer = OWNER,
-  ...changes
-} = {}) {
-  const views = Object.entries({ "genesis()": BigInt(genesisHash), "isOpen()": 1, ...changes });
-  const sent = [];
-  async function request({ method, params }) {
-    if (method === "eth_sendTransaction") {
-      sent.push(params[0]);
-      throw Object.assign(new Error("failed"), { code });
-    }
-    if (method === "eth_signTypedData_v4") return signer.signTypedData(JSON.parse(params[1]));
-    const view = views.find(([name]) => params?.[0]?.data?.startsWith(toFunctionSelector(name)));
-    return {
-      eth_requestAccounts: [OWNER.address],
-      eth_blockNumber: "0x1",
-      eth_getTransactionCount: "0x0",
-      eth_chainId: chain,
-      eth_getCode: bytecode,
-      eth_estimateGas: "0x1",
-      eth_call: uint(view?.[1] ?? 0, 32),
-    }[method];
-  }
-  return { sent, wallet: { request }, l1: { bridge: uint(2, 20), chainId: 1 } };
-}
-
-test("deposits and claims have the calldata of the vectors", async (t) => {
-  const options = wallet();
-  const { deposit, claim } = await script(t, [INFO], options);
-  const rejected = { code: "rejected", inDoubt: false };
-  await assert.rejects(deposit(2n, undefined, vectors.deposit.data, { raw: true }), rejected);
-  await assert.rejects(claim(decodeClaim(vectors.claim.encoded)), rejected);
-  assert.deepEqual(
-    options.sent.map(({ data, value }) => [data, BigInt(value)]),
-    [
-      [vectors.deposit.calldata, 2_000_000_000n],
-      [vectors.claim.calldata, 0n],
-    ],
-  );
-});
-
-test("recipients at which a withdrawal would be lost are refused", async (t) => {
-  const {
-    bridge,
-    lightClient: light,
-    stakeTable: table,
-    accounts,
-  } = JSON.parse(readFileSync("account-vectors.json"));
-  const [foreignTable, contract, account, unreadable] = [..."def1"].map(
-    (digit) => `0x${digit.repeat(40)}`,
-  );
-  const ofBridge = wallet({ "lightClient()": BigInt(light) }).wallet;
-  async function request(call) {
-    const { to = bridge, data } = call.params?.[0] ?? {};
-    if (to === bridge) return ofBridge.request(call);
-    if (to === account) return "0x";
-    if (to === contract) throw { code: -32603, data: { message: "execution reverted" } };
-    if (to === unreadable) throw { code: 4900, message: "disconnected" };
-    if (data === toFunctionSelector("nextSeal()")) return uint(1, 64);
-    return uint(to === table ? BigInt(light) : 1, 32);
-  }
-  const options = { wallet: { request }, l1: { bridge, chainId: 1 } };
-  const { checkRecipient, checkAccount, call } = await script(t, [], options);
-  for (const { text, refusal } of accounts) {
-    if (refusal) await assert.rejects(call("", { to: text }), new RegExp(refusal), text);
-    else assert.equal(await checkAccount(text), text.toLowerCase());
-  }
-  for (const [to, reason] of [
-    [uint(0, 20), /zero address/],
-    [uint(65_535, 20), /precompiled/],
-    [bridge.replaceAll("b", "B"), /is the bridge/],
-    [light, /is the light client/],
-    [table, /is the stake table/],
-    [uint(1, 32), /40 hex digits/],
-    [unreadable, { code: "wallet" }],
-  ]) {
-    await assert.rejects(checkRecipient(to), reason);
-  }
-  for (const to of [foreignTable, contract, account, uint(65_536, 20)]) {
-    assert.equal(await checkRecipient(to), to);
-  }
-});
-
-test("claims are listed by amount, without those of others or repeated ones", async (t) => {
-  const page = (index, to = BigInt(OWNER.address)) => ({
-    claims: [{ encoded: concat([uint(index, 8), uint(to, 20), uint(index, 8), uint(0, 20)]) }],
-  });
-  const { claims } = await script(
-    t,
-    [page(2, 9), page(3), page(3), page(7), { claims: [] }],
-    wallet(),
-  );
-  const indices = [];
-  for await (const { index } of claims()) indices.push(index);
-  assert.deepEqual(indices, [7n, 3n]);
-});
-
-test("a deposit that the wallet may have sent is in doubt, and is not repeated", async (t) => {
-  const options = wallet({ code: -32603 });
-  await assert.rejects((await script(t, [INFO], options)).deposit(1n), { inDoubt: true });
-  assert.equal(options.sent.length, 1);
-});
-
-for (const [change, code] of [
-  [{ chain: "0x2" }, "wrong_chain"],
-  [{ signer: { signTypedData: privateKeyToAccount(uint(2, 32)).signTypedData } }, "cannot_sign"],
-  [{ bytecode: "0x" }, "wrong_bridge"],
-  [{ "genesis()": 1 }, "wrong_bridge"],
-  [{ "isOpen()": 0 }, "bridge_closed"],
-  [{ "overdue()": 1 }, "bridge_closed"],
-  [{ "lagOverEscapeHatchThreshold(uint256)": 1 }, "bridge_closed"],
-]) {
-  test(`no ether is sent with ${JSON.stringify(change)}`, async (t) => {
-    const options = wallet(change);
-    await assert.rejects((await script(t, [INFO], options)).deposit(1n), { code, inDoubt: false });
-    assert.deepEqual(options.sent, []);
-  });
-}
-
-test("no ether is sent unless a node follows the bridge and accepts the account", async (t) => {
-  const infos = [
-    { ...INFO, rules: 2 },
-    { ...INFO, bridge: uint(3, 20) },
-  ];
-  await assert.rejects((await script(t, infos, wallet())).deposit(1n), /rules version 3/);
-});
-
-test("no ether is sent for an account that cannot spend it", async (t) => {
-  const options = wallet();
-  const { deposit } = await script(t, [INFO, INFO, INFO], options);
-  for (const data of [uint(0, 20), uint(BigInt(OWNER.address), 32), `0x${"5a".repeat(20)}`]) {
-    await assert.rejects(deposit(1n, undefined, data), /would be lost/);
-  }
-  assert.deepEqual(options.sent, []);
 });
 
 test("a token leaves this machine only over HTTPS", () => {

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import * as fc from "fast-check";
 import { bytesToHex, concat, hexToBytes, size, stringToHex } from "viem";
-import { decodeClaim } from "./bridge.js";
+import { decodeClaim } from "./abi.js";
 import { hash, uint } from "./bytes.js";
 import * as forge from "./forge.js";
 import { RollupError, Verifier, connect } from "./hotshot.js";

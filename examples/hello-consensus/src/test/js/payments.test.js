@@ -1,258 +1,181 @@
-// Deposits on a model of L1, with a wallet that interferes, in virtual time.
+// Deposits on a model of L1, with a wallet, a provider and an owner that interfere.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { secp256k1 } from "@noble/curves/secp256k1";
-import { concat, numberToHex, pad, toEventSelector, toFunctionSelector } from "viem";
-import { uint } from "./bytes.js";
-import { virtualTime } from "./clock.js";
-import { genesis, genesisHash } from "./forge.js";
-import { connect, privateKeyToAccount } from "./hotshot.js";
+import { parseGwei } from "viem";
+import { calldata } from "./abi.js";
 import { sleep } from "./time.js";
+import { ACCOUNT, BRIDGE, NEVER, STRANGER, TIMEOUT } from "./world.js";
+import { World, claimOf, fails, nodeError, settled } from "./world.js";
 
-const OWNER = privateKeyToAccount(uint(1, 32));
-const BRIDGE = `0x${"b1".repeat(20)}`;
-const TIMEOUT = 120_000;
-const NEVER = new Promise(() => {});
+const CANCELLATION = { to: ACCOUNT, input: "0x", value: "0x0" };
+const DEPOSIT = { input: calldata("deposit", ACCOUNT), value: `${parseGwei("7")}` };
 
-class World {
-  head = 100;
-  finalized = 90;
-  pool = [];
-  mined = [];
-  /** The nodes' status of each deposit. */
-  statuses = ["credited", "credited"];
-  /** Methods that the wallet answers differently. */
-  faults = {};
-  requests = 0;
-  #hashes = 0;
-  #stored = new Map();
-
-  constructor(t) {
-    virtualTime(t);
-    t.mock.method(globalThis, "fetch", async (url) => {
-      const status = this.statuses[new URL(url).searchParams.get("index")];
-      return Response.json({ genesis, tables: {}, bridge: BRIDGE, rules: 3, height: "1", status });
-    });
-  }
-
-  connect() {
-    const request = async ({ method, params = [] }) => (
-      this.requests++,
-      (this.faults[method] ?? this[method])(...params)
-    );
-    const storage = {
-      getItem: (key) => this.#stored.get(key),
-      setItem: (key, text) => this.#stored.set(key, text),
-    };
-    return connect({
-      nodes: ["http://a.invalid"],
-      genesisHash,
-      wallet: { request },
-      storage,
-      l1: { bridge: BRIDGE, chainId: 5, timeout: TIMEOUT },
-    });
-  }
-
-  /** Starts a deposit, and returns it once the wallet has had it for some seconds. */
-  async deposit(client) {
-    const outcome = (client ?? (await this.connect())).deposit(7n).catch((error) => error);
-    await sleep(3000);
-    if (!this.pool.length) throw await outcome;
-    return { outcome };
-  }
-
-  /** Mines the oldest transaction, or a replacement of it, among other blocks. */
-  mine(changes, blocks = 20) {
-    const hash = changes ? uint(++this.#hashes, 32) : this.pool[0].hash;
-    this.mined.push({
-      index: this.mined.length,
-      ...this.pool.shift(),
-      ...changes,
-      hash,
-      block: this.head + 3,
-    });
-    this.head += blocks;
-    return hash;
-  }
-
-  #logs({ to, from, index, value, hash, reverts, deposits }) {
-    const topics = [
-      toEventSelector("Sent(uint64,address,uint64,uint64)"),
-      uint(index, 32),
-      pad(from),
-    ];
-    const data = concat([uint(0, 32), uint(BigInt(value) / 10n ** 9n, 32)]);
-    return (to === BRIDGE || deposits) && !reverts
-      ? [{ address: BRIDGE, topics, data, transactionHash: hash }]
-      : [];
-  }
-
-  eth_requestAccounts = () => [OWNER.address];
-  eth_signTypedData_v4 = (_, json) => OWNER.signTypedData(JSON.parse(json));
-  eth_chainId = () => "0x5";
-  eth_getCode = () => "0x60";
-  eth_estimateGas = () => "0x1";
-  eth_blockNumber = () => numberToHex(this.head);
-  eth_call = ({ data }) =>
-    data === toFunctionSelector("genesis()")
-      ? genesisHash
-      : uint(Number(data === toFunctionSelector("isOpen()")), 32);
-  eth_getTransactionCount = (_, at) =>
-    numberToHex(this.mined.filter(({ block }) => !(block > at)).length);
-  eth_getTransactionByHash = (hash) =>
-    [...this.pool, ...this.mined].find((it) => it.hash === hash) ?? null;
-  eth_getBlockByNumber = (at) => ({
-    number: at === "finalized" ? numberToHex(this.finalized) : at,
-    transactions: this.mined.filter(({ block }) => block === Number(at)),
-  });
-  eth_getLogs = ({ fromBlock, toBlock }) =>
-    this.mined.filter(({ block }) => fromBlock <= block && block <= toBlock).flatMap(this.#logs);
-  eth_getTransactionReceipt = (hash) => {
-    const found = this.mined.find((it) => it.hash === hash);
-    return found
-      ? {
-          transactionHash: hash,
-          status: found.reverts ? "0x0" : "0x1",
-          blockNumber: numberToHex(found.block),
-          logs: this.#logs(found),
-        }
-      : null;
-  };
-  eth_sendTransaction = (sent) => {
-    assert.equal(sent.chainId, "0x5");
-    const hash = uint(++this.#hashes, 32);
-    this.pool.push({ ...sent, input: sent.data, hash, nonce: numberToHex(this.mined.length) });
-    return hash;
+/** Lets the provider keep only the latest state, and answer like Besu or Geth for older ones. */
+function prune(l1, answer) {
+  const isOld = (tag) => tag === "finalized" || Number(tag) < l1.head;
+  l1.faults = {
+    eth_getTransactionCount: (from, tag) =>
+      isOld(tag) ? answer() : l1.eth_getTransactionCount(from, tag),
+    eth_call: (call, tag) => (isOld(tag) ? fails() : l1.eth_call(call, tag)),
   };
 }
 
-const fails = () =>
-  Promise.reject({
-    code: -32603,
-    message: "Internal JSON-RPC error.",
-    data: { message: "too wide" },
-  });
-
-for (const [name, faults] of Object.entries({
-  "at once": {},
-  "without logs": { eth_getLogs: fails },
-  "with lagging logs": { eth_getLogs: () => [] },
-})) {
-  test(`a speed-up is found ${name}`, async (t) => {
-    const l1 = Object.assign(new World(t), { faults });
-    const { outcome } = await l1.deposit();
-    const transaction = l1.mine({});
-    assert.deepEqual(await outcome, {
-      index: 0n,
+for (const [name, answer] of Object.entries({ zero: () => "0x0", "an error": fails })) {
+  test(`an old speed-up is found if the provider answers ${name} for old states`, async (t) => {
+    const l1 = new World(t);
+    const { pending } = await (await l1.deposit()).outcome;
+    for (let i = 0; i < 40; i++) l1.include({ ...DEPOSIT, from: STRANGER }, 1);
+    const transaction = l1.mine({}, 600);
+    l1.finalized -= 64;
+    prune(l1, answer);
+    assert.deepEqual(await (await l1.connect()).resume(pending), {
+      index: 40n,
       transaction,
       refunded: false,
       height: 1n,
       proven: false,
     });
   });
+
+  test(`a cancellation ends if the provider answers ${name} even for the finalized state`, async (t) => {
+    const l1 = Object.assign(new World(t), { finalizes: false });
+    const { outcome } = await l1.deposit();
+    prune(l1, answer);
+    l1.mine(CANCELLATION);
+    await sleep(10_000);
+    l1.finalized = l1.head;
+    l1.advance();
+    const { code, inDoubt } = await outcome;
+    assert.deepEqual([code, inDoubt], ["reverted", false]);
+  });
 }
 
-for (const changes of [{ to: OWNER.address }, { reverts: true }, { input: "0x98b1e06a" }]) {
-  test(`a replacement with ${Object.keys(changes)} fails without doubt`, async (t) => {
-    const l1 = new World(t);
+for (const [name, changes] of Object.entries({
+  "a cancellation": CANCELLATION,
+  "a revert": { reverts: true },
+  "another deposit": { input: calldata("deposit", STRANGER) },
+  "an authorization": { ...CANCELLATION, from: STRANGER, authorizes: true },
+})) {
+  test(`${name} with the nonce is a failure only once it is final`, async (t) => {
+    const l1 = Object.assign(new World(t), { finalizes: false });
     const { outcome } = await l1.deposit();
     l1.mine(changes);
-    const { code, inDoubt } = await outcome;
-    assert.deepEqual([code, inDoubt, (await l1.connect()).pending()], ["reverted", false, []]);
+    const doubt = await outcome;
+    assert.deepEqual([doubt.code, doubt.inDoubt], ["timeout", true]);
+
+    l1.finalized = l1.head;
+    const client = await l1.connect();
+    await assert.rejects(client.resume(doubt.pending), { code: "reverted", inDoubt: false });
+    assert.deepEqual(client.pending(), []);
+  });
+
+  test(`a deposit is reported if a reorganization undoes ${name}`, async (t) => {
+    const l1 = Object.assign(new World(t), { finalizes: false });
+    const { outcome } = await l1.deposit();
+    const [original] = l1.pool;
+    l1.mine(changes);
+    await sleep(60_000);
+    l1.reorganize();
+    l1.finalized = l1.head;
+    await sleep(10_000);
+    l1.finalizes = true;
+    l1.include(original);
+    assert.equal((await outcome).transaction, original.hash);
   });
 }
 
-/** Lets a sponsor's transaction with these authorizations take the nonce of a deposit. */
-async function sponsored(t, authorizationList, changes = { to: OWNER.address }) {
-  const l1 = new World(t);
+test("another deposit that takes the index is not reported, even with a cached receipt", async (t) => {
+  const l1 = Object.assign(new World(t), { finalizes: false });
   const { outcome } = await l1.deposit();
-  const transaction = l1.mine({ nonce: "0x63", input: "0x", authorizationList, ...changes });
-  return { l1, outcome, transaction };
-}
-
-async function authorization(changes, signer = OWNER) {
-  const signed = await signer.signAuthorization({
-    address: BRIDGE,
-    chainId: 5,
-    nonce: 0,
-    ...changes,
-  });
-  const { address, r, s, chainId, nonce, yParity } = signed;
-  const numbers = Object.entries({ chainId, nonce, yParity }).map(([k, n]) => [k, numberToHex(n)]);
-  return { address, r, s, ...Object.fromEntries(numbers) };
-}
-
-for (const chainId of [0, 5]) {
-  test(`an authorization for chain ${chainId} cancels a deposit once it is final`, async (t) => {
-    const { l1, outcome } = await sponsored(t, [await authorization({ chainId })]);
-    const { inDoubt, pending } = await outcome;
-    assert.ok(inDoubt);
-    l1.finalized = l1.head;
-    await assert.rejects((await l1.connect()).resume(pending), {
-      code: "reverted",
-      inDoubt: false,
-    });
-  });
-}
-
-test("invalid authorizations cancel nothing", async (t) => {
-  const valid = await authorization();
-  const { l1, outcome } = await sponsored(t, [
-    await authorization({ chainId: 1 }),
-    await authorization({ nonce: 1 }),
-    await authorization({}, privateKeyToAccount(uint(2, 32))),
-    { ...valid, r: "0x0" },
-    { ...valid, yParity: numberToHex(27 + Number(valid.yParity)) },
-    {
-      ...valid,
-      s: numberToHex(secp256k1.CURVE.n - BigInt(valid.s)),
-      yParity: numberToHex(1 - Number(valid.yParity)),
-    },
-  ]);
-  l1.finalized = l1.head;
+  const receipt = l1.eth_getTransactionReceipt(l1.mine());
+  await sleep(20_000);
+  l1.faults = { eth_getTransactionReceipt: () => receipt };
+  l1.reorganize();
+  l1.finalizes = true;
+  l1.include({ ...DEPOSIT, from: STRANGER });
   assert.ok((await outcome).inDoubt);
 });
 
-test("an authorization cancels nothing without proof that its block raised the nonce", async (t) => {
-  const { l1, outcome } = await sponsored(t, [await authorization()]);
-  l1.finalized = l1.head;
-  l1.faults = { eth_getTransactionCount: (_, at) => (at < 103 ? fails() : "0x1") };
-  assert.ok((await outcome).inDoubt);
+test("a refund is reported as one, also after a reorganization", async (t) => {
+  const l1 = Object.assign(new World(t), { statuses: ["credited", "refunded"], finalizes: false });
+  const { outcome } = await l1.deposit();
+  l1.mine();
+  await sleep(20_000);
+  const [own] = l1.reorganize();
+  l1.finalizes = true;
+  l1.include({ ...DEPOSIT, from: STRANGER }, 1);
+  l1.include(own);
+  const { index, refunded } = await outcome;
+  assert.deepEqual([index, refunded], [1n, true]);
 });
 
-test("a sponsor's deposit that follows a copy of its authorization is named", async (t) => {
-  const authorizationList = [await authorization()];
-  const { l1, outcome } = await sponsored(t, authorizationList);
-  const late = { ...l1.mined[0], nonce: "0x64", deposits: true, authorizationList };
-  const transaction = l1.mine(late);
-  l1.finalized = l1.head;
-  const error = await outcome;
-  assert.deepEqual([error.inDoubt, error.transaction], [true, transaction]);
+test("a speed-up is found below the block at which the deposit was sent", async (t) => {
+  const l1 = Object.assign(new World(t), { finalizes: false });
+  for (let i = 0; i < 3; i++) l1.include({ ...DEPOSIT, from: STRANGER }, 1);
+  const { outcome } = await l1.deposit();
+  l1.reorganize(95);
+  l1.finalizes = true;
+  const transaction = l1.mine({ block: 96 });
+  assert.equal((await outcome).transaction, transaction);
 });
 
-for (const nonce of ["0x0", "0x63"]) {
-  test(`a deposit by the account's code, in a transaction with nonce ${nonce}, is named`, async (t) => {
-    const changes = { to: OWNER.address, nonce, deposits: true };
-    const { l1, outcome, transaction } = await sponsored(t, [await authorization()], changes);
-    l1.finalized = l1.head;
+const AUTHORIZATION = { ...CANCELLATION, from: STRANGER, authorizes: true };
+const BY_CODE = { ...CANCELLATION, inner: DEPOSIT };
+for (const [name, [replacement, later]] of Object.entries({
+  "by hand after a cancellation": [CANCELLATION, DEPOSIT],
+  "by hand after a revert": [{ reverts: true }, DEPOSIT],
+  "by the account's code with the nonce": [BY_CODE],
+  "by a sponsor with the authorization": [{ ...BY_CODE, ...AUTHORIZATION }],
+  "by a sponsor long after the authorization": [AUTHORIZATION, { ...BY_CODE, from: STRANGER }],
+})) {
+  test(`an equal deposit ${name} is named, and is no failure`, async (t) => {
+    const l1 = new World(t);
+    const { outcome } = await l1.deposit();
+    const first = l1.mine(replacement, 200);
+    const transaction = later ? l1.include(later) : first;
     const error = await outcome;
     assert.deepEqual([error.inDoubt, error.transaction], [true, transaction]);
-    assert.equal((await l1.connect()).pending().length, 1);
+    await assert.rejects((await l1.connect()).resume(error.pending), /equal deposit.*number 0/);
   });
 }
+
+test("an equal deposit that is not final yet keeps a cancellation from being reported", async (t) => {
+  const l1 = new World(t);
+  const { outcome } = await l1.deposit();
+  l1.mine(CANCELLATION);
+  l1.finalizes = false;
+  l1.include({ ...BY_CODE, from: STRANGER, to: STRANGER });
+  assert.ok((await outcome).inDoubt);
+});
+
+test("an equal deposit that a reorganization puts into an earlier block is named", async (t) => {
+  const l1 = new World(t);
+  const { outcome } = await l1.deposit();
+  l1.reorganize(95);
+  l1.mine({ ...CANCELLATION, block: 96 }, 0);
+  l1.include({ ...DEPOSIT, block: 97 });
+  assert.match((await outcome).message, /equal deposit/);
+});
+
+test("earlier equal deposits, and those of others, do not hide a cancellation", async (t) => {
+  const l1 = Object.assign(new World(t), { finalizes: false });
+  l1.include(DEPOSIT);
+  l1.include({ ...BY_CODE, from: STRANGER });
+  const { outcome } = await l1.deposit();
+  l1.finalizes = true;
+  l1.mine(CANCELLATION);
+  l1.include({ ...DEPOSIT, from: STRANGER });
+  l1.include({ ...DEPOSIT, value: `${parseGwei("8")}` });
+  assert.equal((await outcome).code, "reverted");
+});
 
 for (const [name, faults] of Object.entries({
   "drops the transaction": {},
   "switches the network": { eth_chainId: () => "0x1" },
-  "hides a switch": { eth_blockNumber: () => "0xfffffff", eth_getTransactionCount: () => "0x99" },
+  "hides a switch": { eth_call: () => "0x", eth_getTransactionCount: () => "0x99" },
   "stops answering": { eth_getTransactionReceipt: () => NEVER },
   "omits the logs": {
-    eth_getTransactionReceipt: (transactionHash) => ({
-      transactionHash,
-      blockNumber: "0x70",
-      status: "0x1",
-      logs: [],
-    }),
+    eth_getTransactionReceipt: () => ({ blockNumber: "0x50", status: "0x1", logs: [] }),
   },
   "answers nonsense": { eth_getTransactionReceipt: () => ({ blockNumber: 1 }) },
 })) {
@@ -277,27 +200,16 @@ test("a deposit without a hash is found, but is not confused with an equal one",
   const l1 = new World(t);
   const client = await l1.connect();
   l1.faults = { eth_sendTransaction: fails };
-  const lost = await client.deposit(7n).catch((error) => error);
-  assert.equal(lost.message, "too wide");
+  const lost = await settled(client.deposit(7n));
+  assert.deepEqual([lost.message, lost.inDoubt], ["rate limit", true]);
 
   l1.faults = { eth_sendTransaction: (sent) => (l1.eth_sendTransaction(sent), NEVER) };
   const { pending } = await (await l1.deposit(client)).outcome;
   const transaction = l1.mine();
   assert.equal((await client.resume(pending)).transaction, transaction);
-  await assert.rejects(client.resume(lost.pending), { inDoubt: true });
+  await assert.rejects(client.resume(lost.pending), { inDoubt: true, message: /not mined/ });
   client.forget(lost.pending);
-  assert.deepEqual(client.pending(), []);
-});
-
-test("a refund is reported as one, also after a reorganization", async (t) => {
-  const l1 = Object.assign(new World(t), { statuses: [] });
-  const { outcome } = await l1.deposit();
-  l1.mine();
-  await sleep(5000);
-  l1.mined[0].index = 1;
-  l1.statuses = ["credited", "refunded"];
-  const { index, refunded } = await outcome;
-  assert.deepEqual([index, refunded], [1n, true]);
+  assert.deepEqual([client.pending(), l1.sent.length], [[], 1]);
 });
 
 test("the deposits of two clients with one account go one after another", async (t) => {
@@ -310,25 +222,122 @@ test("the deposits of two clients with one account go one after another", async 
   for (const [i, { outcome }] of both.entries()) assert.equal((await outcome).index, BigInt(i));
 });
 
-test("a dropped deposit does not take the credit of an equal one with its nonce", async (t) => {
-  const l1 = new World(t);
-  const { pending } = await (await l1.deposit()).outcome;
-  l1.pool = [];
-  const { outcome } = await l1.deposit();
-  l1.mine();
-  assert.equal((await outcome).index, 0n);
-  await assert.rejects((await l1.connect()).resume(pending), { code: "reverted" });
-});
+for (const kind of ["a wallet", "a viem account"]) {
+  test(`a dropped deposit of ${kind} does not take the credit of an equal one`, async (t) => {
+    const l1 = new World(t);
+    const client = await (kind === "a wallet" ? l1.connect() : l1.connectLocal(t));
+    const { pending } = await (await l1.deposit(client)).outcome;
+    l1.pool = [];
+    const { outcome } = await l1.deposit(client);
+    l1.mine();
+    assert.equal((await outcome).index, 0n);
+    await assert.rejects(client.resume(pending), { code: "reverted" });
+  });
+}
 
 for (const name of ["one nonce", "no hashes"]) {
   test(`of two equal deposits with ${name}, only the newer takes a replacement`, async (t) => {
     const l1 = new World(t);
     if (name === "no hashes")
       l1.faults = { eth_sendTransaction: (sent) => (l1.eth_sendTransaction(sent), NEVER) };
-    const doubts = [await (await l1.deposit()).outcome, await (await l1.deposit()).outcome];
+    const doubts = [await (await l1.deposit()).outcome];
+    l1.pool = [];
+    doubts.push(await (await l1.deposit()).outcome);
     const transaction = l1.mine({});
     const client = await l1.connect();
     const [older, newer] = await Promise.allSettled(doubts.map((it) => client.resume(it.pending)));
     assert.deepEqual([older.status, newer.value?.transaction], ["rejected", transaction]);
   });
 }
+
+test("the entries of release 8's journal finish", async (t) => {
+  const l1 = new World(t);
+  const { withdrawal, count, path } = claimOf(3, 5);
+  const claim = calldata("claim", withdrawal, count, path);
+  const common = { block: 100, others: [] };
+  const deposit = { ...common, gwei: "7", input: DEPOSIT.input };
+  const entries = [
+    { ...deposit, id: "sped up", leastNonce: 0, nonce: 0, hash: `0x${"aa".repeat(32)}` },
+    { ...deposit, id: "cancelled", leastNonce: 1, nonce: 1, hash: `0x${"bb".repeat(32)}` },
+    { ...deposit, id: "no hash", leastNonce: 2 },
+    { ...common, id: "claim", gwei: "5", claimed: "3", input: claim, leastNonce: 3 },
+  ];
+  const hashes = [DEPOSIT, CANCELLATION, DEPOSIT, { input: claim }].map((it) => l1.include(it));
+  entries[3].hash = hashes[3];
+  l1.stored.set(`hotshot4j ${BRIDGE} ${ACCOUNT}`, JSON.stringify(entries));
+
+  const client = await l1.connect();
+  assert.deepEqual(
+    client.pending().map(({ kind, gwei, index }) => [kind, gwei, index]),
+    [...Array(3).fill(["deposit", 7n, undefined]), ["claim", 5n, 3n]],
+  );
+  assert.equal((await client.resume("sped up")).transaction, hashes[0]);
+  assert.equal((await client.resume("no hash")).transaction, hashes[2]);
+  await assert.rejects(client.resume("cancelled"), { code: "reverted" });
+  assert.deepEqual(await client.resume("claim"), { alreadyDone: false, transaction: hashes[3] });
+  assert.deepEqual([client.pending(), l1.sent], [[], []]);
+});
+
+const offers = (l1) => l1.sent.map(({ nonce, cap, tip }) => [Number(nonce), cap, tip]);
+
+test("a viem account's fees follow the base fee, with one nonce, up to the limit", async (t) => {
+  const l1 = new World(t);
+  const client = await l1.connectLocal(t, { maxGasPrice: parseGwei("70"), timeout: 600_000 });
+  const { outcome } = await l1.deposit(client);
+  for (const gwei of ["15", "25", "60", "69.5", "80"]) {
+    l1.baseFee = parseGwei(gwei);
+    await sleep(45_000);
+  }
+  assert.deepEqual(offers(l1), [
+    [0, 21, 1],
+    [0, 51, 1.100000001],
+    [0, 70, 1.210000002],
+  ]);
+  l1.pool = [];
+  const transaction = l1.include(l1.sent[0]);
+  assert.equal((await outcome).transaction, transaction);
+  await assert.rejects(client.deposit(7n), { code: "gas_price", inDoubt: false });
+});
+
+test("a viem account pays no absurd tip, and no more than it has", async (t) => {
+  const l1 = new World(t);
+  l1.faults = { eth_maxPriorityFeePerGas: () => `${parseGwei("5000")}` };
+  const client = await l1.connectLocal(t);
+  l1.balance = parseGwei("1000000");
+  await assert.rejects(client.deposit(7n), { message: /too little ether/, inDoubt: false });
+  l1.balance = 10n ** 18n;
+  await (
+    await l1.deposit(client)
+  ).outcome;
+  assert.deepEqual(offers(l1), [[0, 30, 10]]);
+});
+
+for (const [name, interfere, count] of [
+  ["is sent again", () => {}, 2],
+  ["does not outbid its cancellation", (l1) => l1.pool.push({ ...CANCELLATION, nonce: "0x0" }), 1],
+  ["is not sent after an equal one", (l1) => l1.include({ ...BY_CODE, from: STRANGER }), 1],
+  ["is not sent to a closed bridge", (l1) => (l1.views.overdue = true), 1],
+]) {
+  test(`a viem account's dropped deposit ${name}`, async (t) => {
+    const l1 = new World(t);
+    const { outcome } = await l1.deposit(await l1.connectLocal(t));
+    l1.pool = [];
+    interfere(l1);
+    assert.ok((await outcome).inDoubt);
+    assert.deepEqual(offers(l1), Array(count).fill([0, 21, 1]));
+  });
+}
+
+test("no error of a provider proves that a signed deposit was not sent", async (t) => {
+  const l1 = new World(t);
+  const client = await l1.connectLocal(t);
+  l1.faults = {
+    eth_sendRawTransaction(signed) {
+      l1.eth_sendRawTransaction(signed);
+      throw nodeError("insufficient funds");
+    },
+  };
+  const { inDoubt, pending } = await settled(client.deposit(7n));
+  const transaction = l1.mine();
+  assert.deepEqual([inDoubt, (await client.resume(pending)).transaction], [true, transaction]);
+});

@@ -1,187 +1,166 @@
-// Deposits and claims, and the checks that keep funds from going where nobody can spend them.
-import { size } from "viem";
-import { isPadded, objectionTo, parseAccount } from "./accounts.js";
-import { Bridge, claimCall, decodeClaim, depositCall } from "./bridge.js";
+// Deposits, and the lists of withdrawals: the functions that need both L1 and the rollup's nodes.
+import { keccak256, size, stringToHex } from "viem";
+import { calldata, decodeClaim } from "./abi.js";
+import { parseAccount } from "./accounts.js";
 import { check, hex, listOf } from "./bytes.js";
-import { Payments } from "./payments.js";
-import { within } from "./time.js";
+import { RollupError } from "./errors.js";
+import { accountChecker, checkBeneficiary, checkRecipient } from "./recipients.js";
 
 /** @import { Context } from "./hotshot.js" */
-/** @import { Claim, Client } from "./index.js" */
+/** @import { Claim, Client, Hex, Withdrawal } from "./index.js" */
+/** @import { OpenL1 } from "./payouts.js" */
 
-const MAX_CLAIMS = 1000;
+const MAX_LISTED = 1000;
 const MAX_PAGES = 1000;
-/**
- * The most concurrent L1 checks of whether an account is one of the rollup's contracts, so that a
- * call with many recipients does not flood the wallet.
- */
-const MAX_CONTRACT_CHECKS = 8;
-const CONTRACT_CHECK_MILLIS = 3000;
+const MAX_ID_LENGTH = 256;
+/** The age above which the checks before a deposit are repeated, because the user was slow to sign. */
+const STALE_MILLIS = 10_000;
 /**
  * The text that a wallet signs before a deposit, to show that it can sign calls. It is signed with
  * an expiry of 0, so it can never run.
  */
 const TEST_CALL = "This signature shows that your wallet can use its deposit. It costs nothing.";
 
-/** @param {string | null} what */
-const refuse = (what) => check(!what, `funds for this account would be lost: it is ${what}`);
+/** @param {{ gwei: bigint }} a @param {{ gwei: bigint }} b */
+const largestFirst = (a, b) => Number(b.gwei - a.gwei);
 
-/** @param {Context} context */
-export function funds(context) {
-  const { options, nodes, wallet } = context;
+/** @param {Context} context @param {OpenL1} l1 */
+export function funds(context, l1) {
+  const { nodes, wallet } = context;
   /**
-   * The indices of the withdrawals known to be paid out, so that a page that polls does not ask L1
-   * about them again.
+   * The indices of the withdrawals whose payment L1 has finalized, so that a page that polls does
+   * not ask about them again.
    * @type {Set<bigint>}
    */
   const paid = new Set();
-  /** @type {{ bridge: Bridge, payments: Payments } | undefined} */
-  let opened;
-  let contractChecks = 0;
 
-  function l1() {
-    check(options.l1?.bridge && options.l1.chainId, "this function needs l1.bridge and l1.chainId");
-    const bridge = opened?.bridge ?? new Bridge(wallet(), options.l1, options.genesisHash);
-    opened ??= { bridge, payments: new Payments(bridge, context) };
-    return { ...opened, settings: options.l1 };
-  }
-
-  /** @type {Client["checkAccount"]} */
-  async function checkAccount(text) {
-    const account = parseAccount(text);
-    refuse(objectionTo(account, options.l1?.bridge));
-    if (
-      options.l1 &&
-      options.wallet &&
-      size(account) === 20 &&
-      account !== wallet().account &&
-      contractChecks < MAX_CONTRACT_CHECKS
-    ) {
-      // Calls must work without L1. A machine's own check knows these contracts too.
-      const contract = async () => l1().bridge.objectionTo(account);
-      contractChecks++;
-      const what = await within(CONTRACT_CHECK_MILLIS, contract(), "no answer").catch(() => null);
-      contractChecks--;
-      refuse(what);
-    }
-    return account;
-  }
-
-  /** @type {Client["checkRecipient"]} */
-  async function checkRecipient(address) {
-    check(/^0x[0-9a-f]{40}$/i.test(address), "a recipient must be 0x and 40 hex digits");
-    const [to, { bridge }] = [parseAccount(address), l1()];
-    const what = objectionTo(to, bridge.address) ?? (await bridge.objectionTo(to));
-    check(!what, `a withdrawal to ${to} would be lost: it is ${what}`);
-    return to;
+  /** Throws unless the rollup follows the bridge, and decides blocks now. */
+  async function requireRunning() {
+    const { address } = l1().bridge;
+    await nodes.ask("info", (body) => {
+      check(body.bridge?.toLowerCase() === address, `the node does not follow ${address}`);
+      check(body.rules >= 3, "Ethereum accounts need state rules version 3");
+    });
+    // Such a read waits for a new block.
+    await nodes
+      .ask("state?key=0x00&consistency=linearizable", (body) => BigInt(body.height))
+      .catch((cause) => {
+        const message = `nothing was sent, because the rollup is not deciding blocks: ${cause.message}`;
+        throw new RollupError("halted", message, { cause });
+      });
   }
 
   /** @type {Client["deposit"]} */
-  async function deposit(gwei, progress = () => {}, data = wallet().account, { raw } = {}) {
+  async function deposit(gwei, progress = () => {}, data = wallet().account, { raw, id } = {}) {
     const [bytes, { bridge, payments }] = [hex(data), l1()];
     check(typeof gwei === "bigint" && gwei > 0n, "a deposit must be a positive bigint of gwei");
     check(size(bytes) >= 1 && size(bytes) <= 4096, "a deposit's data must be 1 to 4,096 bytes");
     if (!raw && size(bytes) === 20) parseAccount(data);
-    await nodes.ask("info", (body) => {
-      check(
-        body.bridge?.toLowerCase() === bridge.address,
-        `the node does not follow ${bridge.address}`,
-      );
-      check(body.rules >= 3, "Ethereum accounts need state rules version 3");
-    });
+
     async function prepare() {
       await bridge.requireOpen();
-      if (raw) return;
-      if (bytes === wallet().account) {
-        if (!wallet().hasSigned) await wallet().sign(TEST_CALL, 0n);
-      } else if (size(bytes) === 20 || isPadded(bytes)) {
-        await checkAccount(data);
-        refuse((await bridge.isContract(bytes)) ? "a contract, which cannot sign calls" : null);
-      }
+      const isOwn = bytes === wallet().account;
+      if (!raw && !isOwn) await checkBeneficiary(bridge, bytes);
+      await requireRunning();
+      if (raw || !isOwn || wallet().hasSigned) return;
+      const askedAt = Date.now();
+      progress("signing");
+      await wallet().sign(TEST_CALL, 0n);
+      if (Date.now() - askedAt > STALE_MILLIS) await prepare();
     }
-    const done = await payments.pay(
-      { gwei: `${gwei}`, input: depositCall(bytes) },
-      progress,
-      prepare,
+    const input = id === undefined ? calldata("deposit", bytes) : await orderCall(bytes, id);
+    return payments.deposit({ gwei: `${gwei}`, input, order: id }, progress, prepare);
+  }
+
+  /** Returns the input of a deposit with an id, which the bridge checks if it can. @param {Hex} data @param {string} id */
+  async function orderCall(data, id) {
+    check(
+      typeof id === "string" && id.isWellFormed() && id.length >= 1 && id.length <= MAX_ID_LENGTH,
+      `an id must be text of 1 to ${MAX_ID_LENGTH} characters`,
     );
-    return /** @type {NonNullable<typeof done>} */ (done);
+    const { bridge, payments } = l1();
+    const once = calldata("depositOnce", data, keccak256(stringToHex(id)));
+    // A repeat needs no answer from L1 for this, so that it cannot fail as if nothing had been sent.
+    const earlier = payments.journal.attemptOf(id);
+    const hasIds = earlier
+      ? earlier.input.startsWith(once.slice(0, 10))
+      : (await bridge.verify(), (await bridge.delay()) !== null);
+    return hasIds ? once : calldata("deposit", data);
   }
 
   /**
-   * Yields the wallet's withdrawals that L1 has not paid out yet. The largest come first, because
-   * anybody can send an account many tiny withdrawals.
-   * @type {Client["claims"]}
+   * Returns the largest of the account's withdrawals in a node's list that are not known to be paid,
+   * because anybody can send an account many tiny ones, and the index after the list's last.
+   * @template {{ index: bigint, to: Hex, gwei: bigint }} T
+   * @param {string} path @param {bigint} from @param {(body: any) => T[]} read
    */
-  async function* claims(from = 0n) {
+  async function listed(path, from, read) {
+    /** @type {T[]} */
     const largest = [];
     const to = wallet().account;
-
     for (let i = 0; i < MAX_PAGES; i++) {
-      /** @type {Claim[]} */
-      const page = await nodes.ask(`claims?to=${to}&from=${from}`, (body) => {
-        const all = listOf(body.claims).map((each) => decodeClaim(each.encoded));
+      const page = await nodes.ask(`${path}to=${to}&from=${from}`, (body) => {
+        const all = read(body);
         check(
           all.every((each) => each.to === to && each.index >= from),
-          "a claim was not asked for",
+          "a withdrawal was not asked for",
         );
         return all;
       });
       if (page.length === 0) break;
       from = page[page.length - 1].index + 1n;
       largest.push(...page.filter(({ index }) => !paid.has(index)));
-      largest.sort((a, b) => Number(b.gwei - a.gwei)).splice(MAX_CLAIMS);
+      largest.sort(largestFirst).splice(MAX_LISTED);
     }
-    for (const each of largest) {
-      if (await l1().bridge.isPaid(each.index)) paid.add(each.index);
-      else yield each;
+    return { largest, next: from };
+  }
+
+  /** @param {bigint} from */
+  const confirmed = (from) =>
+    listed("claims?", from, (body) => listOf(body.claims).map((it) => decodeClaim(it.encoded)));
+
+  /** @template {{ index: bigint }} T @param {T[]} withdrawals */
+  async function* unpaid(withdrawals) {
+    for (const each of withdrawals) {
+      const { bridge } = l1();
+      const call = { kind: /** @type {const} */ ("claim"), index: each.index };
+      await bridge.verify();
+      if (!(await bridge.isDone(call))) yield each;
+      else if (await bridge.isDone(call, "finalized").catch(() => false)) paid.add(each.index);
     }
   }
 
-  /** @type {Client["claim"]} */
-  async function claim(claim, progress = () => {}) {
-    const { bridge, payments } = l1();
-    if (await bridge.isPaid(claim.index)) return;
-    const call = { gwei: `${claim.gwei}`, claimed: `${claim.index}`, input: claimCall(claim) };
-    await payments
-      .pay(call, progress, () => bridge.requireChain())
-      .catch(async (error) => {
-        if (!(await bridge.isPaid(claim.index).catch(() => false))) throw error;
-      });
+  /** @type {Client["claims"]} */
+  async function* claims(from = 0n) {
+    yield* unpaid((await confirmed(from)).largest);
   }
 
-  /** @type {Client["pending"]} */
-  const pending = () =>
-    l1()
-      .payments.journal.list()
-      .map(({ id, claimed, gwei, hash }) => ({
-        id,
-        kind: claimed ? "claim" : "deposit",
-        gwei: BigInt(gwei),
-        transaction: hash,
-      }));
-
-  /** @type {Client["resume"]} */
-  async function resume(id, progress = () => {}) {
-    const { payments } = l1();
-    const sent = payments.journal.list().find((it) => it.id === id);
-    check(sent, `nothing is pending with the id ${id}`);
-    return payments.follow(sent, progress);
+  /** @type {Client["withdrawals"]} */
+  async function* withdrawals(atLeast = 0n) {
+    const { largest, next } = await confirmed(0n);
+    const waiting = await listed(`withdrawals?consistency=at_least:${atLeast}&`, next, (body) =>
+      listOf(body.withdrawals).map((it) => ({
+        index: BigInt(it.index),
+        to: hex(it.to),
+        gwei: BigInt(it.gwei),
+        refundOf: it.refund_of == null ? null : BigInt(it.refund_of),
+      })),
+    );
+    /** @param {Omit<Withdrawal, "claim">} withdrawal @param {Claim | null} claim */
+    const entry = ({ index, gwei, refundOf }, claim) => ({ index, gwei, refundOf, claim });
+    const all = [
+      ...largest.map((it) => entry(it, it)),
+      ...waiting.largest.map((it) => entry(it, null)),
+    ];
+    yield* unpaid(all.sort(largestFirst));
   }
-
-  /** @type {Client["forget"]} */
-  const forget = (id) => l1().payments.journal.remove(id);
-
-  const switchChain = async () => wallet().switchChain(l1().settings);
 
   return {
-    checkAccount,
-    checkRecipient,
+    checkAccount: accountChecker(context, () => l1().bridge),
+    /** @type {Client["checkRecipient"]} */
+    checkRecipient: async (address) => checkRecipient(l1().bridge, address),
     deposit,
     claims,
-    claim,
-    pending,
-    resume,
-    forget,
-    switchChain,
+    withdrawals,
   };
 }

@@ -4,6 +4,7 @@ import { calls } from "./calls.js";
 import { RollupError } from "./errors.js";
 import { funds } from "./funds.js";
 import { Nodes } from "./nodes.js";
+import { opener, payouts } from "./payouts.js";
 import { Verifier } from "./proofs.js";
 import { reads } from "./reads.js";
 import { checkSchemas } from "./typed.js";
@@ -15,7 +16,7 @@ export { encodeRequest, requestId, typedData } from "./requests.js";
 export { findWallets } from "./wallet.js";
 export { RollupError, Verifier };
 
-/** @import { Client, Options } from "./index.js" */
+/** @import { BridgeClient, BridgeOptions, Client, Options } from "./index.js" */
 /** @import { Schemas } from "./typed.js" */
 /**
  * @typedef {object} Context
@@ -24,6 +25,13 @@ export { RollupError, Verifier };
  * @property {Schemas} schemas
  * @property {() => Wallet} wallet
  * @property {{ height: bigint }} proven the highest block whose proof the client has verified
+ */
+
+/**
+ * @typedef {object} BridgeContext
+ * @property {Partial<Pick<Options, "l1" | "storage" | "genesisHash">>} options
+ * @property {Nodes} [nodes]
+ * @property {() => Wallet} wallet
  */
 
 /** @param {Options} given @returns {Promise<Client>} */
@@ -43,7 +51,8 @@ export async function connect(given) {
   }
 
   const context = { options, nodes, schemas, wallet, proven: { height: 1n } };
-  const onL1 = funds(context);
+  const l1 = opener(context);
+  const onL1 = { ...funds(context, l1), ...payouts(context, l1) };
   const reader = reads(context, verifier);
   return {
     account: opened?.account,
@@ -52,4 +61,14 @@ export async function connect(given) {
     ...reader,
     ...onL1,
   };
+}
+
+/** @param {BridgeOptions} options @returns {Promise<BridgeClient>} */
+export async function connectBridge({ wallet: given, l1, storage }) {
+  check(/^0x[0-9a-f]{40}$/i.test(l1?.bridge), "l1.bridge must be 0x and 40 hex digits");
+  if (!given) throw new RollupError("no_wallet", "no Ethereum wallet is connected");
+  const wallet = await Wallet.open(given, { l1 });
+  const options = { l1: { ...l1, chainId: l1.chainId ?? (await wallet.chainId()) }, storage };
+  const context = { options, wallet: () => wallet };
+  return { account: wallet.account, ...payouts(context, opener(context)) };
 }

@@ -33,8 +33,10 @@ export interface L1Options {
   url?: string;
   /** The chain's name in that wallet. */
   name?: string;
-  /** The milliseconds after which a deposit or a claim is in doubt; default 30 minutes. */
+  /** The milliseconds after which a transaction's outcome is in doubt; default 30 minutes. */
   timeout?: number;
+  /** The most wei that a viem account pays for a unit of gas; default 500 gwei. */
+  maxGasPrice?: bigint;
 }
 
 export interface TextStorage {
@@ -71,10 +73,19 @@ export interface Options {
   maxAge?: number;
 }
 
-export type Step = "signing" | "submitting" | "mining" | "delivering";
+export interface BridgeOptions {
+  wallet: Provider | LocalAccount;
+  /** `chainId` defaults to the wallet's chain. */
+  l1: Omit<L1Options, "chainId"> & Partial<Pick<L1Options, "chainId">>;
+  /** Keeps unfinished transactions; by default a browser's `localStorage`. */
+  storage?: TextStorage;
+}
+
+export type Step = "signing" | "submitting" | "mining" | "delivering" | "finalizing";
 /**
- * A call reports `signing` and `submitting`, and a deposit `signing`, `mining` and `delivering`.
- * From `mining` on, the callback also gets the transaction's hash.
+ * A call reports `signing` and `submitting`, a deposit `signing`, `mining` and `delivering`, and a
+ * payout `signing`, `mining` and `finalizing`. From `mining` on, the callback also gets the
+ * transaction's hash; `finalizing` has none if another transaction has made the payout.
  */
 export type Progress = (step: Step, transaction?: Hex) => void;
 
@@ -158,22 +169,103 @@ export interface Claim {
   path: Hex;
 }
 
+/** A withdrawal or a refund that L1 has not paid. */
+export interface Withdrawal extends Pick<Claim, "index" | "gwei" | "refundOf"> {
+  /** Null until L1 has confirmed the withdrawal. */
+  claim: Claim | null;
+}
+
+/** The outcome of a claim, refund, escape or freeze, which L1 has finalized. */
+export interface Payout {
+  /** Whether another transaction has done it. Yours was then not sent, was rejected, or has failed. */
+  alreadyDone: boolean;
+  /** Yours, unless `alreadyDone`. */
+  transaction?: Hex;
+}
+
+export interface PayoutOptions {
+  /** Another address to pay. Only the account that the ether is due to may name one. */
+  to?: string;
+}
+
+/** As of L1's latest block. */
+export interface ExitStatus {
+  hasExit: boolean;
+  isFrozen: boolean;
+  /** Whether the rollup has not settled for half of the bridge's delay. */
+  isLate: boolean;
+  canFreeze: boolean;
+  /** It moves on while the rollup settles. Null without an exit, and before the bridge has opened. */
+  freezableAt: Date | null;
+}
+
+/** What a bridge owes an address, as of L1's latest block. */
+export interface Due {
+  /** If false, `deposits` and `balance` are only what a freeze would make due. */
+  isFrozen: boolean;
+  /** The undelivered deposits, for `refund`. */
+  deposits: { index: bigint; gwei: bigint }[];
+  /** The settled withdrawals, for `claim`. */
+  claims: Claim[];
+  /** The balance in the last confirmed state, for `escape`. */
+  balance: { owner: Hex; gwei: bigint; proof: Hex } | null;
+}
+
 export interface Deposit extends Answer {
   index: bigint;
-  transaction: Hex;
+  /** Missing if the client has not sent the transaction, and another contract has relayed it. */
+  transaction?: Hex;
   /** If true, nothing was credited, and the ether can be claimed. */
   refunded: boolean;
 }
 
 export interface Pending {
   id: string;
-  kind: "deposit" | "claim";
+  kind: "deposit" | "claim" | "refund" | "escape" | "freeze";
   gwei: bigint;
+  /** Of a claim's withdrawal, or of a refund's deposit. */
+  index?: bigint;
   transaction?: Hex;
 }
 
+/** The functions that need only L1, and so still work when the rollup has halted. */
+export interface BridgeClient {
+  /** The wallet's address in lower case. */
+  account: Hex;
+
+  exitStatus(): Promise<ExitStatus>;
+  /** Ends the rollup for good, at the last state that L1 has confirmed. Anyone may do so. */
+  freeze(progress?: Progress): Promise<Payout>;
+  /**
+   * Lists what the bridge owes an address, by default the wallet's, after verifying each proof.
+   * `proofs` is the URL of a directory that the command `exit-proofs` has written. Without it, only
+   * deposits are listed.
+   */
+  due(proofs?: string, account?: string): Promise<Due>;
+  claim(claim: Claim, progress?: Progress, options?: PayoutOptions): Promise<Payout>;
+  refund(
+    deposit: Due["deposits"][number],
+    progress?: Progress,
+    options?: PayoutOptions,
+  ): Promise<Payout>;
+  escape(
+    balance: NonNullable<Due["balance"]>,
+    progress?: Progress,
+    options?: PayoutOptions,
+  ): Promise<Payout>;
+
+  /** Returns the account's transactions whose outcome is not known yet. */
+  pending(): Pending[];
+  /** Waits for one of those again, and sends nothing. */
+  resume(id: string, progress?: Progress): Promise<Deposit | Payout>;
+  /** Removes one from the list. Its transaction may still be mined. */
+  forget(id: string): void;
+  /** Asks the wallet to switch to L1, and to add that chain if necessary. */
+  switchChain(): Promise<void>;
+}
+
 /** Pass the height of your last call as `atLeast` to read its writes. */
-export interface Client<M extends AnyMachine = AnyMachine> {
+export interface Client<M extends AnyMachine = AnyMachine> extends Omit<BridgeClient, "account"> {
   /** The wallet's address in lower case. */
   account: Hex | undefined;
   /** Throws `unavailable` or `other_chain` within 5 s, unless a node serves this chain. */
@@ -234,28 +326,25 @@ export interface Client<M extends AnyMachine = AnyMachine> {
   /**
    * `data` defaults to the account, which first signs a test message unless it has signed a call.
    * Other data that looks like an address must be able to spend the deposit. `raw` skips both checks.
+   * All calls with one `id`, of 1 to 256 characters, make one deposit. That needs a durable `storage`.
    */
   deposit(
     gwei: bigint,
     progress?: Progress,
     data?: Hex,
-    options?: { raw?: boolean },
+    options?: { raw?: boolean; id?: string },
   ): Promise<Deposit>;
   /** Yields unpaid claims, largest first. One call checks up to 1,000 that it has not seen paid. */
   claims(from?: bigint): AsyncGenerator<Claim>;
-  claim(claim: Claim, progress?: Progress): Promise<void>;
-  /** Returns the account's deposits and claims whose outcome is not known yet. */
-  pending(): Pending[];
-  /** Waits for one of those again, and sends nothing. A claim has no result. */
-  resume(id: string, progress?: Progress): Promise<Deposit | undefined>;
-  /** Removes one from the list. Its transaction may still be mined. */
-  forget(id: string): void;
-  /** Asks the wallet to switch to L1, and to add that chain if necessary. */
-  switchChain(): Promise<void>;
+  /** Like `claims`, but also yields the withdrawals that L1 has not confirmed yet. */
+  withdrawals(atLeast?: bigint): AsyncGenerator<Withdrawal>;
 }
 
 /** Gets the genesis from a node, and the account from the wallet. */
 export function connect<M extends AnyMachine = AnyMachine>(options: Options): Promise<Client<M>>;
+
+/** Gets the account from the wallet, and needs no node. */
+export function connectBridge(options: BridgeOptions): Promise<BridgeClient>;
 
 /** Returns the browser's wallets by EIP-6963, or else `window.ethereum`. */
 export function findWallets(): Promise<FoundWallet[]>;

@@ -67,12 +67,7 @@ export class Verifier {
     }
     check(leaf.height > 0n, "height 0 cannot be proved");
 
-    const size = r.take(8);
-    const value = lookUp(r.list(r.bytes), size, state, concat(["0x00", hex(key)]));
-    const regime = lookUp(r.list(r.bytes), size, state, REGIME_KEY);
-    check(!regime || hexToBytes(regime)[1] === 0, "the state is in the middle of a migration");
-    r.end();
-    return { value, height: leaf.height, timestamp };
+    return { value: provenValue(r, state, key), height: leaf.height, timestamp };
   }
 
   /**
@@ -208,6 +203,19 @@ function readBlock(r) {
   const next = length >>> 31 ? { version: r.u32(), scheme: r.u8(), members: r.list(member) } : null;
   check(hash("header", r.since(mark)) === leaf.header, "the header is of another leaf");
   return { leaf, timestamp, state, next };
+}
+
+/**
+ * Reads a `StateProof` to its end, and returns the key's value in a trusted state, or throws.
+ * @param {Reader} r @param {Hex} commitment @param {Hex} key
+ */
+export function provenValue(r, commitment, key) {
+  const size = r.take(8);
+  const value = lookUp(r.list(r.bytes), size, commitment, concat(["0x00", hex(key)]));
+  const regime = lookUp(r.list(r.bytes), size, commitment, REGIME_KEY);
+  check(!regime || hexToBytes(regime)[1] === 0, "the state is in the middle of a migration");
+  r.end();
+  return value;
 }
 
 /** @type {(nodes: Hex[], size: Hex, commitment: Hex, key: Hex) => Hex | null} */

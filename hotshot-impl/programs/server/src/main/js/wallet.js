@@ -7,7 +7,7 @@ import { sleep, within } from "./time.js";
 import { encodeRequest, typedData } from "./requests.js";
 
 /** @import { Account, Client, Hex, LocalAccount, Transport } from "viem" */
-/** @import { FoundWallet, L1Options, Options, Provider } from "./index.js" */
+/** @import { FoundWallet, L1Options, Provider } from "./index.js" */
 
 const READ_MILLIS = 15_000;
 const PROMPT_MILLIS = 600_000;
@@ -40,14 +40,17 @@ export class Wallet {
   hasSigned = false;
   #genesisHash;
 
-  /** @param {Client<Transport, undefined, Account>} client @param {Hex} genesisHash */
+  /** @param {Client<Transport, undefined, Account>} client @param {Hex} [genesisHash] needed to sign calls */
   constructor(client, genesisHash) {
     this.client = client;
     this.account = hex(client.account.address);
     this.#genesisHash = genesisHash;
   }
 
-  /** @param {Provider | LocalAccount} wallet @param {Options} options */
+  /**
+   * @param {Provider | LocalAccount} wallet
+   * @param {{ l1?: Pick<L1Options, "url" | "timeout">, genesisHash?: Hex }} options
+   */
   static async open(wallet, { l1, genesisHash }) {
     const isProvider = "request" in wallet;
     /** @type {Provider | undefined} */
@@ -87,7 +90,7 @@ export class Wallet {
   async sign(call, expiry) {
     const [sequence] = crypto.getRandomValues(new BigUint64Array(1));
     const message = { account: this.client.account.address, call, sequence, expiry };
-    const data = typedData(this.#genesisHash, message);
+    const data = typedData(/** @type {Hex} */ (this.#genesisHash), message);
     const signature = await signTypedData(this.client, data).catch(walletFailure);
     if (
       !(await verifyTypedData({ ...data, address: this.account, signature }).catch(() => false))

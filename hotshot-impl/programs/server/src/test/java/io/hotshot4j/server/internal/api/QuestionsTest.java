@@ -357,7 +357,8 @@ class QuestionsTest {
 
     String withdrawals = "/v0/withdrawals?consistency=linearizable&to=0x" + sender.toHex();
     assertEquals(
-        "[{\"index\":\"0\",\"to\":\"0x%s\",\"gwei\":\"1\",\"refund_of\":\"1\"}]".formatted(sender.toHex()),
+        "[{\"index\":\"0\",\"to\":\"0x%s\",\"gwei\":\"1\",\"refund_of\":\"1\"}]"
+            .formatted(sender.toHex()),
         visitor.get(withdrawals).path("withdrawals").toString());
     assertEquals("[]", visitor.get(withdrawals + "&from=1").path("withdrawals").toString());
   }
