@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.l1.internal.Recipients;
 import io.hotshot4j.state.Backend;
 import io.hotshot4j.state.ReplicatedState;
 import io.hotshot4j.state.internal.app.Driver;
@@ -17,6 +19,7 @@ import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.machine.Store;
+import io.hotshot4j.state.machine.WorkLimits;
 import io.hotshot4j.state.typed.Account;
 import io.hotshot4j.state.typed.Codec;
 import io.hotshot4j.state.typed.Since;
@@ -25,6 +28,8 @@ import io.hotshot4j.state.typed.TypedMachine;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class TypedMachineTest {
@@ -130,6 +135,11 @@ class TypedMachineTest {
     }
 
     @Override
+    public WorkLimits workLimits(int version) {
+      return WorkLimits.of(275, 1000);
+    }
+
+    @Override
     public boolean allowsAccount(int version, Payment call, Account account) {
       return call instanceof Payment.Burn;
     }
@@ -159,6 +169,30 @@ class TypedMachineTest {
       assertTrue(check(chain, json.apply(new Payment.Pay(own, List.of(memo)))).isAccepted());
       assertTrue(check(chain, json.apply(new Payment.Burn(lost))).isAccepted());
     }
+  }
+
+  @Test
+  void eachKeyInACallCountsTowardsTheWorkLimitOfItsCheck() {
+    Chain chain = new Chain(Chain.FOURTH, new Payments());
+    List<Payment.Line> lines =
+        IntStream.range(0, 5)
+            .mapToObj(i -> Account.of(Driver.signer(i).publicKey()))
+            .map(to -> new Payment.Line(Bytes.EMPTY, Optional.of(to)))
+            .toList();
+    IntFunction<Admission> check =
+        count ->
+            ReadOnlyStateView.check(
+                chain.machine,
+                chain.state,
+                BlockHeight.GENESIS,
+                Transaction.of(
+                    Codec.of(Payment.class)
+                        .encode(new Payment.Pay(Account.of(WALLET), lines.subList(0, count)))),
+                WALLET,
+                new StateKeyChangeTracker().newReadSet(),
+                Recipients.WITHOUT_L1);
+    assertTrue(check.apply(4).isAccepted());
+    assertEquals("the limit of 275 units of work is exceeded", check.apply(5).reason());
   }
 
   @Test
