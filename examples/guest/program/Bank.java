@@ -13,7 +13,7 @@ final class Bank implements StateMachine<Long> {
   private static final Counters<Account> CASH = Counters.of("cash", Account.class);
 
   public static void main(String[] args) {
-    RollupProgram.of(new Bank()).name("bank").expose(CASH).run(args);
+    RollupProgram.of(new Bank()).name("bank").balances(CASH).expose(CASH).run(args);
   }
 
   @Override

@@ -106,6 +106,7 @@ public record Token(int machineVersion) implements TypedMachine<Token.Call, Toke
         .expose(BALANCES, ALLOWANCES)
         .query(GrantsOf.class)
         .event(Moved.class)
+        .withoutExit()
         .page(Path.of("page"))
         .run(args);
   }

@@ -18,6 +18,8 @@ contract Bridge is Inbox {
     error NotOpen();
     /// A message is overdue: the chain has stopped, or nobody calls `confirm`.
     error Overdue();
+    /// The light client's newest state is older than `window`: the chain has stopped, or nobody posts its states.
+    error NotSettling();
     /// The block is not above the lowest one that is known to have delivered message 0.
     error BeforeOpening(uint64 height, uint64 openedAt);
     /// The entry is not in namespace 2.
@@ -63,6 +65,7 @@ contract Bridge is Inbox {
         if (to == address(0) || to == _exit) revert InvalidRecipient(to);
         if (next == 0) revert NotOpen();
         if (overdue()) revert Overdue();
+        if (lightClient.lagOverEscapeHatchThreshold(window)) revert NotSettling();
         return _add(msg.sender, DEPOSITS, uint64(amount), abi.encodePacked(to));
     }
 

@@ -60,7 +60,7 @@ abstract contract MessageQueue {
     /// The index of the first message whose delivery has not been confirmed.
     uint64 public next;
 
-    Message[] private _messages;
+    Message[] internal _messages;
 
     constructor(bytes32 genesis_, LightClient lightClient_, uint64 step_, uint64 window_) {
         if (step_ == 0 || step_ > MAX_STEP) revert InvalidSetting(step_);
@@ -127,6 +127,7 @@ abstract contract MessageQueue {
 
     function _add(address sender, uint64 namespace, uint64 amountGwei, bytes memory data)
         internal
+        virtual
         returns (uint64 index)
     {
         index = count();

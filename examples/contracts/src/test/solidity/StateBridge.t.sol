@@ -49,7 +49,7 @@ contract StateBridgeTest {
     }
 
     function create(bytes32 genesis, LightClient client, uint256 chainId) external returns (StateBridge) {
-        return new StateBridge{salt: 0}(genesis, client, 1, WINDOW, chainId);
+        return new StateBridge{salt: 0}(genesis, client, 1, WINDOW, chainId, 0, "");
     }
 
     function test_needsTheNetworksLightClientAndTheChainId() public {
@@ -191,7 +191,7 @@ contract StateBridgeTest {
     function test_aSecondBridgeOnTheSameLightClientNeverOpens() public {
         address followed = address(bridge);
         machine.withdraw(ALICE, 5, -1);
-        bridge = new StateBridge(GENESIS, machine.client(), 2, WINDOW, block.chainid);
+        bridge = new StateBridge(GENESIS, machine.client(), 2, WINDOW, block.chainid, 0, "");
         _refuses(machine.settle(false), abi.encodeWithSelector(MessageQueue.OtherInbox.selector, followed));
     }
 

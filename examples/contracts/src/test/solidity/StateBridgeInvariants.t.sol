@@ -26,7 +26,7 @@ contract StateWorld {
 
     constructor() {
         VM.deal(address(this), 1 << 128);
-        bridge = new StateBridge(keccak256("genesis"), machine.client(), 1, 1000, block.chainid);
+        bridge = new StateBridge(keccak256("genesis"), machine.client(), 1, 1000, block.chainid, 0, "");
         settle(false);
         confirm(0);
     }

@@ -33,8 +33,10 @@ class ContractsTest {
   @ParameterizedTest
   @CsvSource({
     "LightClient, e32903cb72b26ad2",
-    "Bridge, 36f855c02e3a3370",
-    "StateBridge, 1d4e5f858362afd5",
+    "Bridge, a6667ecc6d7f4bd1",
+    "BridgeV1, 36f855c02e3a3370",
+    "StateBridge, 30f354a8469bc6d3",
+    "StateBridgeV1, 1d4e5f858362afd5",
     "StakeTable, 41b6037cae908bf9"
   })
   void codeThatHoldsFundsDoesNotChangeUnnoticed(String contract, String hash) throws IOException {

@@ -63,7 +63,7 @@ class HostedRollupTest {
     MemoryNetwork network = MemoryNetwork.create();
     try (HostedProvider l1 = HostedProvider.start(Tools.anvil(Program.tools()))) {
       l1.anvil().fund(StakeTable.accountOf(USER));
-      String bridge = Rollup.deploy(l1.url(), Anvil.MNEMONIC, genesis);
+      String bridge = Rollup.deployment(genesis).withoutExit().deploy(l1.url(), Anvil.MNEMONIC);
       StateBuilder<Long> node =
           ReplicatedState.builder(new Till(), Backend.memory())
               .home(home)

@@ -48,7 +48,7 @@ class L1WalletTest {
     Genesis genesis = Settlement.genesis(List.of(Seat.of(Ed25519.insecureKeyPair(1))));
     try (Anvil l1 = new Anvil(Tools.anvil(Program.tools()))) {
       l1.fund(Payer.of(PAYER).requireKey().address().toString());
-      String bridge = Rollup.deploy(l1.url(), PAYER, genesis);
+      String bridge = Rollup.deployment(genesis).withoutExit().deploy(l1.url(), PAYER);
       try (ProxyProvider down = new ProxyProvider(l1);
           L1Wallet wallet = L1Wallet.connect(List.of(down.url(), l1.url()), bridge, PAYER)) {
         down.set((_, _) -> ProxyProvider.error(-32005, "over quota"));

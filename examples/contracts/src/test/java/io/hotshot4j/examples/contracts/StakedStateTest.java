@@ -138,7 +138,7 @@ class StakedStateTest {
 
   @Test
   void aRollupPaysAWithdrawalAfterAnAdmittedSeatHasJoined() throws Exception {
-    String bridge = Rollup.deploy(provider, WRITER, genesis);
+    String bridge = Rollup.deployment(genesis).withoutExit().deploy(provider, WRITER);
     String open = StakeTable.deploy(provider, STAKER, bridge, StakeTerms.open(ETHER, ETHER));
     String refusal =
         assertThrows(HotShotException.class, rollup(4, bridge, open)::start).toString();

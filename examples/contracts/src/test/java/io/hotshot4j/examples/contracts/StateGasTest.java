@@ -16,6 +16,7 @@ import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.l1.Claim;
 import io.hotshot4j.settlement.internal.l1.ContractCode;
+import io.hotshot4j.settlement.internal.l1.ExitTerms;
 import io.hotshot4j.settlement.internal.l1.LightClientContract;
 import io.hotshot4j.settlement.internal.signing.StateCertificate;
 import io.hotshot4j.settlement.types.FinalizedState;
@@ -75,7 +76,14 @@ class StateGasTest {
     EthereumAddress bridge =
         deploy(
             code(BRIDGE),
-            new AbiWriter().word(GENESIS).address(client).number(1).number(3600).number(31337));
+            new AbiWriter()
+                .word(GENESIS)
+                .address(client)
+                .number(1)
+                .number(3600)
+                .number(31337)
+                .number(ExitTerms.DELAY.toSeconds())
+                .bytes(Bytes.ofUtf8("cash/")));
     EthereumAddress balances =
         deploy(code(Path.of("src/test/vectors/Balances.json")), new AbiWriter().address(client));
     if (Boolean.getBoolean("golden.update")) {

@@ -54,6 +54,8 @@ import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.machine.Store;
+import io.hotshot4j.state.typed.Account;
+import io.hotshot4j.state.typed.Counters;
 import io.hotshot4j.support.internal.thread.RepeatingTaskThread;
 import io.hotshot4j.testkit.FreePorts;
 import io.hotshot4j.transport.memory.MemoryNetwork;
@@ -80,7 +82,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class StateRollupTest {
   private static final Duration POLL = Duration.ofMillis(200);
-  private static final Bytes ALICE = Bytes.ofUtf8("alice");
+  private static final Bytes ALICE = Bytes.ofHex("a1".repeat(20));
+  private static final Counters<Account> CASH = Counters.of("cash", Account.class);
 
   /** L1 finalizes a block when twice as many have followed, so only when a test mines them. */
   private static final int SLOTS = 64;
@@ -92,7 +95,7 @@ class StateRollupTest {
   private URI l1;
   private JsonRpc rpc;
 
-  /** Credits a deposit to the name in its data. A withdrawal is an address and an amount. */
+  /** Credits a deposit to the account in its data. A withdrawal is an address and an amount. */
   private static final class Bank implements StateMachine<Long> {
     @Override
     public void onL1Message(Store state, L1Message message, BlockInfo block) {
@@ -114,18 +117,18 @@ class StateRollupTest {
     public Outcome<Long> execute(Store state, Transaction transaction, BlockInfo block) {
       Bytes call = transaction.bytes();
       if (call.length() != 28) {
-        add(state, Bytes.ofUtf8("load"), 1);
+        state.add("load", 1);
         return Outcome.done(0L);
       }
       return withdraw(state, ALICE, call.slice(0, 20), call.asReadOnlyBuffer().getLong(20));
     }
 
     static long balance(StateView state, Bytes account) {
-      return state.get(account).map(it -> it.asReadOnlyBuffer().getLong()).orElse(0L);
+      return CASH.value(state, new Account(account));
     }
 
     private static void add(Store state, Bytes account, long gwei) {
-      state.put(account, Bytes.ofLong(balance(state, account) + gwei));
+      CASH.put(state, new Account(account), balance(state, account) + gwei);
     }
   }
 
@@ -182,7 +185,10 @@ class StateRollupTest {
   }
 
   private Rollup.Builder<Long> rollup(int index, Genesis genesis, String bridge) {
-    return Rollup.builder(node(index, genesis), bridge, l1).pollInterval(POLL).interval(POLL);
+    return Rollup.builder(node(index, genesis), bridge, l1)
+        .balances(CASH)
+        .pollInterval(POLL)
+        .interval(POLL);
   }
 
   private Genesis genesis(int members) {
@@ -247,10 +253,10 @@ class StateRollupTest {
     long l1ChainId = Anvil.CHAIN_ID;
     // snippet:deploy
     Genesis genesis = Rollup.genesis(seats, machine, l1ChainId);
-    String bridge = Rollup.deploy(l1, payer, genesis);
+    String bridge = Rollup.deployment(genesis).balances(CASH).deploy(l1, payer);
     // end:deploy
     long deployedIn = rpc.call("eth_blockNumber").counter();
-    assertEquals(bridge, Rollup.deploy(l1, payer, genesis));
+    assertEquals(bridge, Rollup.deployment(genesis).balances(CASH).deploy(l1, payer));
     assertEquals(deployedIn, rpc.call("eth_blockNumber").counter());
     L1Wallet wallet = own(L1Wallet.connect(l1, bridge, secret));
     wallet.verify(genesis);
@@ -281,7 +287,12 @@ class StateRollupTest {
     // As with an HSM, this node does not have its private key.
     StateBuilder<Long> keyless = node(3, genesis).crypto(Ed25519.suite(keys.get(3)));
     Rollup<Long> joined =
-        own(Rollup.builder(keyless, bridge, l1).key(keys.get(3)).pollInterval(POLL).start());
+        own(
+            Rollup.builder(keyless, bridge, l1)
+                .balances(CASH)
+                .key(keys.get(3))
+                .pollInterval(POLL)
+                .start());
     assertTrue(third.members().submit(change));
     Eventually.until(
         "the first member may leave",
@@ -330,7 +341,10 @@ class StateRollupTest {
       long before = rpc.call("eth_blockNumber").counter();
 
       String message =
-          assertThrows(IOException.class, () -> Rollup.deploy(l1, payer, genesis)).toString();
+          assertThrows(
+                  IOException.class,
+                  () -> Rollup.deployment(genesis).balances(CASH).deploy(l1, payer))
+              .toString();
 
       assertTrue(message.matches(".*cannot create StateBridge: .* gas cap .*"), message);
       assertEquals(limit.equals("0x2b0000"), message.contains("but blocks allow"), message);
@@ -343,7 +357,12 @@ class StateRollupTest {
     String payer = funded(1);
     Genesis genesis = genesis(1);
     Membership second = settleWithoutABridge(genesis, payer);
-    String bridge = Rollup.deploy(l1, payer, second, 1, Duration.ofHours(1));
+    String bridge =
+        Rollup.deployment(second)
+            .balances(CASH)
+            .step(1)
+            .window(Duration.ofHours(1))
+            .deploy(l1, payer);
     L1Wallet wallet = own(L1Wallet.connect(l1, bridge, funded(2)));
     wallet.verify(second);
     assertRefused("members of epoch 1", () -> wallet.verify(genesis));
@@ -352,6 +371,7 @@ class StateRollupTest {
     // snippet:start
     Rollup<Long> rollup =
         Rollup.builder(node, bridge, l1)
+            .balances(CASH)
             .payer(payer)
             .interval(interval)
             .pollInterval(interval)
@@ -361,8 +381,9 @@ class StateRollupTest {
     awaitOpen(wallet, rollup);
     credit(wallet, rollup, 1_000);
     long credited = rollup.state().summary().height().value();
-    Eventually.retryUntil("posted", () -> rollup.proveSettled(ALICE).state().height() >= credited);
-    SettledProof settled = rollup.proveSettled(ALICE);
+    Bytes key = CASH.storeKey(new Account(ALICE));
+    Eventually.retryUntil("posted", () -> rollup.proveSettled(key).state().height() >= credited);
+    SettledProof settled = rollup.proveSettled(key);
     LightClientContract lightClient =
         LightClientContract.usedBy(rpc, EthereumAddress.parse(bridge));
     AbiWriter arguments = new AbiWriter();
@@ -373,10 +394,10 @@ class StateRollupTest {
         Contract.number(
             lightClient.contract().read(function, arguments.number(settled.slot()), 1), 0));
     BlockHeight height = new BlockHeight(settled.state().height());
-    Block block = rollup.state().prove(Consistency.at(height), ALICE).join().block();
+    Block block = rollup.state().prove(Consistency.at(height), key).join().block();
     assertEquals(block.header().stateCommitment(), settled.state().blocks());
     StateProof proof = StateProof.read(new CanonicalReader(settled.proof()));
-    assertEquals(Optional.of(Bytes.ofLong(1_000)), proof.verify(block.header(), ALICE));
+    assertEquals(Optional.of(CASH.values().encode(1_000L)), proof.verify(block.header(), key));
     finalizeL1();
     Eventually.until("settled", () -> rollup.settledHeight() >= credited, rollup::problem);
   }
@@ -385,7 +406,7 @@ class StateRollupTest {
   void aClientRefusesRecipientsAtWhichAWithdrawalWouldBeLost() throws Exception {
     String payer = funded(1);
     Genesis genesis = genesis(1);
-    String bridge = Rollup.deploy(l1, payer, genesis);
+    String bridge = Rollup.deployment(genesis).balances(CASH).deploy(l1, payer);
     Bytes light = new Contract(rpc, EthereumAddress.parse(bridge)).read("lightClient()", 1);
     RollupClient client =
         own(
@@ -417,9 +438,9 @@ class StateRollupTest {
   void refusesAnOpenStakeTableAndThatOfAnotherNetwork() throws Exception {
     String payer = funded(1);
     Genesis genesis = genesis(1);
-    String bridge = Rollup.deploy(l1, payer, genesis);
+    String bridge = Rollup.deployment(genesis).balances(CASH).deploy(l1, payer);
     StakeTerms admitted = StakeTerms.admittedBy("0x" + "ad".repeat(20), 1, 1);
-    String foreign = Rollup.deploy(l1, payer, genesis(1));
+    String foreign = Rollup.deployment(genesis(1)).balances(CASH).deploy(l1, payer);
     Map<String, String> tables =
         Map.of(
             "open", StakeTable.deploy(l1, payer, bridge, StakeTerms.open(1, 1)),
@@ -476,7 +497,7 @@ class StateRollupTest {
   void theWriterSurvivesAStuckTransactionAndAReorganization() throws Exception {
     String payer = funded(1);
     Genesis genesis = genesis(1);
-    String bridge = Rollup.deploy(l1, payer, genesis);
+    String bridge = Rollup.deployment(genesis).balances(CASH).deploy(l1, payer);
     L1Wallet wallet = own(L1Wallet.connect(l1, bridge, funded(2)));
     String bob = "0x" + "b0".repeat(20);
     try (Rollup<Long> before = rollup(0, genesis, bridge).payer(payer).start()) {

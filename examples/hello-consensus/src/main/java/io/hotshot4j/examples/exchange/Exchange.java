@@ -164,7 +164,7 @@ public record Exchange(Account bank, int machineVersion)
 
   public static void main(String[] args) {
     var bank = Account.parse("0x70997970c51812dc3a010c7d01b50e0d17dc79c8"); // A test key of anvil.
-    var app = RollupProgram.of(new Exchange(bank, 1)).page(Path.of("page"));
+    var app = RollupProgram.of(new Exchange(bank, 1)).balances(CASH).page(Path.of("page"));
     app.expose(CASH, CASH.reserved(), GOLD, GOLD.reserved(), ORDERS).event(Trade.class).run(args);
   }
 }

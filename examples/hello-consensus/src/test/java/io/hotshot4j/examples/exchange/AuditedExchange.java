@@ -22,6 +22,7 @@ public record AuditedExchange(Exchange rules) implements TypedMachine<Exchange.C
   public static void main(String[] arguments) {
     RollupProgram.of(of(Integer.getInteger("version", 1)))
         .name("exchange")
+        .balances(Exchange.CASH)
         .expose(Exchange.ORDERS)
         .run(arguments);
   }

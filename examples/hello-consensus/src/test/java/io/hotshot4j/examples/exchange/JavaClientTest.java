@@ -131,7 +131,12 @@ class JavaClientTest {
     l1.fund(Payer.of(PAYER).requireKey().address().toString());
     Genesis genesis =
         Rollup.genesis(List.of(Seat.of(NodeHome.of(home).key())), new Bank(), Anvil.CHAIN_ID);
-    String bridge = Rollup.deploy(l1.url(), PAYER, secondEpoch(genesis), 1, Duration.ofHours(1));
+    String bridge =
+        Rollup.deployment(secondEpoch(genesis))
+            .withoutExit()
+            .step(1)
+            .window(Duration.ofHours(1))
+            .deploy(l1.url(), PAYER);
     Rollup<Long> rollup =
         own(
             Rollup.builder(node(genesis), bridge, l1.url())

@@ -65,6 +65,9 @@ record EthereumAndStateRuleMeters(Supplier<Map<String, Double>> metrics) impleme
       case "settlement.finalized.height" -> "The light client's height in a finalized L1 block.";
       case "settlement.age.seconds" ->
           "Age of the light client's newest state that this node has read.";
+      case "settlement.freezable.seconds" ->
+          "Time until anyone can freeze the bridge, unless a newer state is confirmed.";
+      case "settlement.frozen" -> "1 once the bridge is frozen.";
       case "settlement.failing" -> "1 while the light client is unreadable or has another chain.";
       case "settlement.writer.height" -> "The light client's height in the latest L1 block.";
       case "settlement.writer.states" -> "States that this node has posted to L1.";

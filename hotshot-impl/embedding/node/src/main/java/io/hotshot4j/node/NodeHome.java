@@ -56,7 +56,7 @@ public final class NodeHome implements AutoCloseable {
       "key.pem genesis.json consensus query extensions exits settlement-tree accepted. block-tree"
           + " executed-block-tree latest-tree tree-from-peer tree-confirmed end-signatures"
           + " light-clients signed-states new-key machine-state.db machine-schema.json divergence-"
-          + " peers timing.json gas-budget unfinished-import lock .api-port .native";
+          + " peers timing.json gas-budget bridge-exit.json unfinished-import lock .api-port .native";
 
   private static final List<String> NO_CONTENTS = List.of("lost+found", "lock", "lock.jvm");
 

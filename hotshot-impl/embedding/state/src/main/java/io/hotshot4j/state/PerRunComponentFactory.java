@@ -20,6 +20,7 @@ import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.l1.L1Status;
 import io.hotshot4j.l1.internal.BridgeAccess;
+import io.hotshot4j.l1.internal.BridgeAnchor;
 import io.hotshot4j.l1.internal.EndSigning;
 import io.hotshot4j.l1.internal.Recipients;
 import io.hotshot4j.node.Node;
@@ -439,6 +440,7 @@ final class PerRunComponentFactory<R> implements NodeExtension {
     RequestFrontend<R> frontend = RequestFrontend.start(context);
     Optional.ofNullable(started).ifPresent(last -> frontend.inheritApproval(last.frontend()));
     frontend.refuseWhile(() -> outage.reason(SHORT_OUTAGE));
+    run.find(BridgeAnchor.class).ifPresent(it -> frontend.refuseCallsWhile(it::objectionToCalls));
     endSigning.ifPresent(parts.application().switches()::awaitEnds);
     started = new Started<>(parts.application(), frontend);
     if (run.genesis().initialState().equals(Hash.ZERO)) {

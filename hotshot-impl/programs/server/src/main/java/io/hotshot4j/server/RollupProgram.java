@@ -6,6 +6,8 @@ import io.hotshot4j.server.internal.log.LogOutput;
 import io.hotshot4j.server.internal.program.Commands;
 import io.hotshot4j.server.internal.program.Definition;
 import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.state.typed.Account;
+import io.hotshot4j.state.typed.Counters;
 import io.hotshot4j.state.typed.Events;
 import io.hotshot4j.state.typed.Query;
 import io.hotshot4j.state.typed.Table;
@@ -21,7 +23,7 @@ import java.util.function.UnaryOperator;
  *
  * <pre>{@code
  * public static void main(String[] args) {
- *   RollupProgram.of(new Bank()).expose(Bank.CASH).run(args);
+ *   RollupProgram.of(new Bank()).balances(Bank.CASH).expose(Bank.CASH).run(args);
  * }
  * }</pre>
  *
@@ -32,9 +34,8 @@ import java.util.function.UnaryOperator;
 public final class RollupProgram {
   private final Definition definition;
 
-  private RollupProgram(
-      String name, StateMachine<?> machine, MachineTypes types, Optional<Path> page) {
-    definition = new Definition(name, machine, types, page);
+  private RollupProgram(Definition definition) {
+    this.definition = definition;
   }
 
   /**
@@ -51,10 +52,11 @@ public final class RollupProgram {
             ? MachineTypes.NONE.withCalls(typed.callType())
             : MachineTypes.NONE;
     return new RollupProgram(
-        "rollup",
-        Objects.requireNonNull(machine, "machine"),
-        machine.resultType(machine.machineVersion()).map(types::withResult).orElse(types),
-        Optional.empty());
+        new Definition(
+            "rollup",
+            Objects.requireNonNull(machine, "machine"),
+            machine.resultType(machine.machineVersion()).map(types::withResult).orElse(types),
+            Optional.empty()));
   }
 
   /**
@@ -67,7 +69,27 @@ public final class RollupProgram {
       throw new IllegalArgumentException(
           "a program's name must have 1 to 32 letters, digits, hyphens or underscores");
     }
-    return new RollupProgram(name, definition.machine(), definition.types(), definition.page());
+    return new RollupProgram(definition.with(name, definition.types(), definition.page()));
+  }
+
+  /**
+   * Returns a copy whose bridge has an exit: if the chain halts for the bridge's delay, each
+   * Ethereum address can take its entry in this table out of the bridge. The commands {@code
+   * deploy} and {@code dev} need this or {@link #withoutExit}. The bridge fixes the table's name
+   * for good, and a node refuses a bridge that was deployed with another.
+   *
+   * @param gwei must hold all ether of each user, in gwei, in every version of the machine
+   */
+  public RollupProgram balances(Counters<Account> gwei) {
+    return new RollupProgram(definition.withExit(Optional.of(gwei)));
+  }
+
+  /**
+   * Returns a copy whose bridge has no exit, for a machine without a table of {@link #balances}.
+   * All deposited ether stays locked if the chain halts for good.
+   */
+  public RollupProgram withoutExit() {
+    return new RollupProgram(definition.withExit(Optional.empty()));
   }
 
   /**
@@ -106,7 +128,7 @@ public final class RollupProgram {
   }
 
   private RollupProgram with(MachineTypes types) {
-    return new RollupProgram(definition.name(), definition.machine(), types, definition.page());
+    return new RollupProgram(definition.with(definition.name(), types, definition.page()));
   }
 
   /**
@@ -115,7 +137,7 @@ public final class RollupProgram {
    */
   public RollupProgram page(Path directory) {
     return new RollupProgram(
-        definition.name(), definition.machine(), definition.types(), Optional.of(directory));
+        definition.with(definition.name(), definition.types(), Optional.of(directory)));
   }
 
   /**

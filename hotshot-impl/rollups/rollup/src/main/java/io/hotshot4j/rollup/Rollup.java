@@ -9,12 +9,6 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.ethereum.L1Connection;
-import io.hotshot4j.ethereum.PaymentOptions;
-import io.hotshot4j.ethereum.internal.l1.L1Client;
-import io.hotshot4j.ethereum.internal.l1.MessageQueue;
-import io.hotshot4j.ethereum.internal.l1.ParentChain;
-import io.hotshot4j.ethereum.internal.l1.Payer;
-import io.hotshot4j.ethereum.internal.l1.Sender;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.l1.Claim;
 import io.hotshot4j.l1.internal.BridgeAccess;
@@ -26,8 +20,7 @@ import io.hotshot4j.settlement.Ethereum;
 import io.hotshot4j.settlement.EthereumStatus;
 import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.settlement.internal.l1.AcceptedState;
-import io.hotshot4j.settlement.internal.l1.BridgeCreation;
-import io.hotshot4j.settlement.internal.l1.BridgeKind;
+import io.hotshot4j.settlement.internal.l1.BalanceTable;
 import io.hotshot4j.settlement.internal.l1.StateKind;
 import io.hotshot4j.state.Consistency;
 import io.hotshot4j.state.ReplicatedState;
@@ -35,6 +28,8 @@ import io.hotshot4j.state.StateBuilder;
 import io.hotshot4j.state.StateRules;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.request.RequestException;
+import io.hotshot4j.state.typed.Account;
+import io.hotshot4j.state.typed.Counters;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.net.URI;
@@ -55,6 +50,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * builds the claims with which an {@link L1Wallet} collects withdrawals. A node with a {@linkplain
  * Builder#payer paying account} also posts those states. Thread-safe.
  *
+ * <p>If the bridge has an exit and has been unconfirmed for half of its delay, the node refuses
+ * calls with {@code UNAVAILABLE} until that changes, because a freeze would undo them.
+ *
  * <p>Trouble with L1 is retried and shown in {@link #problem}. It affects neither consensus nor
  * readiness, unless the node is {@linkplain EthereumStatus.Cause#SIGNING_HELD barred from signing}.
  * Logs and errors contain neither the payer's secret nor more of a URL than its host and port.
@@ -62,12 +60,6 @@ import java.util.concurrent.atomic.AtomicLong;
  * @param <R> the type of the state machine's results
  */
 public final class Rollup<R> implements AutoCloseable {
-  /**
-   * The bridge's default step: members read L1 only up to blocks whose numbers are multiples of
-   * this. They then agree on a block even if L1 finalizes one each second.
-   */
-  private static final long STEP = 4;
-
   private static final int PAGE = 100;
 
   private final Members members = Members.create();
@@ -85,7 +77,7 @@ public final class Rollup<R> implements AutoCloseable {
 
   private Rollup(Builder<R> builder) {
     settlement = builder.signing.members(members).build();
-    builder.node.with(members).with(settlement);
+    builder.node.with(members).with(settlement).with(builder.balances);
     ethereum = builder.ethereum.build();
     state = builder.node.with(ethereum).start();
     kind = ethereum.find(StateKind.class).orElseThrow();
@@ -116,91 +108,25 @@ public final class Rollup<R> implements AutoCloseable {
   }
 
   /**
-   * Deploys the bridge and its light client for a network in its first epoch, unless they exist,
-   * and waits until they are mined. Anyone may do this, with the same result. Members then read L1
-   * in steps of 4 blocks, and the bridge refuses deposits while a message has been unconfirmed for
-   * 12 hours.
+   * Begins to configure the bridge and light client of a network in its first epoch.
    *
-   * @param payer as for {@link Builder#payer}
-   * @return the bridge's address
-   * @throws IOException also if the genesis names another L1
    * @throws IllegalArgumentException if a member has no Ethereum address
    */
-  public static String deploy(URI provider, String payer, Genesis genesis)
-      throws IOException, InterruptedException {
-    return deploy(provider, payer, genesis, STEP, MessageQueue.WINDOW);
+  public static Deployment deployment(Genesis genesis) {
+    return deployment(Membership.of(genesis));
   }
 
   /**
-   * Like {@link #deploy(URI, String, Genesis)}, with other settings, which give another address.
-   *
-   * @param step members read up to L1 blocks whose numbers are multiples of this, 1 to 1,024
-   * @param window how long a message may be unconfirmed before deposits are refused, 1 s to 30 days
-   */
-  public static String deploy(
-      URI provider, String payer, Genesis genesis, long step, Duration window)
-      throws IOException, InterruptedException {
-    return deploy(provider, payer, Membership.of(genesis), step, window);
-  }
-
-  /**
-   * Like {@link #deploy(URI, String, Genesis, long, Duration)}, for a running network. The bridge
-   * trusts no member of an earlier epoch.
+   * Like {@link #deployment(Genesis)}, for a running network. The bridge trusts no member of an
+   * earlier epoch.
    *
    * @param first the current members, from {@code engine().epochs().latest()} of a node
    */
-  public static String deploy(
-      URI provider, String payer, Membership first, long step, Duration window)
-      throws IOException, InterruptedException {
-    return deploy(Collections.singletonList(provider), payer, first, step, window);
-  }
-
-  /**
-   * Like {@link #deploy(URI, String, Membership, long, Duration)}, failing over among providers.
-   */
-  public static String deploy(
-      List<URI> providers, String payer, Membership first, long step, Duration window)
-      throws IOException, InterruptedException {
-    try (L1Client l1 = L1Client.open(providers)) {
-      return deploy(l1, payer, first, step, window);
-    }
-  }
-
-  /** Like {@link #deploy(URI, String, Membership, long, Duration)}, over a shared connection. */
-  public static String deploy(
-      L1Connection connection, String payer, Membership first, long step, Duration window)
-      throws IOException, InterruptedException {
-    return deploy(connection, payer, first, step, window, PaymentOptions.defaults());
-  }
-
-  /**
-   * Like {@link #deploy(L1Connection, String, Membership, long, Duration)}, with options for
-   * paying.
-   */
-  public static String deploy(
-      L1Connection connection,
-      String payer,
-      Membership first,
-      long step,
-      Duration window,
-      PaymentOptions options)
-      throws IOException, InterruptedException {
-    MessageQueue.requireStep(step);
-    MessageQueue.requireWindow(window);
+  public static Deployment deployment(Membership first) {
     if (first.epoch().equals(Epoch.FIRST)) {
       requireAddresses(Roster.of(first.genesis()));
     }
-    Payer account = Payer.of(payer);
-    try (L1Client l1 = L1Client.borrow(connection)) {
-      ParentChain.requireNamedBy(l1, first.genesis());
-      BridgeCreation contracts =
-          BridgeKind.state(l1.call("eth_chainId").counter()).startingWith(first, step, window);
-      return Sender.wallet(l1, account, options)
-          .pay(payment -> {
-            contracts.create(payment);
-            return contracts.bridge().toString();
-          });
-    }
+    return new Deployment(first);
   }
 
   /**
@@ -208,7 +134,7 @@ public final class Rollup<R> implements AutoCloseable {
    *
    * @param node the state machine's node, which is not started. Do not give it {@code Members},
    *     {@code Settlement} or {@code followL1}: the rollup adds its own
-   * @param bridge the address that {@link #deploy(URI, String, Genesis) deploy} has returned
+   * @param bridge the address that {@link Deployment#deploy(URI, String) deploy} has returned
    * @param provider a JSON-RPC endpoint of L1, which no other member should use
    * @throws IllegalArgumentException if the address or the URL is malformed
    */
@@ -392,10 +318,27 @@ public final class Rollup<R> implements AutoCloseable {
     private final StateBuilder<R> node;
     private final Ethereum.Builder ethereum;
     private final Settlement.Builder signing = Settlement.builder();
+    private BalanceTable balances = BalanceTable.NONE;
 
     private Builder(StateBuilder<R> node, Ethereum.Builder ethereum) {
       this.node = Objects.requireNonNull(node, "node");
       this.ethereum = ethereum;
+    }
+
+    /**
+     * Names the table in which the machine keeps all ether of each user, in gwei. A bridge with an
+     * exit needs this, and the node refuses a bridge that was {@linkplain Deployment#balances
+     * deployed} with another table.
+     */
+    public Builder<R> balances(Counters<Account> gwei) {
+      balances = new BalanceTable(Optional.of(gwei.storePrefix()));
+      return this;
+    }
+
+    /** Says that the bridge has no exit, as by default. The node refuses a bridge that has one. */
+    public Builder<R> withoutExit() {
+      balances = BalanceTable.NONE;
+      return this;
     }
 
     /**

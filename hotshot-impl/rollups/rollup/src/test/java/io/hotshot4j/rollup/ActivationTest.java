@@ -110,7 +110,7 @@ class ActivationTest {
     try (FakeBridge bridge = new FakeBridge(backDoor);
         L1Wallet wallet = wallet(bridge);
         Rollup<Long> rollup = OneMember.rollup(home, genesis, bridge).payer(SECRET).start()) {
-      awaitRefusal(rollup, "use a bridge from Rollup.deploy");
+      awaitRefusal(rollup, "use a bridge from Rollup.deployment");
       assertFalse(bridge.calls.contains("newest()"), "the payer has called the light client");
       assertFails(
           IOException.class, "the light client of the bridge", () -> wallet.verify(genesis));
@@ -142,7 +142,10 @@ class ActivationTest {
   @Test
   void neitherDeploysNorStartsOnAnotherL1ThanTheGenesisNames() throws Exception {
     try (FakeBridge bridge = genuineOnMainNetwork()) {
-      assertFails(IOException.class, OTHER_L1, () -> Rollup.deploy(bridge.url(), SECRET, genesis));
+      assertFails(
+          IOException.class,
+          OTHER_L1,
+          () -> Rollup.deployment(genesis).withoutExit().deploy(bridge.url(), SECRET));
       assertFails(HotShotException.class, OTHER_L1, OneMember.rollup(home, genesis, bridge)::start);
       assertEquals(List.of(), bridge.calls);
       assertEquals(List.of(), bridge.sent);
@@ -277,9 +280,24 @@ class ActivationTest {
       assertFails(bad, "at least 1 gwei", () -> wallet.deposit(0, Bytes.ofUtf8("alice")));
       assertFails(bad, "1 to 4,096 bytes", () -> wallet.deposit(1, Bytes.EMPTY));
       assertFails(bad, "1 to 4,096 bytes", () -> wallet.deposit(1, Bytes.wrap(new byte[4097])));
-      assertFails(bad, "step", () -> Rollup.deploy(bridge.url(), SECRET, genesis, 0, window));
       assertFails(
-          bad, "window", () -> Rollup.deploy(bridge.url(), SECRET, genesis, 1, Duration.ZERO));
+          bad,
+          "step",
+          () ->
+              Rollup.deployment(genesis)
+                  .withoutExit()
+                  .step(0)
+                  .window(window)
+                  .deploy(bridge.url(), SECRET));
+      assertFails(
+          bad,
+          "window",
+          () ->
+              Rollup.deployment(genesis)
+                  .withoutExit()
+                  .step(1)
+                  .window(Duration.ZERO)
+                  .deploy(bridge.url(), SECRET));
       for (StateBuilder<Long> node :
           List.of(
               OneMember.node(home, genesis).with(Members.create()),
@@ -292,7 +310,7 @@ class ActivationTest {
       assertFails(
           IOException.class,
           "deployment proxy",
-          () -> Rollup.deploy(bridge.url(), SECRET, genesis));
+          () -> Rollup.deployment(genesis).withoutExit().deploy(bridge.url(), SECRET));
     }
   }
 

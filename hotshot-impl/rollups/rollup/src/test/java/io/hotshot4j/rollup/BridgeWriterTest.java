@@ -57,11 +57,12 @@ class BridgeWriterTest {
   @BeforeEach
   void start(@TempDir Path home) throws IOException {
     Genesis genesis = OneMember.genesis(home);
-    bridge = new FakeBridge(FakeBridge.genuine(genesis));
+    bridge = new FakeBridge(FakeBridge.withExit(genesis));
+    bridge.anchorTime = bridge.l1.finalized().timeSeconds();
     bridge.l1.deposit(OneMember.BOB, 100);
     bridge.l1.finalizeAll();
     provider = new JsonRpc(http, bridge.url(), Duration.ofSeconds(20));
-    rollup = OneMember.rollup(home, genesis, bridge).start();
+    rollup = OneMember.rollup(home, genesis, bridge).balances(OneMember.CASH).start();
     OneMember.awaitDelivered(rollup, 2);
     writer = newWriter();
   }
@@ -129,6 +130,33 @@ class BridgeWriterTest {
     bridge.age = Duration.ofHours(13);
     String message = String.valueOf(assertThrows(IOException.class, this::confirm).getMessage());
     assertTrue(message.contains("message 2 is overdue"), message);
+  }
+
+  @Test
+  @Tag("slow")
+  void renewsTheAnchorOfABusyChainHourlyAndThatOfAnIdleOneEverySixHours() throws Exception {
+    bridge.isOpen = true;
+    long height = post(writer, OneMember.OTHER);
+    bridge.anchorTime -= Duration.ofMinutes(55).toSeconds();
+    assertEquals(Optional.empty(), confirm());
+    bridge.anchorTime -= Duration.ofMinutes(6).toSeconds();
+    assertEquals(Optional.of(new Confirm(height, 0)), confirm());
+    bridge.anchorHeight = height + 100;
+    assertEquals(Optional.empty(), confirm());
+    bridge.anchorTime -= Duration.ofHours(5).toSeconds();
+    assertEquals(Optional.of(new Confirm(height, 0)), confirm());
+    assertEquals(Optional.of(Duration.ofHours(6)), writer.maxInterval());
+  }
+
+  @Test
+  void sendsNothingAfterAFreeze() throws Exception {
+    post(writer, OneMember.WITHDRAW);
+    execute(OneMember.WITHDRAW);
+    bridge.isFrozen = true;
+    assertEquals(Optional.empty(), update(writer));
+    assertEquals(Optional.empty(), confirm());
+    bridge.isFrozen = false; // L1 has reorganized.
+    assertTrue(update(writer).isPresent() && confirm().isPresent());
   }
 
   @Test

@@ -16,6 +16,7 @@ import io.hotshot4j.harness.FakeL1Provider;
 import io.hotshot4j.harness.FakeL1Provider.Behavior;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
 import io.hotshot4j.settlement.internal.l1.BridgeKind;
+import io.hotshot4j.settlement.internal.l1.ExitTerms;
 import io.hotshot4j.settlement.internal.l1.LightClientContract;
 import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
@@ -53,9 +54,14 @@ final class FakeBridge implements AutoCloseable {
   volatile long withdrawals;
   volatile long next;
   volatile Duration age = Duration.ZERO;
+  volatile long anchorHeight;
+  volatile long anchorTime;
+  volatile long freezableAt = -1;
+  volatile boolean isFrozen;
 
   private final Hash genesis;
   private final Hash committee;
+  private final Optional<ExitTerms> exit;
   private final FakeL1Provider provider = l1.provider();
   private final Http http = new Http("fake-bridge", JsonRpc.MAX_RESPONSE_BYTES);
   private final HttpServer server;
@@ -66,6 +72,7 @@ final class FakeBridge implements AutoCloseable {
     lightClient = contracts.lightClient();
     genesis = contracts.genesis();
     committee = contracts.committee();
+    exit = contracts.kind().exit();
     String own = address.toString();
     l1.deployBridge(own, lightClient.toString(), genesis.toString(), contracts.step(), own);
     server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
@@ -75,6 +82,13 @@ final class FakeBridge implements AutoCloseable {
 
   static BridgeCreation genuine(Genesis genesis) {
     return BridgeKind.state(CHAIN_ID).startingWith(Membership.of(genesis), 1, WINDOW);
+  }
+
+  /** Returns a bridge that pays {@link OneMember#CASH} after 14 days. */
+  static BridgeCreation withExit(Genesis genesis) {
+    ExitTerms terms = new ExitTerms(Duration.ofDays(14), OneMember.CASH.storePrefix());
+    return BridgeKind.state(CHAIN_ID, Optional.of(terms))
+        .startingWith(Membership.of(genesis), 1, WINDOW);
   }
 
   URI url() {
@@ -135,7 +149,9 @@ final class FakeBridge implements AutoCloseable {
 
   private Optional<AbiWriter> call(Bytes data) throws IOException {
     String finalized = "isFinalized(" + LightClientContract.STATE + ",uint256)";
-    String names = "genesis() committee() newest() isOpen() withdrawals() age() overdue() next() ";
+    String names =
+        "genesis() committee() newest() isOpen() withdrawals() age() overdue() next() "
+            + "delay() balances() anchorHeight() anchorTime() freezableAt() isFrozen() ";
     String name =
         Stream.of((names + finalized).split(" ", -1))
             .filter(each -> AbiWriter.selector(each).equals(data.slice(0, 4)))
@@ -154,6 +170,12 @@ final class FakeBridge implements AutoCloseable {
           case "next()" -> out.number(next);
           case "age()" -> out.number(age.toSeconds());
           case "overdue()" -> out.number(age.compareTo(WINDOW) > 0 ? 1 : 0);
+          case "delay()" -> out.number(exit.map(it -> it.delay().toSeconds()).orElse(0L));
+          case "balances()" -> out.bytes(exit.map(ExitTerms::balances).orElse(Bytes.EMPTY));
+          case "anchorHeight()" -> out.number(anchorHeight);
+          case "anchorTime()" -> out.number(anchorTime);
+          case "freezableAt()" -> out.number(freezableAt);
+          case "isFrozen()" -> out.number(isFrozen ? 1 : 0);
           default -> {
             long slot = Contract.number(data.slice(4 + STATE_BYTES, 32), 0);
             yield out.number(states.indexOf(data.slice(4, STATE_BYTES)) == slot ? 1 : 0);

@@ -14,6 +14,8 @@ import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.Store;
+import io.hotshot4j.state.typed.Account;
+import io.hotshot4j.state.typed.Counters;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +24,7 @@ import java.util.List;
 /** A network of one member, whose state machine keeps all deposits. */
 final class OneMember {
   static final String BOB = "0x" + "b0".repeat(20);
+  static final Counters<Account> CASH = Counters.of("cash", Account.class);
   static final Transaction WITHDRAW = Transaction.ofUtf8("withdraw");
   static final Transaction OTHER = Transaction.ofUtf8("other");
 

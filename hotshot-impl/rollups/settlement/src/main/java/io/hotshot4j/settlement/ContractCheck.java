@@ -3,6 +3,7 @@ package io.hotshot4j.settlement;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.settlement.EthereumStatus.Cause;
 import io.hotshot4j.settlement.internal.l1.ChainKind;
+import io.hotshot4j.settlement.internal.l1.ExitWatch;
 import io.hotshot4j.settlement.internal.l1.LightClientContract;
 import io.hotshot4j.settlement.internal.l1.StateDemand;
 import io.hotshot4j.support.internal.time.Scheduler;
@@ -32,6 +33,9 @@ final class ContractCheck {
   private volatile long stateMillis;
   private boolean hasFinding;
 
+  /** Whether the bridge is frozen. Nothing can be confirmed then, so nothing is late. */
+  private boolean isFrozen;
+
   // The withdrawals whose confirmation is being timed, and when the timing began.
   private long awaited;
   private long awaitedNanos;
@@ -50,6 +54,12 @@ final class ContractCheck {
   boolean run(Optional<Settling.Terms> terms, Optional<ChainKind> kind, long decided)
       throws IOException, InterruptedException {
     hasFinding = false;
+    Optional<ExitWatch> exit = terms.flatMap(_ -> kind).flatMap(ChainKind::exit);
+    if (exit.isPresent()) {
+      exit.get().poll();
+      hasFinding = exit.get().warning().isPresent();
+      isFrozen = exit.get().status().filter(ExitStatus::isFrozen).isPresent();
+    }
     Optional<EthereumAddress> ofInbox = terms.flatMap(Settling.Terms::lightClient);
     if (ofInbox.isPresent()) {
       observe(
@@ -126,8 +136,9 @@ final class ContractCheck {
   }
 
   private void observe(Cause cause, boolean isPresent, Duration delay, String message) {
-    hasFinding |= isPresent;
-    alarms.observe(cause, Optional.of(message).filter(_ -> isPresent), delay);
+    Optional<String> problem = Optional.of(message).filter(_ -> isPresent && !isFrozen);
+    hasFinding |= problem.isPresent();
+    alarms.observe(cause, problem, delay);
   }
 
   static Duration longer(Duration one, Duration other) {

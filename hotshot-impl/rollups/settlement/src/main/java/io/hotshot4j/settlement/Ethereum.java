@@ -19,7 +19,9 @@ import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.node.internal.L1StartupTimeBudget;
 import io.hotshot4j.node.members.Members;
+import io.hotshot4j.settlement.internal.l1.BalanceTable;
 import io.hotshot4j.settlement.internal.l1.ChainKind;
+import io.hotshot4j.settlement.internal.l1.ExitWatch;
 import io.hotshot4j.settlement.internal.l1.StateKind;
 import io.hotshot4j.support.internal.genesis.GenesisL1;
 import java.net.URI;
@@ -200,7 +202,17 @@ public final class Ethereum implements NodeExtension {
           !settlement.hasRoot(),
           "a state machine's bridge needs the default root; remove Settlement.Builder.root");
       parts.addAll(machines);
-      return new StateKind(l1, address, machines.getFirst(), settlement.members().orElseThrow());
+      BalanceTable balances =
+          node.findAll(BalanceTable.class).stream().findFirst().orElse(BalanceTable.NONE);
+      StateKind kind =
+          new StateKind(
+              l1, address, machines.getFirst(), settlement.members().orElseThrow(), balances);
+      ExitWatch exit = kind.exit().orElseThrow();
+      parts.add(exit);
+      if (balances.prefix().isPresent()) {
+        node.engine(it -> it.retainStatesFrom(exit::oldestNeededState));
+      }
+      return kind;
     }
     check(
         !isBridge || bridgeCheck.isPresent(),

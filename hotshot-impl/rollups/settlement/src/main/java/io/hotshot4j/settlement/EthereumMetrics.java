@@ -51,6 +51,8 @@ final class EthereumMetrics {
         status.settledHeight().stream().boxed().findAny(),
         Long::doubleValue);
     orNaN("settlement.age.seconds", status.stateAge(), Duration::toSeconds);
+    orNaN("settlement.freezable.seconds", status.exit(), it -> it.timeLeft().toSeconds());
+    flag("settlement.frozen", status.exit().filter(ExitStatus::isFrozen).isPresent());
     flag(
         "settlement.failing",
         causes.contains(Cause.OTHER_CHAIN) || causes.contains(Cause.CONTRACTS_UNREADABLE));

@@ -23,6 +23,7 @@ import java.util.TreeMap;
  * @param stateAge the age of the light client's newest state, once one has been read
  * @param writer the progress of posting states to L1; empty without a paying account
  * @param payerBalance that account's balance in wei, once it has been read
+ * @param exit how close the bridge is to a freeze; empty if it has no exit, or has not been read
  */
 public record EthereumStatus(
     Map<Cause, String> problems,
@@ -31,7 +32,8 @@ public record EthereumStatus(
     OptionalLong settledHeight,
     Optional<Duration> stateAge,
     Optional<LightClient.WriterStatus> writer,
-    Optional<BigInteger> payerBalance) {
+    Optional<BigInteger> payerBalance,
+    Optional<ExitStatus> exit) {
 
   /** The kinds of problem. Later releases may add more. */
   public enum Cause {
@@ -104,7 +106,14 @@ public record EthereumStatus(
      * A change of members is delayed, because too few members could sign the epoch's last block for
      * the light client on L1.
      */
-    CHANGE_HELD_BACK("stakes");
+    CHANGE_HELD_BACK("stakes"),
+    /**
+     * A bridge with an exit has lacked a confirmation for an eighth of its delay. At half of the
+     * delay the node refuses calls, and at its end anyone can freeze the bridge.
+     */
+    FREEZE_APPROACHING("settlement"),
+    /** The bridge is frozen, so the rollup has ended. The node refuses calls, and posts nothing. */
+    BRIDGE_FROZEN("settlement");
 
     private final String area;
 
@@ -128,8 +137,8 @@ public record EthereumStatus(
 
   /**
    * Returns this status as numbers, for {@code HotShotMeters.ofEthereum} or another metrics
-   * library. Every status has the same names. Heights of the light client, its age and the balance
-   * are NaN if they are empty here.
+   * library. Every status has the same names. Heights of the light client, its age, the balance and
+   * the time until a freeze are NaN if they are empty here.
    *
    * @param now the current time, for the age of the last L1 block that the chain has read
    */

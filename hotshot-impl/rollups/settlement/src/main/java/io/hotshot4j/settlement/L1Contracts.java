@@ -239,11 +239,13 @@ public final class L1Contracts implements AutoCloseable {
    */
   public void deployBridge(L1Bridge plan, Membership first, BigInteger funding)
       throws IOException, InterruptedException {
-    BridgeCreation contracts = BridgeKind.EVM.startingWith(first, plan.step(), plan.window());
-    if (!contracts.bridge().bytes().equals(plan.address())) {
-      throw new IllegalArgumentException(
-          "the bridge was not planned for these members of epoch " + first.epoch());
-    }
+    BridgeCreation contracts =
+        BridgeKind.EVM
+            .startingWith(first, plan.step(), plan.window())
+            .versionAt(plan.address())
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "the bridge was not planned for these members of epoch " + first.epoch()));
     ParentChain.requireNamedBy(l1, first.genesis());
     BridgeDeployment.requireUnopened(l1, contracts.bridge());
     sender()

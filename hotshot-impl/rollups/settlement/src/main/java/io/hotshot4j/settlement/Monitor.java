@@ -9,6 +9,7 @@ import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.settlement.EthereumStatus.Cause;
 import io.hotshot4j.settlement.internal.l1.ChainKind;
+import io.hotshot4j.settlement.internal.l1.ExitWatch;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
@@ -118,6 +119,7 @@ final class Monitor {
         Cause.CHANGE_HELD_BACK, settlement.flatMap(Settlement::heldBack), Duration.ofSeconds(5));
     observeFinality(retry);
     observeWriter(retry);
+    Optional<ExitStatus> exit = observeExit(retry);
     Optional<BigInteger> balance = settings.payer().flatMap(Sender::balance);
     alarms.observe(
         Cause.PAYER_LOW,
@@ -147,7 +149,22 @@ final class Monitor {
                 client
                     .flatMap(LightClient::writer)
                     .orElse(new LightClient.WriterStatus(0, 0, 0, Optional.empty()))),
-        balance);
+        balance,
+        exit);
+  }
+
+  private Optional<ExitStatus> observeExit(Duration retry) {
+    Optional<ExitWatch> watch = part(ExitWatch.class);
+    Optional<ExitStatus> exit = watch.flatMap(ExitWatch::status);
+    alarms.observe(Cause.FREEZE_APPROACHING, watch.flatMap(ExitWatch::warning), retry);
+    alarms.observe(
+        Cause.BRIDGE_FROZEN,
+        exit.filter(ExitStatus::isFrozen)
+            .map(_ ->
+                "the bridge is frozen, so the rollup has ended; keep this node's data, and publish"
+                    + " the proofs with which users take their balances out"),
+        Duration.ZERO);
+    return exit;
   }
 
   private <T> Optional<T> part(Class<T> type) {

@@ -1,16 +1,20 @@
 package io.hotshot4j.settlement;
 
 import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.ethereum.internal.l1.MessageQueue;
+import io.hotshot4j.ethereum.internal.shared.HomeFileNames;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.l1.L1Bridge;
 import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.l1.L1Position;
+import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.node.internal.L1StartupTimeBudget;
 import io.hotshot4j.settlement.internal.l1.ChainKind;
+import io.hotshot4j.settlement.internal.l1.ExitWatch;
 import io.hotshot4j.support.internal.thread.RepeatingTaskThread;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
@@ -58,14 +62,20 @@ final class Settling implements NodeExtension {
     this.monitor = monitor;
   }
 
+  /** Loads what is known of the bridge's exit before the application can take a call. */
+  @Override
+  public Application wrapApplication(NodeRun run, Application application) {
+    run.find(ExitWatch.class)
+        .ifPresent(exit -> run.file(HomeFileNames.BRIDGE_EXIT).ifPresent(exit::keepIn));
+    return application;
+  }
+
   @Override
   public void attach(NodeRun run, HotShotNode engine) {
     Rounds rounds = run.own(new Rounds(run));
-    // Once the chain follows the bridge, a provider that contradicts it must not stop a start.
-    if (!hasStarted && !isFollowed()) {
-      rounds.kind.ifPresent(kind ->
-          kind.checkAtStart(
-              L1StartupTimeBudget.limit(run.find(L1StartupTimeBudget.class), CHECK_LIMIT)));
+    if (!hasStarted) {
+      Duration limit = L1StartupTimeBudget.limit(run.find(L1StartupTimeBudget.class), CHECK_LIMIT);
+      rounds.kind.ifPresent(kind -> kind.checkAtStart(limit, isFollowed()));
     }
     hasStarted = true;
     monitor.watch(run);
@@ -87,6 +97,7 @@ final class Settling implements NodeExtension {
   }
 
   private final class Rounds implements Scheduler.Round, AutoCloseable {
+    private final NodeRun run;
     private final Settlement settlement;
     private final Optional<ChainKind> kind;
     private volatile Optional<LightClient> client = Optional.empty();
@@ -94,6 +105,7 @@ final class Settling implements NodeExtension {
     private boolean hasFailed;
 
     Rounds(NodeRun run) {
+      this.run = run;
       settlement = run.find(Settlement.class).orElseThrow();
       kind = run.find(ChainKind.class);
     }
@@ -118,6 +130,10 @@ final class Settling implements NodeExtension {
       } catch (IOException e) {
         monitor.failed(e);
       }
+      // The start could not check the table if L1 was unreachable.
+      kind.flatMap(ChainKind::exit)
+          .flatMap(ExitWatch::objectionToTable)
+          .ifPresent(why -> run.fail(new NodeException(why)));
       return round;
     }
 

@@ -1,6 +1,7 @@
 package io.hotshot4j.settlement;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Bytes;
@@ -36,14 +37,13 @@ class BridgeActivationTest {
   }
 
   private static L1Bridge bridge(Epoch epoch, Roster roster) throws IOException {
+    return bridge(BridgeKind.EVM, epoch, roster);
+  }
+
+  private static L1Bridge bridge(BridgeKind kind, Epoch epoch, Roster roster) throws IOException {
     BridgeCreation creation =
         new BridgeCreation(
-            BridgeKind.EVM,
-            Hash.ZERO,
-            epoch,
-            Committees.of(roster).hash(),
-            1,
-            InboxContract.WINDOW);
+            kind, Hash.ZERO, epoch, Committees.of(roster).hash(), 1, InboxContract.WINDOW);
     return new L1Bridge(
         creation.bridge().bytes(),
         EthereumAddress.ZERO.bytes(),
@@ -79,6 +79,17 @@ class BridgeActivationTest {
                 right.address(), right.exit(), right.lightClient(), 2, right.window(), false))) {
       assertRefused("was not created with", check.objectionTo(wrong, Epoch.FIRST));
     }
+  }
+
+  @Test
+  void theFirstVersionIsRecognizedBeforeAndAfterItsActivation() throws IOException {
+    BridgeCheck check = check(CURRENT, Optional.empty());
+    L1Bridge old = bridge(BridgeKind.EVM.v1(), SECOND, CURRENT);
+    assertNotEquals(bridge(SECOND, CURRENT), old);
+    assertEquals(Optional.empty(), check.objectionTo(old, SECOND));
+    L1Bridge active =
+        new L1Bridge(old.address(), old.exit(), old.lightClient(), 1, old.window(), true);
+    assertEquals(Optional.empty(), check.objectionTo(active, SECOND));
   }
 
   @Test

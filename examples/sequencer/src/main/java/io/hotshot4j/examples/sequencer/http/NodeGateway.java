@@ -209,6 +209,7 @@ public interface NodeGateway extends MemberGateway {
                 OptionalLong.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty()));
   }
 

@@ -137,6 +137,7 @@ final class FakeGateway implements NodeGateway {
             OptionalLong.empty(),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty()));
   }
 

@@ -16,6 +16,7 @@ import io.hotshot4j.program.internal.metrics.Meters;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.settlement.EthereumStatus;
 import io.hotshot4j.settlement.EthereumStatus.Cause;
+import io.hotshot4j.settlement.ExitStatus;
 import io.hotshot4j.settlement.LightClient;
 import io.hotshot4j.settlement.StakeStatus;
 import java.math.BigInteger;
@@ -103,10 +104,12 @@ class L1MetersTest {
             OptionalLong.of(7),
             Optional.of(Duration.ofMinutes(1)),
             Optional.of(writer),
-            Optional.of(new BigInteger("20500000000000000000")));
+            Optional.of(new BigInteger("20500000000000000000")),
+            Optional.of(new ExitStatus(Duration.ofDays(30), Duration.ofDays(1), false)));
     requireMetrics(
         "problem{cause=\"other_chain\"} 1.0, problem{cause=\"payer_low\"} 1.0,"
             + " settlement_age_seconds 60.0, settlement_failing 1.0, settlement_finalized_height 7.0,"
+            + " settlement_freezable_seconds 86400.0,"
             + " settlement_writer_balance_ether 20.5, settlement_writer_failing 1.0,"
             + " settlement_writer_gas_day 300.0, settlement_writer_height 9.0,"
             + " settlement_writer_states_total 2.0",
@@ -139,6 +142,7 @@ class L1MetersTest {
             follower,
             stakes,
             OptionalLong.empty(),
+            Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             Optional.empty());

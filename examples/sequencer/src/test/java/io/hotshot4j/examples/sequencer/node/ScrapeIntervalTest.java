@@ -71,6 +71,9 @@ class ScrapeIntervalTest {
       hotshot_l1_problem{cause="other_chain"}        | _     | 1x40
       hotshot_l1_problem{cause="stakes_failing"}     | _     | 1x40
       hotshot_l1_problem{cause="wrong_key"}          | _     | 1x40
+      hotshot_l1_problem{cause="freeze_approaching"} | _     | 1x40
+      hotshot_l1_problem{cause="bridge_frozen"}      | _     | 1x40
+      hotshot_settlement_freezable_seconds           | 2592000x40 | 2000000-60x40
       hotshot_settlement_age_seconds                 | 60x40 | 60+60x40
       hotshot_settlement_finalized_height            | 7x40  | 7x40
       hotshot_settlement_writer_balance_ether        | 5x40  | 0x40
@@ -136,6 +139,8 @@ class ScrapeIntervalTest {
             "L1MessagesWait",
             "L1SignerMissing",
             "BridgeOverdue",
+            "BridgeFreezable",
+            "BridgeFrozen",
             "CannotSign",
             "SettlementStale")) {
       checks.add(check(FIRING.formatted(",network='main',alertname='HotShot" + alert + "'"), 1));

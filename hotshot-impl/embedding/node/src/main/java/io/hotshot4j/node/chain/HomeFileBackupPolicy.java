@@ -50,6 +50,7 @@ final class HomeFileBackupPolicy {
         "end-signatures",
         HomeFileNames.LIGHT_CLIENTS,
         HomeFileNames.SIGNED_STATES,
+        HomeFileNames.BRIDGE_EXIT,
         SettlementTreeFiles.NAME + "/",
         EXTENSIONS),
 

@@ -1,17 +1,24 @@
 package io.hotshot4j.bench.rollup;
 
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.bench.http.ClientPool;
 import io.hotshot4j.bench.http.RollupTarget;
 import io.hotshot4j.bench.load.Child;
 import io.hotshot4j.bench.load.Release8;
 import io.hotshot4j.bench.load.Target;
+import io.hotshot4j.ethereum.PaymentOptions;
+import io.hotshot4j.ethereum.internal.l1.L1Client;
+import io.hotshot4j.ethereum.internal.l1.Payer;
+import io.hotshot4j.ethereum.internal.l1.Sender;
 import io.hotshot4j.ethereum.internal.types.Mnemonic;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.program.internal.loopback.LoopbackClient;
 import io.hotshot4j.program.internal.members.GenesisFile;
 import io.hotshot4j.rollup.Rollup;
+import io.hotshot4j.settlement.internal.l1.BridgeCreation;
+import io.hotshot4j.settlement.internal.l1.BridgeKind;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.testkit.FreePorts;
 import java.io.IOException;
@@ -112,8 +119,22 @@ public final class RollupNetwork implements AutoCloseable {
     Genesis genesis =
         Release8.limitRules(Rollup.genesis(seats, new Token(addresses), ANVIL_CHAIN_ID), jars);
     Files.writeString(directory.resolve("genesis.json"), GenesisFile.format(genesis));
-    Files.writeString(
-        directory.resolve("bridge"), Rollup.deploy(l1, PAYER, genesis, 1, Duration.ofDays(30)));
+    Files.writeString(directory.resolve("bridge"), deploy(genesis));
+  }
+
+  /** Deploys a bridge without an exit, in the newest version that the members recognize. */
+  private String deploy(Genesis genesis) throws IOException, InterruptedException {
+    BridgeKind newest = BridgeKind.state(ANVIL_CHAIN_ID);
+    BridgeCreation contracts =
+        (Release8.isIn(jars) ? newest.v1() : newest)
+            .startingWith(Membership.of(genesis), 1, Duration.ofDays(30));
+    try (L1Client provider = L1Client.open(List.of(l1))) {
+      return Sender.wallet(provider, Payer.of(PAYER), PaymentOptions.defaults())
+          .pay(payment -> {
+            contracts.create(payment);
+            return contracts.bridge().toString();
+          });
+    }
   }
 
   private Path home(int member) {

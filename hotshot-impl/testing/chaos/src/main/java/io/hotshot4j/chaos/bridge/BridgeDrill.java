@@ -79,7 +79,10 @@ public final class BridgeDrill {
             }
           });
       String bridge =
-          Rollup.deploy(provider.url(), payer, network.genesis()).toLowerCase(Locale.ROOT);
+          Rollup.deployment(network.genesis())
+              .withoutExit()
+              .deploy(provider.url(), payer)
+              .toLowerCase(Locale.ROOT);
       say("deployed the bridge; starting four members");
       network.startFounders(bridge);
       try (BridgeLoad load = new BridgeLoad(network, l1, provider.url(), bridge, random);

@@ -66,6 +66,7 @@ public final class RequestFrontend<R> implements StateApplication.Host<R> {
   private boolean isFlushing;
   private @Nullable String stopped;
   private Supplier<Optional<String>> obstacle = Optional::empty;
+  private Supplier<Optional<String>> obstacleToCalls = Optional::empty;
 
   private RequestFrontend(FrontendContext<R> node) {
     this.node = node;
@@ -161,7 +162,7 @@ public final class RequestFrontend<R> implements StateApplication.Host<R> {
   private synchronized CompletableFuture<Applied<R>> admit(
       Transaction transaction, boolean isShared, Consumer<PendingCall<R>> next) {
     PendingCall<R> call = new PendingCall<>(transaction, new CallerFuture<>());
-    Optional<String> unavailable = unavailable();
+    Optional<String> unavailable = unavailable().or(obstacleToCalls);
     if (unavailable.isPresent()) {
       return failed(Reason.UNAVAILABLE, isShared, unavailable.get());
     }
@@ -204,6 +205,14 @@ public final class RequestFrontend<R> implements StateApplication.Host<R> {
   /** Refuses new calls and reads whenever the supplier returns a reason. */
   public synchronized void refuseWhile(Supplier<Optional<String>> reason) {
     obstacle = reason;
+  }
+
+  /**
+   * Refuses new calls whenever the supplier returns a reason. Reads and the members' declarations
+   * go on.
+   */
+  public synchronized void refuseCallsWhile(Supplier<Optional<String>> reason) {
+    obstacleToCalls = reason;
   }
 
   private <T> void enqueue(List<T> queue, T call) {

@@ -429,7 +429,8 @@ public final class BatchWriter implements AutoCloseable {
     }
     EthereumAddress inbox = confirms.get().inbox();
     try {
-      interval = intervalFor(new MessageQueue(l1, inbox));
+      Duration usual = intervalFor(new MessageQueue(l1, inbox));
+      interval = confirms.get().maxInterval().filter(it -> it.compareTo(usual) < 0).orElse(usual);
       Optional<Bytes> call = confirms.get().next(l1);
       if (call.isPresent()) {
         quietRounds = -WATCHED_ROUNDS;
@@ -454,8 +455,8 @@ public final class BatchWriter implements AutoCloseable {
 
   /**
    * Returns the polling interval: the configured one, but for a bridge at most a quarter of its
-   * {@link MessageQueue#window}. Wallets treat a bridge as closed to deposits once its light
-   * client's newest state is older than the window.
+   * {@link MessageQueue#window}. A bridge is closed to deposits once its light client's newest
+   * state is older than the window.
    */
   private Duration intervalFor(MessageQueue inbox) throws IOException {
     try {

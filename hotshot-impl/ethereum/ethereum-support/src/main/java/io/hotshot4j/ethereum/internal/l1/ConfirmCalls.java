@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.ethereum.internal.http.Rpc;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -22,4 +23,9 @@ public interface ConfirmCalls {
    *     nothing can be confirmed
    */
   Optional<Bytes> next(Rpc provider) throws IOException, InterruptedException;
+
+  /** Returns the longest time between the writer's rounds that the contract tolerates, if any. */
+  default Optional<Duration> maxInterval() {
+    return Optional.empty();
+  }
 }

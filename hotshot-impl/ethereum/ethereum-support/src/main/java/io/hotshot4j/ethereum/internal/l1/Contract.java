@@ -63,9 +63,17 @@ public record Contract(Rpc provider, EthereumAddress address) {
   /** Calls a function in the block with this tag. Empty if the address has no code there. */
   public Optional<Bytes> readAt(String block, String function, AbiWriter arguments, int words)
       throws IOException {
-    Bytes result;
+    Bytes result = callOrRefuse(block, function, arguments);
+    if (!result.isEmpty() && result.length() != WORD * words) {
+      throw unexpected(function, "");
+    }
+    return Optional.of(result).filter(found -> !found.isEmpty());
+  }
+
+  private Bytes callOrRefuse(String block, String function, AbiWriter arguments)
+      throws IOException {
     try {
-      result = call(block, function, arguments);
+      return call(block, function, arguments);
     } catch (RpcErrorException e) {
       if (!e.isRevert()) {
         throw e;
@@ -74,10 +82,6 @@ public record Contract(Rpc provider, EthereumAddress address) {
       refusal.initCause(e);
       throw refusal;
     }
-    if (!result.isEmpty() && result.length() != WORD * words) {
-      throw unexpected(function, "");
-    }
-    return Optional.of(result).filter(found -> !found.isEmpty());
   }
 
   /**
@@ -150,6 +154,19 @@ public record Contract(Rpc provider, EthereumAddress address) {
   /** Calls a getter that returns an address. */
   public EthereumAddress address(String function) throws IOException {
     return addressAt(read(function, 1), 0);
+  }
+
+  /** Calls a getter that returns the dynamic type {@code bytes}. */
+  public Bytes bytes(String function) throws IOException {
+    Bytes result = callOrRefuse("latest", function, new AbiWriter());
+    if (result.isEmpty()) {
+      throw noCode(function);
+    }
+    int start = 2 * WORD; // After the offset and the length.
+    if (result.length() < start || number(result, 1) > result.length() - start) {
+      throw unexpected(function, "");
+    }
+    return result.slice(start, (int) number(result, 1));
   }
 
   /** Calls a getter that returns a number of at most 63 bits. */

@@ -16,7 +16,8 @@ public final class L1AdviceNames {
       new SettingName("MAX_GAS_PRICE", "the builder's maxGasPrice");
   public static final SettingName PAYMENT_GAS_PRICE =
       new SettingName("PAYMENT_GAS_PRICE", "PaymentOptions.withMaxGasPrice");
-  public static final SettingName ROLLUP_BRIDGE = new SettingName("ROLLUP_BRIDGE", "Rollup.deploy");
+  public static final SettingName ROLLUP_BRIDGE =
+      new SettingName("ROLLUP_BRIDGE", "Rollup.deployment");
 
   private L1AdviceNames() {}
 }

@@ -27,6 +27,12 @@ public class MessageQueue {
    */
   public static final Duration WINDOW = Duration.ofHours(12);
 
+  /** The shortest time without a confirmation after which a bridge can be frozen. */
+  public static final Duration MIN_DELAY = Duration.ofDays(14);
+
+  /** The longest such time that a bridge accepts. */
+  public static final Duration MAX_DELAY = Duration.ofDays(180);
+
   static final Hash SENT = Keccak.hash(Bytes.ofUtf8("Sent(uint64,address,uint64,uint64)"));
 
   private final Contract contract;

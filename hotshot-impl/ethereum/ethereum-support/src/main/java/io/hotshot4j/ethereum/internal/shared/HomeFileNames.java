@@ -14,6 +14,9 @@ public final class HomeFileNames {
    */
   public static final String SIGNED_STATES = "signed-states";
 
+  /** The file that records the terms of a bridge's exit, and when the bridge can be frozen. */
+  public static final String BRIDGE_EXIT = "bridge-exit.json";
+
   /**
    * The name prefix of the file that records the gas spent on posting to L1 in the last 24 hours.
    */

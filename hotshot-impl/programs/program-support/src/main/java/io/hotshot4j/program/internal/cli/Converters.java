@@ -90,6 +90,14 @@ public final class Converters {
     }
   }
 
+  /** The time without a confirmation after which anyone can freeze a bridge. */
+  public static final class ExitDelay implements ITypeConverter<Duration> {
+    @Override
+    public Duration convert(String value) {
+      return duration(value, MessageQueue.MIN_DELAY, MessageQueue.MAX_DELAY);
+    }
+  }
+
   /** An IP address or a host name. */
   public static final class Address implements ITypeConverter<InetAddress> {
     @Override

@@ -3,6 +3,7 @@ package io.hotshot4j.program.internal.l1;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.l1.L1Status;
 import io.hotshot4j.settlement.EthereumStatus;
+import io.hotshot4j.settlement.ExitStatus;
 import io.hotshot4j.settlement.StakeStatus;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -49,8 +50,14 @@ public record L1Report(
   /**
    * The block height that the light client contract has in a finalized L1 block, and the age of the
    * newest state posted to that contract.
+   *
+   * @param freezableSeconds the time until anyone can freeze the bridge; null if it has no exit
    */
-  public record Settled(long finalizedHeight, @Nullable Long ageSeconds) {}
+  public record Settled(
+      long finalizedHeight,
+      @Nullable Long ageSeconds,
+      @Nullable Long freezableSeconds,
+      boolean frozen) {}
 
   /**
    * The progress, gas use and account balance of a node that posts decided states to the light
@@ -114,7 +121,11 @@ public record L1Report(
         follower.flatMap(L1Status::problem).orElse(null),
         status.stakes().map(Stakes::of).orElse(null),
         status.settledHeight().isPresent()
-            ? new Settled(status.settledHeight().getAsLong(), stateAge)
+            ? new Settled(
+                status.settledHeight().getAsLong(),
+                stateAge,
+                status.exit().map(it -> it.timeLeft().toSeconds()).orElse(null),
+                status.exit().filter(ExitStatus::isFrozen).isPresent())
             : null,
         status
             .writer()

@@ -96,7 +96,7 @@ public final class Commands extends Program {
                   names,
                   Map.of("--l1-provider", names.prefix() + "L1_PROVIDER"),
                   environment);
-          case "deploy" -> DeployProgram.commandLine(names, environment);
+          case "deploy" -> DeployProgram.commandLine(rollup, environment);
           case "run" -> RunProgram.commandLine(rollup, environment);
           case "approve" ->
               Programs.commandLine(

@@ -1,8 +1,14 @@
 package io.hotshot4j.server.internal.program;
 
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.cli.ProgramNames;
+import io.hotshot4j.rollup.Deployment;
+import io.hotshot4j.rollup.Rollup;
 import io.hotshot4j.server.internal.api.MachineTypes;
 import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.state.typed.Account;
+import io.hotshot4j.state.typed.Counters;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.Map;
@@ -12,9 +18,16 @@ import java.util.Optional;
  * The parts of a rollup's command-line program that its developer supplies.
  *
  * @param page the directory of the web page
+ * @param balances the table that the bridge's exit pays
+ * @param isWithoutExit whether the developer has said that there is no such table
  */
 public record Definition(
-    String name, StateMachine<?> machine, MachineTypes types, Optional<Path> page) {
+    String name,
+    StateMachine<?> machine,
+    MachineTypes types,
+    Optional<Path> page,
+    Optional<Counters<Account>> balances,
+    boolean isWithoutExit) {
   static final String PREFIX = "ROLLUP_";
 
   private static final Map<String, String> SETTINGS =
@@ -22,6 +35,40 @@ public record Definition(
           "STORAGE", "--home",
           "L1_INBOX", "--bridge",
           "NODE_URLS", "--node");
+
+  /** Creates a definition that says nothing of an exit. */
+  public Definition(String name, StateMachine<?> machine, MachineTypes types, Optional<Path> page) {
+    this(name, machine, types, page, Optional.empty(), false);
+  }
+
+  /** Returns a copy with this name, these types and this page. */
+  public Definition with(String newName, MachineTypes newTypes, Optional<Path> newPage) {
+    return new Definition(newName, machine, newTypes, newPage, balances, isWithoutExit);
+  }
+
+  /** Returns a copy whose bridge pays this table after a freeze, or has no exit if it is empty. */
+  public Definition withExit(Optional<Counters<Account>> table) {
+    return new Definition(name, machine, types, page, table, table.isEmpty());
+  }
+
+  /**
+   * Throws unless the developer has chosen a table of balances or no exit, as a new bridge needs.
+   */
+  void requireChoiceOfExit() {
+    if (balances.isEmpty() && !isWithoutExit) {
+      throw new ProgramException(
+          "a new bridge must know where the users' ether is, so that they can leave if the chain"
+              + " halts: add .balances(TABLE) to the program's main method, or .withoutExit() if"
+              + " it has no such table");
+    }
+  }
+
+  /** Returns the deployment of this program's bridge. */
+  Deployment deployment(Genesis genesis) {
+    requireChoiceOfExit();
+    Deployment deployment = Rollup.deployment(genesis);
+    return balances.map(deployment::balances).orElseGet(deployment::withoutExit);
+  }
 
   /**
    * Returns the web page's directory on the state machine's class path, if it contains an {@code

@@ -1,6 +1,5 @@
 package io.hotshot4j.server.internal.program;
 
-import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.cli.Converters;
 import io.hotshot4j.program.internal.cli.PaymentArguments;
@@ -9,15 +8,18 @@ import io.hotshot4j.program.internal.cli.Programs;
 import io.hotshot4j.program.internal.cli.ServiceArguments;
 import io.hotshot4j.program.internal.cli.Subcommand;
 import io.hotshot4j.program.internal.members.GenesisFile;
-import io.hotshot4j.rollup.Rollup;
+import io.hotshot4j.rollup.Deployment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 /** The {@code deploy} command, which creates a new network's bridge and light client on L1. */
 @Command(
@@ -51,27 +53,48 @@ final class DeployProgram extends Subcommand {
       defaultValue = "12h",
       converter = Converters.Window.class,
       description =
-          "How long a deposit may be unconfirmed before the bridge refuses more. [default: 12h]")
+          "How old the newest state on L1, or an unconfirmed deposit, may be before the bridge"
+              + " refuses deposits. [default: 12h]")
   private Duration window = Duration.ZERO;
 
-  static CommandLine commandLine(ProgramNames names, Map<String, String> environment) {
+  @Option(
+      names = "--exit-delay",
+      paramLabel = "DURATION",
+      converter = Converters.ExitDelay.class,
+      description =
+          "How long the chain must fail to settle before anyone can freeze the bridge, so that users"
+              + " can take their balances out: 14d to 180d. [default: 30d]")
+  private @Nullable Duration delay;
+
+  private final Definition rollup;
+
+  private DeployProgram(Definition rollup) {
+    this.rollup = rollup;
+  }
+
+  static CommandLine commandLine(Definition rollup, Map<String, String> environment) {
+    ProgramNames names = rollup.names();
     Map<String, String> variables =
         ServiceArguments.variables(
             names.prefix(),
             new ProviderArguments(),
             Map.of("--genesis", names.prefix() + "GENESIS"));
-    return Programs.commandLine(new DeployProgram(), names, variables, environment);
+    return Programs.commandLine(new DeployProgram(rollup), names, variables, environment);
   }
 
   @Override
   protected void run() throws IOException, InterruptedException {
+    if (delay != null && rollup.isWithoutExit()) {
+      throw new ParameterException(program(), "remove --exit-delay: this rollup has no exit");
+    }
     String payer =
         l1.payer(environment())
             .orElseThrow(() ->
                 new ProgramException(
                     "give the secret of the L1 account that pays, with --payer-file or "
                         + ProviderArguments.PAYER_VARIABLE));
-    Membership first = Membership.of(GenesisFile.read(genesis));
-    say(Rollup.deploy(open(l1.providers), payer, first, step, window, payments.options(this)));
+    Deployment bridge = rollup.deployment(GenesisFile.read(genesis)).step(step).window(window);
+    Optional.ofNullable(delay).ifPresent(bridge::delay);
+    say(bridge.payments(payments.options(this)).deploy(open(l1.providers), payer));
   }
 }

@@ -142,6 +142,9 @@ final class DevProgram extends Subcommand {
         throw new ProgramException(
             "there is nothing to rehearse on: first run the previous version with --state " + kept);
       }
+      if (isNew) {
+        rollup.requireChoiceOfExit();
+      }
       DevState state =
           rehearses ? given.copyForRehearsal(directory.resolve("state"), MEMBERS) : given;
       DevL1 l1 =
@@ -202,7 +205,8 @@ final class DevProgram extends Subcommand {
     }
     tell("deploying the contracts");
     String payer = DevL1.secret(PAYER).toHex();
-    String bridge = Rollup.deploy(l1.url(), payer, genesis, 1, Duration.ofDays(30));
+    String bridge =
+        rollup.deployment(genesis).step(1).window(Duration.ofDays(30)).deploy(l1.url(), payer);
     startMembers(l1, state, bridge);
     try (L1Wallet wallet = L1Wallet.connect(l1.url(), bridge, payer)) {
       await(l1, "waiting for the bridge to open", wallet::isOpen);

@@ -91,7 +91,9 @@ final class RollupNode implements AutoCloseable {
       }
       try (StartingApi probes = new StartingApi(api)) {
         node.engine(it -> it.onStartStep(probes::onStep));
-        rollup = parts.open(onL1(node, given, command).key(key)::start);
+        Rollup.Builder<?> builder = onL1(node, given, command).key(key);
+        definition.balances().ifPresent(builder::balances);
+        rollup = parts.open(builder::start);
       }
       given.epochs.get().uncertifiedEnd().ifPresent(rollup::allowUncertifiedEnd);
       if (given.operatorPort != 0) {

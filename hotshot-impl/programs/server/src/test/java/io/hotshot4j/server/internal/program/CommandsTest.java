@@ -312,6 +312,7 @@ class CommandsTest {
         "2 | not the secret itself | run --home ~/a --payer-file SECRET",
         "2 | looks like a secret | deploy --payer SECRET",
         "1 | ROLLUP_PAYER | deploy",
+        "2 | not between 14d and 180d | deploy --exit-delay 13d",
         "2 | expected upgrade, rules or refund | approve all 1 --key ~/a/key.pem --url URL",
         "2 | at least 1000 | run --home ~/a --retain 5",
         "2 | 64 hex digits | recover ~/a --absent 12",

@@ -26,7 +26,7 @@ class SharedVariablesTest {
     Stream<CommandLine> commands =
         Stream.of(
             RunProgram.commandLine(rollup, Map.of()),
-            DeployProgram.commandLine(names, Map.of()),
+            DeployProgram.commandLine(rollup, Map.of()),
             KeyProgram.commandLine(names, Map.of()),
             StakesProgram.commandLine(names, "register", Map.of()).orElseThrow());
     assertEquals(

@@ -119,9 +119,8 @@ public record BridgeCheck(
   private boolean startsIn(Epoch epoch, L1Bridge bridge) throws IOException {
     Hash committee = Committees.of(rosters.apply(epoch).orElseThrow()).hash();
     return new BridgeCreation(kind, genesis, epoch, committee, bridge.step(), bridge.window())
-        .bridge()
-        .bytes()
-        .equals(bridge.address());
+        .versionAt(bridge.address())
+        .isPresent();
   }
 
   /** Returns the message that refuses a bridge because a member has no Ethereum address. */

@@ -18,6 +18,7 @@ import io.hotshot4j.l1.L1Bridge;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -56,12 +57,37 @@ public record BridgeCreation(
     return addressOf(bridgeCode());
   }
 
-  /** Returns whether a bridge has the CREATE2 address of this release's code with its settings. */
+  /**
+   * Returns whether a bridge has the CREATE2 address of this contract, or of an earlier version,
+   * with its settings.
+   */
   public static boolean isGenuine(BridgeKind kind, Hash genesis, L1Bridge bridge)
       throws IOException {
     EthereumAddress lightClient = new EthereumAddress(bridge.lightClient());
-    Bytes code = kind.creation(genesis, lightClient, bridge.step(), bridge.window());
-    return addressOf(code).bytes().equals(bridge.address());
+    for (BridgeKind version : kind.versions()) {
+      Bytes code = version.creation(genesis, lightClient, bridge.step(), bridge.window());
+      if (addressOf(code).bytes().equals(bridge.address())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns this creation, and then those of the bridge's earlier versions. */
+  List<BridgeCreation> versions() {
+    return kind.versions().stream()
+        .map(it -> new BridgeCreation(it, genesis, epoch, committee, step, window))
+        .toList();
+  }
+
+  /** Returns the one of the {@link #versions} whose bridge has this address, if there is one. */
+  public Optional<BridgeCreation> versionAt(Bytes address) throws IOException {
+    for (BridgeCreation version : versions()) {
+      if (version.bridge().bytes().equals(address)) {
+        return Optional.of(version);
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns whether there is a contract at an address. */

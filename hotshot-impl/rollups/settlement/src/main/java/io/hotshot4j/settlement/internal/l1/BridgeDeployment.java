@@ -66,14 +66,17 @@ public final class BridgeDeployment {
         }
       }
     }
-    BridgeCreation contracts = BridgeKind.EVM.startingWith(trusted.getFirst(), step, window);
+    BridgeCreation newest = BridgeKind.EVM.startingWith(trusted.getFirst(), step, window);
     BridgeCreation.requireUsable(l1);
-    requireUnopened(l1, contracts.bridge());
+    for (BridgeCreation version : newest.versions()) {
+      requireUnopened(l1, version.bridge());
+    }
+    BridgeCreation contracts = funded(l1, newest).orElse(newest);
     EthereumAddress lightClient = contracts.lightClient();
     if (BridgeCreation.exists(l1, lightClient)) {
-      Optional<LightClientContract.Newest> newest =
+      Optional<LightClientContract.Newest> state =
           new LightClientContract(l1, lightClient).newest("latest");
-      if (newest
+      if (state
           .filter(it -> it.epoch() > epochs.size() || it.height() > height.getAsLong())
           .isPresent()) {
         throw new IOException(
@@ -130,18 +133,34 @@ public final class BridgeDeployment {
   private static void requireUnfunded(Rpc l1, List<Membership> epochs, long step, Duration window)
       throws IOException {
     for (Membership earlier : epochs.subList(0, epochs.size() - 1)) {
-      EthereumAddress bridge;
+      BridgeCreation planned;
       try {
-        bridge = BridgeKind.EVM.startingWith(earlier, step, window).bridge();
+        planned = BridgeKind.EVM.startingWith(earlier, step, window);
       } catch (IllegalArgumentException _) {
         continue; // That epoch lacked the addresses for a bridge.
       }
-      if (l1.balance(bridge.toString()).signum() > 0) {
+      Optional<BridgeCreation> funded = funded(l1, planned);
+      if (funded.isPresent()) {
         throw new IOException(
             ("the bridge %s of epoch %s has funds; pass %4$s %2$s to use it, or"
                     + " %4$s %3$d to give them up and fund a new bridge")
-                .formatted(bridge, earlier.epoch(), epochs.size(), EVM_BRIDGE_EPOCH));
+                .formatted(
+                    funded.get().bridge(), earlier.epoch(), epochs.size(), EVM_BRIDGE_EPOCH));
       }
     }
+  }
+
+  /**
+   * Returns the newest version of a bridge that has funds. A deployment continues with it, because
+   * its ether would otherwise stay locked.
+   */
+  private static Optional<BridgeCreation> funded(Rpc l1, BridgeCreation planned)
+      throws IOException {
+    for (BridgeCreation version : planned.versions()) {
+      if (l1.balance(version.bridge().toString()).signum() > 0) {
+        return Optional.of(version);
+      }
+    }
+    return Optional.empty();
   }
 }

@@ -30,10 +30,17 @@ public interface ChainKind {
   Optional<String> objectionTo(L1Bridge bridge, Optional<Epoch> trusted);
 
   /**
-   * Checks the bridge contract when the node starts, and throws if L1 shows that the chain can
+   * Checks the bridge contract when the node starts, and throws if L1 shows that this node can
    * never use it. Waits a few seconds at most.
+   *
+   * @param isFollowed whether the chain reads the contract already
    */
-  default void checkAtStart(Duration limit) {}
+  default void checkAtStart(Duration limit, boolean isFollowed) {}
+
+  /** Returns what follows the exit from a halted chain, if this kind of bridge can have one. */
+  default Optional<ExitWatch> exit() {
+    return Optional.empty();
+  }
 
   /**
    * Returns a writer that posts {@code updates} to the light client, and then proves the posted

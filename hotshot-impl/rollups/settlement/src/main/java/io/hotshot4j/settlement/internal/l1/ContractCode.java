@@ -18,12 +18,22 @@ import java.util.stream.Stream;
 public final class ContractCode {
   /** Each contract's creation code, cached because nodes often check addresses against it. */
   private static final Map<String, Bytes> CODES =
-      Stream.of("Bridge", "Inbox", "LightClient", "StakeTable", "StateBridge")
+      Stream.of(
+              "Bridge",
+              "BridgeV1",
+              "Inbox",
+              "LightClient",
+              "StakeTable",
+              "StateBridge",
+              "StateBridgeV1")
           .collect(Collectors.toUnmodifiableMap(name -> name, ContractCode::read));
 
   private ContractCode() {}
 
-  /** Returns the creation code of a contract of this release, without arguments. */
+  /**
+   * Returns the creation code of a contract, without arguments. A name that ends in {@code V1} is
+   * that of a bridge's first version, which is no longer deployed but still in use.
+   */
   public static Bytes code(String contract) throws IOException {
     return Objects.requireNonNull(CODES.get(contract), contract);
   }

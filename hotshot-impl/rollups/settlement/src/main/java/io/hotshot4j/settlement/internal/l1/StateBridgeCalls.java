@@ -24,8 +24,9 @@ import java.util.stream.Stream;
  * Builds the L1 calls for a state machine's bridge: those that post states to the light client, and
  * the {@code confirm} calls that prove delivered messages and withdrawals in them. It proves the
  * node's latest state first and has the members sign that height, so it needs no old version of the
- * state. It stores nothing: after any failure, the next round starts from what L1 shows. Not
- * thread-safe.
+ * state. If the bridge has an exit, it also {@linkplain AnchorRenewal confirms regularly}, and
+ * builds no call once the bridge is frozen. It stores nothing: after any failure, the next round
+ * starts from what L1 shows. Not thread-safe.
  */
 public final class StateBridgeCalls implements Destination, ConfirmCalls {
   /**
@@ -88,7 +89,7 @@ public final class StateBridgeCalls implements Destination, ConfirmCalls {
     }
     Optional<BridgeAccess.Account> proved = ifProved(node.proveLatest());
     return proved.isPresent()
-        && !recorded.get().lacks(proved.get())
+        && !recorded.get().later().lacks(proved.get())
         && !hasLeftHistory(updates.settled(), proved.get());
   }
 
@@ -135,8 +136,12 @@ public final class StateBridgeCalls implements Destination, ConfirmCalls {
     // Without proofs, as during a migration, the light client still gets states and ends of epochs.
     Optional<BridgeAccess.Account> proved = ifProved(latest);
     OptionalLong height = proved.stream().mapToLong(it -> heightOf(it)).findFirst();
-    Confirmed confirmed = Confirmed.read(bridge);
+    Confirmed confirmed = readConfirmed();
     recorded = Optional.of(confirmed);
+    if (confirmed.isFrozen()) {
+      unconfirmed = Optional.empty();
+      return Optional.empty();
+    }
     unconfirmed = unconfirmed.filter(confirmed::lacks).or(() -> proved.filter(confirmed::lacks));
     Optional<Batch> call =
         updates.next(lightClient, height, newest -> unconfirmed.isPresent() || newest == dropped);
@@ -152,8 +157,19 @@ public final class StateBridgeCalls implements Destination, ConfirmCalls {
   }
 
   @Override
+  public Optional<Duration> maxInterval() {
+    return bridge
+        .knownTerms()
+        .flatMap(StateBridgeContract.Terms::exit)
+        .map(exit -> AnchorRenewal.period(exit, false));
+  }
+
+  @Override
   public Optional<Bytes> next(Rpc provider) throws IOException, InterruptedException {
-    Confirmed confirmed = Confirmed.read(bridge);
+    Confirmed confirmed = readConfirmed();
+    if (confirmed.isFrozen()) {
+      return Optional.empty();
+    }
     Optional<BridgeAccess.Account> proved = latest.isDone() ? ifProved(latest) : Optional.empty();
     Optional<Bytes> call = Optional.empty();
     // If the latest state adds nothing, no earlier one does.
@@ -235,34 +251,62 @@ public final class StateBridgeCalls implements Destination, ConfirmCalls {
     }
   }
 
+  private Confirmed readConfirmed() throws IOException {
+    StateBridgeContract.Terms terms = bridge.terms();
+    Optional<ExitTerms> exit = terms.exit();
+    return new Confirmed(
+        bridge.address().bytes(),
+        bridge.isOpen(),
+        bridge.withdrawals(),
+        bridge.next(),
+        bridge.age().compareTo(terms.bridge().window().dividedBy(2)) > 0,
+        exit.isPresent() && bridge.isFrozen(),
+        exit.isPresent() ? Optional.of(readRenewal(exit.get())) : Optional.empty());
+  }
+
+  private AnchorRenewal readRenewal(ExitTerms exit) throws IOException {
+    return new AnchorRenewal(
+        AnchorRenewal.period(exit, updates.hasActivityAbove(bridge.anchorHeight())),
+        bridge.anchorTime(),
+        StateBridgeContract.l1Seconds(bridge.contract().provider()));
+  }
+
   /**
    * The progress that the bridge contract has confirmed.
    *
    * @param next the index of the first message whose delivery is not confirmed
    * @param isLate whether that message has used half of the bridge's time limit for confirmation
+   * @param renewal empty if the bridge has no exit
    */
   private record Confirmed(
-      Bytes bridge, boolean isOpen, long withdrawals, long next, boolean isLate) {
-    static Confirmed read(StateBridgeContract bridge) throws IOException {
-      Duration half = bridge.terms().bridge().window().dividedBy(2);
+      Bytes bridge,
+      boolean isOpen,
+      long withdrawals,
+      long next,
+      boolean isLate,
+      boolean isFrozen,
+      Optional<AnchorRenewal> renewal) {
+    /** Returns a copy for a later moment, at which L1 has not been read again. */
+    Confirmed later() {
       return new Confirmed(
-          bridge.address().bytes(),
-          bridge.isOpen(),
-          bridge.withdrawals(),
-          bridge.next(),
-          bridge.age().compareTo(half) > 0);
+          bridge, isOpen, withdrawals, next, isLate, isFrozen, renewal.map(AnchorRenewal::later));
     }
 
     /**
      * Returns whether a state is worth the gas of a {@code confirm} call: it opens the bridge for
-     * deposits, adds withdrawals, or delivers a late message.
+     * deposits, adds withdrawals, delivers a late message, or replaces an old anchor.
      */
     boolean lacks(BridgeAccess.Account state) {
+      long millis = state.block().header().timestampMillis();
+      boolean renews = renewal.filter(it -> it.isDue(millis)).isPresent();
       return state
           .position()
           .filter(at -> at.inbox().equals(bridge))
-          .filter(
-              at -> !isOpen || state.withdrawals() > withdrawals || (isLate && at.next() > next))
+          .filter(at ->
+              !isOpen
+                  || renews
+                  || state.withdrawals() > withdrawals
+                  || (isLate && at.next() > next))
           .isPresent();
     }
   }

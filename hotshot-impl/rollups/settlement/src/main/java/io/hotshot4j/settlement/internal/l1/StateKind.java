@@ -26,11 +26,14 @@ public final class StateKind implements ChainKind {
   private final L1Client l1;
   private final BridgeAccess node;
   private final Members members;
+  private final ExitWatch exit;
   private volatile long confirmed = -1;
 
   /** Creates an instance for one node and its bridge. */
-  public StateKind(L1Client l1, EthereumAddress bridge, BridgeAccess node, Members members) {
+  public StateKind(
+      L1Client l1, EthereumAddress bridge, BridgeAccess node, Members members, BalanceTable table) {
     this.contract = new StateBridgeContract(l1, bridge);
+    this.exit = new ExitWatch(contract, l1, table);
     this.l1 = l1;
     this.node = node;
     this.members = members;
@@ -40,7 +43,8 @@ public final class StateKind implements ChainKind {
   public Optional<String> objectionTo(L1Bridge bridge, Optional<Epoch> trusted) {
     try {
       Optional<String> objection =
-          BridgeCheck.objection(contract.terms().code(), members, bridge, trusted);
+          BridgeCheck.objection(contract.terms().code(), members, bridge, trusted)
+              .or(exit::objectionToTable);
       if (objection.isEmpty() && !bridge.isActive() && contract.isOpen()) {
         return Optional.of(
             ("a chain has opened the bridge %s, but this node has seen no batch; unless it is"
@@ -55,14 +59,30 @@ public final class StateKind implements ChainKind {
   }
 
   @Override
-  public void checkAtStart(Duration limit) {
+  public void checkAtStart(Duration limit, boolean isFollowed) {
     try {
-      l1.within(limit, _ -> contract.terms());
+      // A stored reading shows the table, so a restart then need not wait for a provider.
+      if (exit.status().isEmpty()) {
+        l1.within(limit, _ -> contract.terms());
+      }
     } catch (StateBridgeContract.NotGenuineException e) {
-      throw new HotShotException(String.valueOf(e.getMessage()), e);
+      // Once the chain follows the bridge, a provider that contradicts it must not stop a start.
+      if (!isFollowed) {
+        throw new HotShotException(String.valueOf(e.getMessage()), e);
+      }
     } catch (IOException _) {
       // The bridge is checked when a provider answers.
     }
+    // No provider can cause this, because the bridge's address proves its table.
+    Optional<String> objection = exit.objectionToTable();
+    if (objection.isPresent()) {
+      throw new HotShotException(objection.get());
+    }
+  }
+
+  @Override
+  public Optional<ExitWatch> exit() {
+    return Optional.of(exit);
   }
 
   @Override

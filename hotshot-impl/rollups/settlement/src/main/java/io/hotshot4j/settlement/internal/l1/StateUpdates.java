@@ -85,6 +85,11 @@ public final class StateUpdates implements Destination {
     return settled;
   }
 
+  /** Returns whether a block above a height may have a request or a message, or end an epoch. */
+  boolean hasActivityAbove(long height) throws IOException {
+    return demand.lastActivity(chain()) > height;
+  }
+
   @Override
   public long writtenUntil(Contract contract) throws IOException {
     LightClientContract lightClient = new LightClientContract(contract);

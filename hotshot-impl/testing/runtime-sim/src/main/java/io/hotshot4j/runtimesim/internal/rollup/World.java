@@ -3,12 +3,10 @@ package io.hotshot4j.runtimesim.internal.rollup;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.ethereum.L1Connection;
-import io.hotshot4j.ethereum.internal.l1.MessageQueue;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.rollup.Rollup;
@@ -121,12 +119,10 @@ final class World {
             : latest;
     bridge =
         EthereumAddress.parse(
-            Rollup.deploy(
-                reliableProvider(),
-                fund("deployer"),
-                Membership.of(genesis),
-                dice.pick(List.of(2, 4, 4)),
-                MessageQueue.WINDOW));
+            Rollup.deployment(genesis)
+                .withoutExit()
+                .step(dice.pick(List.of(2, 4, 4)))
+                .deploy(reliableProvider(), fund("deployer")));
     audit = new Audit(this);
   }
 

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
@@ -70,12 +69,10 @@ class SimHostTest {
       l1 = new ModelL1(time, ofSeconds(2), 2, 1);
       l1.setBalance(EthereumKey.of(Bytes.ofHex(PAYER)).address(), BigInteger.TEN.pow(20));
       bridge =
-          Rollup.deploy(
-              l1.provider("deployer", 0).connect(time),
-              PAYER,
-              Membership.of(genesis),
-              1,
-              Duration.ofHours(12));
+          Rollup.deployment(genesis)
+              .withoutExit()
+              .step(1)
+              .deploy(l1.provider("deployer", 0).connect(time), PAYER);
       IntStream.range(0, KEYS.size()).mapToObj(hosts::get).forEach(SimHost::markNewKey);
       IntStream.range(0, KEYS.size()).forEach(this::start);
     }

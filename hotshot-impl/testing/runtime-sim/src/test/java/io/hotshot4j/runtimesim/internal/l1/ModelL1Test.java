@@ -6,13 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.ethereum.L1Connection;
 import io.hotshot4j.ethereum.internal.http.RpcErrorException;
 import io.hotshot4j.ethereum.internal.http.RpcException;
 import io.hotshot4j.ethereum.internal.l1.L1Header;
-import io.hotshot4j.ethereum.internal.l1.MessageQueue;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
 import io.hotshot4j.ethereum.internal.types.EthereumTransaction;
@@ -121,8 +119,7 @@ class ModelL1Test {
     provider.fail(fault, Duration.ofDays(1));
     L1Connection connection = provider.connect(time);
     String bridge =
-        Rollup.deploy(
-            connection, SECRET, Membership.of(ScriptedChain.GENESIS), 1, MessageQueue.WINDOW);
+        Rollup.deployment(ScriptedChain.GENESIS).withoutExit().step(1).deploy(connection, SECRET);
     String table = StakeTable.deploy(connection, SECRET, bridge, StakeTerms.open(1, 1));
     try (StakeTable stakes =
         StakeTable.builder(table, connection)
