@@ -22,12 +22,19 @@ import io.hotshot4j.settlement.types.FinalizedState;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Random calls of a new light client and bridge, by members who sign anything. */
 final class BridgeCalls {
+  static final String V1 = "StateBridgeV1";
+
   private static final long WINDOW = 40;
+  private static final long DAY = 86_400;
 
   private record Settled(FinalizedState state, BridgeState content, List<Withdrawal> withdrawals) {}
 
@@ -38,6 +45,7 @@ final class BridgeCalls {
   private final TwinChains chains;
   private final Hash genesis;
   private final Target bridge;
+  private final Optional<ExitCalls> exit;
   private final long deployedIn;
   private final List<Settled> settled = new ArrayList<>();
   private final List<Settled> confirmed = new ArrayList<>();
@@ -45,7 +53,9 @@ final class BridgeCalls {
   private long epoch;
   private long height;
 
-  BridgeCalls(RandomCalls any) throws IOException, InterruptedException {
+  /** Creates a bridge of the named version, whose exit has a delay of so many days. */
+  BridgeCalls(RandomCalls any, String contract, long days)
+      throws IOException, InterruptedException {
     this.any = any;
     chains = any.chains;
     genesis = any.hash();
@@ -57,15 +67,18 @@ final class BridgeCalls {
             "LightClient",
             new AbiWriter().word(genesis).number(epoch).word(Keccak.hash(committee)));
     deployedIn = chains.model.head() + 1;
-    bridge =
-        any.deploy(
-            "StateBridge",
-            new AbiWriter()
-                .word(genesis)
-                .address(lightClient.address())
-                .number(4)
-                .number(WINDOW)
-                .number(ModelL1.CHAIN_ID));
+    AbiWriter arguments =
+        new AbiWriter()
+            .word(genesis)
+            .address(lightClient.address())
+            .number(4)
+            .number(WINDOW)
+            .number(ModelL1.CHAIN_ID);
+    if (!contract.equals(V1)) {
+      arguments.number(days * DAY).bytes(Bytes.ofUtf8(days == 0 ? "" : ExitCalls.TABLE));
+    }
+    bridge = any.deploy(contract, arguments);
+    exit = contract.equals(V1) ? Optional.empty() : Optional.of(new ExitCalls(any, bridge));
   }
 
   void step() throws IOException, InterruptedException {
@@ -82,6 +95,34 @@ final class BridgeCalls {
       }
     }
     view();
+    if (any.oneIn(8)) {
+      leave();
+    }
+  }
+
+  /** Calls the exit, mostly with proofs in the highest confirmed state. */
+  private void leave() throws IOException, InterruptedException {
+    if (exit.isPresent() && !confirmed.isEmpty()) {
+      Settled anchor = Collections.max(confirmed, Comparator.comparing(settled::indexOf));
+      exit.get().step(any.mostly(anchor, any.oneOf(settled)).content());
+    }
+  }
+
+  /** Leaves some deposits undelivered, freezes the bridge if it can, and goes on using it. */
+  private void freeze(ExitCalls calls) throws IOException, InterruptedException {
+    for (int i = 0; i < 4; i++) {
+      update(committee);
+    }
+    for (int i = 0; i < 5; i++) {
+      deposit();
+    }
+    calls.freeze(RandomCalls.GWEI);
+    for (int i = 0; i < 80; i++) {
+      leave();
+      if (any.oneIn(4)) {
+        step();
+      }
+    }
   }
 
   /** Reads a full page of messages, and hands over to a committee that may be malformed. */
@@ -90,6 +131,9 @@ final class BridgeCalls {
       any.send(bridge, InboxContract.send(1, data()));
     }
     any.view(bridge, "read(uint64,uint64)", number(0).number(chains.model.head()));
+    if (exit.isPresent()) {
+      freeze(exit.get());
+    }
     Bytes last =
         any.oneOf(
             List.of(
@@ -160,7 +204,7 @@ final class BridgeCalls {
           any.oneIn(3)
               ? any.oneOf(
                   List.of(bridge.address().bytes(), BridgeCreation.PROXY.bytes(), precompile))
-              : any.bytes(20);
+              : any.oneIn(2) ? any.bytes(20) : any.oneOf(any.users).bytes();
       withdrawals.add(
           new Withdrawal(
               withdrawals.size(),
@@ -180,7 +224,10 @@ final class BridgeCalls {
         value(position.toBytes()),
         value(
             BridgeState.account(
-                withdrawals.size(), any.mostly(MerkleTree.root(leaves(withdrawals)), Hash.ZERO))));
+                any.usually(any.below(60), 0, -1),
+                withdrawals.size(),
+                any.mostly(MerkleTree.root(leaves(withdrawals)), Hash.ZERO))),
+        exit.map(ExitCalls::balances).orElse(Map.of()));
   }
 
   private Bytes value(Bytes usual) {
@@ -215,29 +262,40 @@ final class BridgeCalls {
         new AbiWriter()
             .bytes(any.mostlyIntact(it.encoded()))
             .number(any.usually(all.size(), all.size() + 1, it.index()));
-    if (any.send(
-        bridge, call.bytes(any.mostlyIntact(path.toBytes())).call("claim(bytes,uint64,bytes)"))) {
+    call.bytes(any.mostlyIntact(path.toBytes()));
+    Bytes data =
+        exit.filter(_ -> any.oneIn(3))
+            .map(calls ->
+                call.address(calls.recipient()).call("claimTo(bytes,uint64,bytes,address)"))
+            .orElseGet(() -> call.call("claim(bytes,uint64,bytes)"));
+    if (any.send(bridge, data)) {
       chains.compareBalance(new EthereumAddress(it.to()));
     }
   }
 
   private void deposit() throws IOException, InterruptedException {
     BigInteger wei = any.wei(any.usually(1 + any.below(99), 0, Long.MAX_VALUE));
-    any.send(any.oneOf(any.users), bridge, StateBridgeContract.deposit(data()), wei);
+    if (exit.isPresent() && any.oneIn(3)) {
+      exit.get().depositOnce(data(), wei);
+    } else {
+      any.send(any.oneOf(any.users), bridge, StateBridgeContract.deposit(data()), wei);
+    }
   }
 
   private void construct() throws IOException {
     AbiWriter call = new AbiWriter().word(any.oneIn(3) ? Hash.ZERO : genesis);
     call.address(
-        any.oneOf(
-            List.of(
-                lightClient.address(),
-                bridge.address(),
-                EthereumAddress.ZERO,
-                any.users.getFirst())));
+        any.oneIn(2)
+            ? lightClient.address()
+            : any.oneOf(List.of(bridge.address(), EthereumAddress.ZERO, any.users.getFirst())));
     call.number(any.usually(1024, 0, 1025, -1))
         .number(any.usually(30 * 86_400, 0, 30 * 86_400 + 1));
-    any.construct("StateBridge", call.number(ModelL1.CHAIN_ID + any.below(2)));
+    call.number(ModelL1.CHAIN_ID + any.below(2));
+    if (exit.isPresent()) {
+      call.number(any.oneOf(List.of(0L, 14 * DAY - 1, 14 * DAY, 180 * DAY, 180 * DAY + 1)));
+      call.bytes(any.bytes(any.oneOf(List.of(0, 1, 214, 215))));
+    }
+    any.construct(bridge.name(), call);
   }
 
   private void view() throws IOException {

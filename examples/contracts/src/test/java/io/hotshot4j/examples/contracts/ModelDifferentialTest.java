@@ -34,7 +34,10 @@ class ModelDifferentialTest {
       TwinChains chains = new TwinChains(anvil);
       RandomCalls any = new RandomCalls(chains, seed);
       for (int i = 0; i < (missing.isEmpty() ? MIN_NETWORKS : MAX_NETWORKS); i++) {
-        BridgeCalls bridge = new BridgeCalls(any);
+        boolean isV1 =
+            i % 2 == 1 && missing.values().stream().anyMatch(it -> it.startsWith(BridgeCalls.V1));
+        BridgeCalls bridge =
+            new BridgeCalls(any, isV1 ? BridgeCalls.V1 : "StateBridge", i == 2 ? 0 : 14 + i);
         StakeCalls stakes = new StakeCalls(any, bridge, i % 2 == 0);
         for (int step = 0; step < STEPS; step++) {
           bridge.step();
@@ -57,7 +60,7 @@ class ModelDifferentialTest {
   /** Returns all that the compiled contracts declare, by the keys of {@link TwinChains#reached}. */
   private static Map<String, String> declarations() throws IOException {
     Map<String, String> all = new TreeMap<>();
-    for (String contract : List.of("LightClient", "StateBridge", "StakeTable")) {
+    for (String contract : List.of("LightClient", "StateBridge", BridgeCalls.V1, "StakeTable")) {
       try (InputStream in = ContractCode.class.getResourceAsStream(contract + ".json")) {
         for (Json item : Json.parse(contract, in.readAllBytes()).field("abi").items()) {
           if (item.has("name")) {

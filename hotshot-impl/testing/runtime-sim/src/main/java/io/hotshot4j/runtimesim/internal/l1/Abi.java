@@ -16,6 +16,8 @@ import java.util.List;
 final class Abi {
   static final int WORD = 32;
 
+  private static final int OUT_OF_MEMORY = 0x41;
+
   private final Bytes data;
   private int position;
 
@@ -53,6 +55,14 @@ final class Abi {
   Bytes bytes() {
     Abi tail = tail();
     return tail.data.slice(WORD, tail.upTo(tail.data.length() - WORD));
+  }
+
+  /** Like {@link #bytes}, where Solidity allocates memory before it checks the length. */
+  Bytes bytesInMemory() {
+    Abi tail = tail();
+    require(tail.uint256().bitLength() <= Long.SIZE, "Panic(uint256)", OUT_OF_MEMORY);
+    position -= WORD;
+    return bytes();
   }
 
   private int upTo(int limit) {

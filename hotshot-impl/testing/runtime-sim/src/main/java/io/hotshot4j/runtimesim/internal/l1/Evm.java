@@ -8,6 +8,7 @@ import io.hotshot4j.settlement.internal.l1.ContractCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,8 +28,12 @@ final class Evm {
   private static final List<Kind> KINDS =
       List.of(
           new Kind(code("LightClient"), ModelLightClient::new),
-          new Kind(code("StateBridge"), ModelBridge::create),
+          new Kind(code("StateBridge"), ModelBridgeV2::createV2),
+          new Kind(code("StateBridgeV1"), ModelBridge::create),
           new Kind(code("StakeTable"), ModelStakeTable::new));
+
+  /** The shortest delay with which a bridge can be created. */
+  Duration minDelay = Duration.ofDays(14);
 
   private final List<Kind> kinds = new ArrayList<>(KINDS);
 

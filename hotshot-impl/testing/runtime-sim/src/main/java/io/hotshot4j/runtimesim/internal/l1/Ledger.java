@@ -6,12 +6,18 @@ import io.hotshot4j.settlement.types.FinalizedState;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The accounts and contracts after a block. Only {@link ModelL1#setBalance} changes it. */
 public final class Ledger {
-  /** A withdrawal or refund that a bridge has paid. */
+  /** The values of a bridge's views with these names. */
+  public record Exit(
+      boolean isFrozen, long anchorHeight, long anchorTime, long freezableAt, long held) {}
+
+  /** A withdrawal, refund or balance that a bridge has paid. */
   public record Payment(long index, EthereumAddress to, long gwei) {}
 
   /** The {@code gain} is what transactions have added to the balance, and may be negative. */
@@ -51,9 +57,20 @@ public final class Ledger {
     return account(owner).fees();
   }
 
-  /** Returns what a bridge has paid, in order. */
+  /** Returns the claims that a bridge has paid, in order, and then what it has paid as an exit. */
   public List<Payment> payments(EthereumAddress bridge) {
+    if (contract(bridge) instanceof ModelBridgeV2 it) {
+      return Stream.of(it.payments, it.refunds, it.escapes).flatMap(List::stream).toList();
+    }
     return contract(bridge) instanceof ModelBridge it ? it.payments : List.of();
+  }
+
+  /** Returns a bridge's anchor and freeze, unless it is of the first version. */
+  public Optional<Exit> exit(EthereumAddress bridge) {
+    return contract(bridge) instanceof ModelBridgeV2 it
+        ? Optional.of(
+            new Exit(it.isFrozen, it.anchorHeight, it.anchorTime, it.freezableAt(), it.held))
+        : Optional.empty();
   }
 
   /** Returns a bridge's deposits and other messages. */

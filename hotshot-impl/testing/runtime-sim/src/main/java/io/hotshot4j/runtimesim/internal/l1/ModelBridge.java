@@ -13,20 +13,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** StateBridge.sol and MerklePaths.sol. */
-final class ModelBridge extends ModelQueue {
+/** The first version of StateBridge.sol, which the second extends, and MerklePaths.sol. */
+sealed class ModelBridge extends ModelQueue permits ModelBridgeV2 {
+  static final String BRIDGE_SIGNATURES =
+      SIGNATURES
+          + " chainId() isOpen() withdrawals() roots(uint64) paid(uint64) deposit(bytes)"
+          + " claim(bytes,uint64,bytes) confirm("
+          + LightClientContract.STATE
+          + ",uint256,bytes,bytes)";
+
   private static final int POSITION_SPACE = 5;
   private static final int POSITION = 76;
   private static final int ACCOUNT_SPACE = 7;
   private static final int ACCOUNT = 48;
   private static final int WITHDRAWAL = 44;
-  private static final Map<Bytes, String> FUNCTIONS =
-      selectors(
-          SIGNATURES
-              + " chainId() isOpen() withdrawals() roots(uint64) paid(uint64) deposit(bytes)"
-              + " claim(bytes,uint64,bytes) confirm("
-              + LightClientContract.STATE
-              + ",uint256,bytes,bytes)");
+  private static final Map<Bytes, String> FUNCTIONS = selectors(BRIDGE_SIGNATURES);
 
   boolean isOpen;
   long withdrawals;
@@ -34,7 +35,7 @@ final class ModelBridge extends ModelQueue {
 
   private Map<Long, Hash> roots = Map.of();
 
-  private ModelBridge(Abi queue, BigInteger chainId, Execution call) {
+  ModelBridge(Abi queue, BigInteger chainId, Execution call) {
     super(queue, call);
     require(!lightClient.equals(EthereumAddress.ZERO), "NoLightClient()");
     require(
@@ -70,7 +71,10 @@ final class ModelBridge extends ModelQueue {
       case "deposit" -> deposit(call, in.bytes());
       case "confirm" ->
           confirm(call, in.words(ModelLightClient.STATE_WORDS + 1), in.bytes(), in.bytes());
-      case "claim" -> claim(call, in.bytes(), in.uint64(), in.bytes());
+      case "claim" -> {
+        Bytes withdrawal = in.bytes();
+        yield claim(call, withdrawal, recipient(withdrawal, in.uint64(), in.bytes()));
+      }
       default -> super.run(function, in, call);
     };
   }
@@ -83,7 +87,7 @@ final class ModelBridge extends ModelQueue {
     return payments.stream().anyMatch(it -> it.index() == index);
   }
 
-  private Bytes deposit(Execution call, Bytes data) {
+  final Bytes deposit(Execution call, Bytes data) {
     BigInteger wei = call.wei();
     require(
         wei.signum() > 0
@@ -92,40 +96,67 @@ final class ModelBridge extends ModelQueue {
         "InvalidAmount(uint256)",
         wei);
     requireData(data);
+    requireNotFrozen();
     require(isOpen, "NotOpen()");
     require(!isOverdue(call), "Overdue()");
+    requireSettling(call);
     return add(call, call.sender(), 0, wei.divide(GWEI).longValue(), data);
   }
 
+  /** Reverts if the chain has stopped settling, which the first version does not notice. */
+  void requireSettling(Execution call) {}
+
   private Bytes confirm(
       Execution call, Bytes stateAndSlot, Bytes positionProof, Bytes accountProof) {
+    requireNotFrozen();
     FinalizedState state = ModelLightClient.accepted(call, lightClient, stateAndSlot);
     Bytes position =
         entry(state, POSITION_SPACE, POSITION, positionProof)
             .orElseThrow(() -> new Revert("NoPosition()"));
+    record(call, state, position, accountProof);
+    return Bytes.EMPTY;
+  }
+
+  /** Records a state whose position is proven. */
+  void record(Execution call, FinalizedState state, Bytes position, Bytes accountProof) {
+    open(call, state.height());
+    confirmPosition(call, position, state.height());
+    storeRoot(call, account(state, accountProof));
+  }
+
+  final void open(Execution call, long height) {
     if (!isOpen) {
       isOpen = true;
-      call.emit("Opened(uint64)", 0, state.height());
+      call.emit("Opened(uint64)", 0, height);
     }
-    confirmPosition(call, position, state.height());
+  }
 
-    Bytes account = entry(state, ACCOUNT_SPACE, ACCOUNT, accountProof).orElse(Abi.zeros(ACCOUNT));
-    long count = account.slice(8, 8).toLong();
+  static Bytes account(FinalizedState state, Bytes proof) {
+    return entry(state, ACCOUNT_SPACE, ACCOUNT, proof).orElse(Abi.zeros(ACCOUNT));
+  }
+
+  static long withdrawalsIn(Bytes account) {
+    return account.slice(8, 8).toLong();
+  }
+
+  final void storeRoot(Execution call, Bytes account) {
+    long count = withdrawalsIn(account);
     if (count != 0 && root(count).equals(Hash.ZERO)) {
       roots = with(roots, count, Abi.hashAt(account, 16));
       withdrawals = Abi.isBelow(withdrawals, count) ? count : withdrawals;
       call.emit("RootStored(uint64,bytes32)", 1, count, root(count));
     }
-    return Bytes.EMPTY;
   }
 
   private static Optional<Bytes> entry(FinalizedState state, int space, int length, Bytes proof) {
-    Optional<Bytes> value = StateProofs.verify(state.blocks(), space, proof);
+    Optional<Bytes> value =
+        StateProofs.verify(state.blocks(), Bytes.wrap(new byte[] {(byte) space}), proof);
     require(value.map(Bytes::length).orElse(length) == length, "UnknownFormat(uint8)", space);
     return value;
   }
 
-  private Bytes claim(Execution call, Bytes withdrawal, long count, Bytes path) {
+  /** Returns the recipient of a withdrawal, and reverts unless it is in a confirmed state. */
+  final EthereumAddress recipient(Bytes withdrawal, long count, Bytes path) {
     require(!root(count).equals(Hash.ZERO), "UnknownRoot(uint64)", count);
     require(withdrawal.length() == WITHDRAWAL && path.length() % Abi.WORD == 0, "NotWithdrawn()");
     long index = withdrawal.slice(0, 8).toLong();
@@ -135,12 +166,19 @@ final class ModelBridge extends ModelQueue {
     require(
         Abi.isBelow(index, count) && leadsTo(root(count), leaf, index, count - 1, path),
         "NotWithdrawn()");
-    require(!isPaid(index), "AlreadyClaimed(uint64)", index);
+    return Abi.addressAt(withdrawal, 8);
+  }
 
-    EthereumAddress to = Abi.addressAt(withdrawal, 8);
+  final Bytes claim(Execution call, Bytes withdrawal, EthereumAddress to) {
+    long index = withdrawal.slice(0, 8).toLong();
+    require(!isPaid(index), "AlreadyClaimed(uint64)", index);
     long gwei = withdrawal.slice(28, 8).toLong();
     payments = plus(payments, new Ledger.Payment(index, to, gwei));
     call.emit("Claimed(uint64,address,uint64)", 2, index, to, gwei);
+    return pay(call, to, gwei);
+  }
+
+  static Bytes pay(Execution call, EthereumAddress to, long gwei) {
     BigInteger wei = Abi.unsigned(gwei).multiply(GWEI);
     require(call.pay(to, wei), "PaymentFailed(address,uint256)", to, wei);
     return Bytes.EMPTY;

@@ -136,6 +136,11 @@ public final class ModelL1 {
     baseFee = BigInteger.valueOf(wei);
   }
 
+  /** Lets bridges have a delay that the real contract refuses, so that few blocks fill it. */
+  public synchronized void allowDelay(Duration shortest) {
+    evm.minDelay = shortest;
+  }
+
   /** Finalizes no block for a time. */
   public synchronized void stallFinality(Duration length) {
     head();

@@ -9,6 +9,7 @@ import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.l1.L1Message;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** MessageQueue.sol. */
 abstract class ModelQueue extends ModelContract {
@@ -25,11 +26,11 @@ abstract class ModelQueue extends ModelContract {
   private record Sent(L1Message message, long block, long time) {}
 
   final EthereumAddress lightClient;
+  final long window;
   long next;
 
   private final Hash genesis;
   private final long step;
-  private final long window;
   private final long deployedIn;
   private List<Sent> sent = List.of();
 
@@ -91,8 +92,15 @@ abstract class ModelQueue extends ModelContract {
   }
 
   private long age(Execution call) {
-    return next < sent.size() ? call.time - sent.get((int) next).time() : 0;
+    return call.time - oldestUnconfirmedTime().orElse(call.time);
   }
+
+  final OptionalLong oldestUnconfirmedTime() {
+    return sent.stream().skip(next).mapToLong(Sent::time).findFirst();
+  }
+
+  /** Reverts if the contract has been frozen, which only a bridge with an exit can be. */
+  void requireNotFrozen() {}
 
   final boolean isOverdue(Execution call) {
     return age(call) > window;
@@ -105,6 +113,7 @@ abstract class ModelQueue extends ModelContract {
   }
 
   final Bytes add(Execution call, EthereumAddress sender, long namespace, long gwei, Bytes data) {
+    requireNotFrozen();
     int index = sent.size();
     L1Message message = new L1Message(index, sender.bytes(), namespace, gwei, data);
     sent = plus(sent, new Sent(message, call.block, call.time));
@@ -112,11 +121,16 @@ abstract class ModelQueue extends ModelContract {
     return Abi.encode(index);
   }
 
-  /** Records a proven position, which starts with its inbox and ends with its next message. */
-  final void confirmPosition(Execution call, Bytes position, long height) {
+  /** Reads a position, which starts with its inbox and ends with its next message. */
+  static long delivered(Execution call, Bytes position) {
     EthereumAddress followed = Abi.addressAt(position, 0);
     require(followed.equals(call.self), "OtherInbox(address)", followed);
-    long delivered = Abi.from(position, position.length() - Long.BYTES).toLong();
+    return Abi.from(position, position.length() - Long.BYTES).toLong();
+  }
+
+  /** Records a proven position. */
+  final void confirmPosition(Execution call, Bytes position, long height) {
+    long delivered = delivered(call, position);
     require(
         !Abi.isBelow(sent.size(), delivered), "NeverSent(uint64,uint64)", delivered, sent.size());
     if (delivered > next) {

@@ -12,9 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** StateProofs.sol, for the library's keys of one byte. */
+/** StateProofs.sol. A key starts with the byte of its key space. */
 final class StateProofs {
-  private static final int REGIME_KEY = 4;
+  private static final Bytes REGIME_KEY = Bytes.ofHex("04");
   private static final int MAX_KEY = 257;
   private static final int REFERENCE = 40;
   private static final int MAX_BRANCH = 9 + MAX_KEY + 17 * REFERENCE;
@@ -24,7 +24,7 @@ final class StateProofs {
   private StateProofs() {}
 
   /** Returns the value of a key, or empty if it is proven to be absent. */
-  static Optional<Bytes> verify(Hash commitment, int key, Bytes proof) {
+  static Optional<Bytes> verify(Hash commitment, Bytes key, Bytes proof) {
     try {
       CanonicalReader in = new CanonicalReader(proof);
       long size = in.i64();
@@ -50,7 +50,7 @@ final class StateProofs {
     return nodes;
   }
 
-  private static Optional<Bytes> lookUp(Hash commitment, long size, int key, List<Bytes> nodes)
+  private static Optional<Bytes> lookUp(Hash commitment, long size, Bytes key, List<Bytes> nodes)
       throws DecodeException {
     Hash root = nodes.isEmpty() ? Hash.ZERO : Sha256.hash(nodes.getFirst());
     require(
@@ -66,7 +66,7 @@ final class StateProofs {
       Optional<Hash> child = Optional.empty();
       if (node.u8() != 0) {
         child = child(node, key);
-      } else if (node.bytes(MAX_KEY, "key").equals(Bytes.wrap(new byte[] {(byte) key}))) {
+      } else if (node.bytes(MAX_KEY, "key").equals(key)) {
         value = Optional.of(node.bytes(MAX_LEAF, "value"));
       }
       require(
@@ -76,11 +76,15 @@ final class StateProofs {
   }
 
   /** Reads {@code depth i32 | shared nibbles | slots i32 | references}. */
-  private static Optional<Hash> child(CanonicalReader branch, int key) throws DecodeException {
+  private static Optional<Hash> child(CanonicalReader branch, Bytes key) throws DecodeException {
     int depth = branch.count(2 * MAX_KEY, "depth");
     branch.raw((depth + 1) / 2);
     int slots = branch.i32();
-    int bit = 1 << (depth > 1 ? 0 : 1 + (depth == 0 ? key >> 4 : key & 15));
+    int bit =
+        1
+            << (depth / 2 >= key.length()
+                ? 0
+                : 1 + ((key.get(depth / 2) >> (depth % 2 == 0 ? 4 : 0)) & 15));
     if ((slots & bit) == 0) {
       return Optional.empty();
     }
