@@ -150,13 +150,14 @@ class BridgeWriterTest {
 
   @Test
   void sendsNothingAfterAFreeze() throws Exception {
-    post(writer, OneMember.WITHDRAW);
+    long height = post(writer, OneMember.WITHDRAW);
     execute(OneMember.WITHDRAW);
     bridge.isFrozen = true;
     assertEquals(Optional.empty(), update(writer));
     assertEquals(Optional.empty(), confirm());
     bridge.isFrozen = false; // L1 has reorganized.
-    assertTrue(update(writer).isPresent() && confirm().isPresent());
+    assertEquals(Optional.of(new Confirm(height, 0)), confirm());
+    assertTrue(update(writer).isPresent());
   }
 
   @Test
