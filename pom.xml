@@ -369,7 +369,6 @@
             <environmentVariables>
               <!-- Tests must not write into the user's home directory. -->
               <XDG_STATE_HOME>${project.build.directory}/state</XDG_STATE_HOME>
-              <HOTSHOT4J_JOURNAL>memory</HOTSHOT4J_JOURNAL>
               <ESPRESSO_SEQUENCER_WARM_UP>false</ESPRESSO_SEQUENCER_WARM_UP>
               <ROLLUP_WARM_UP>false</ROLLUP_WARM_UP>
             </environmentVariables>
@@ -397,7 +396,6 @@
             <environmentVariables>
               <!-- Tests must not write into the user's home directory. -->
               <XDG_STATE_HOME>${project.build.directory}/state</XDG_STATE_HOME>
-              <HOTSHOT4J_JOURNAL>memory</HOTSHOT4J_JOURNAL>
               <ESPRESSO_SEQUENCER_WARM_UP>false</ESPRESSO_SEQUENCER_WARM_UP>
               <ROLLUP_WARM_UP>false</ROLLUP_WARM_UP>
             </environmentVariables>

@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,8 @@ class FailedRequestsTest {
   private static final EthereumKey KEY = EthereumKey.of(Bytes.ofHex(SECRET));
 
   private final Map<String, String> variables = new HashMap<>();
+  @TempDir Path journals;
+  private int commands;
   private Anvil l1;
   private LocalChain chain;
   private LocalChain.Node node;
@@ -190,12 +193,17 @@ class FailedRequestsTest {
 
   private String run(String expected, String command, L1Client provider, L1Client l2)
       throws IOException {
+    // Each run begins anew, because the chain has been reset.
+    List<String> arguments = new ArrayList<>(List.of(command.split(" ")));
+    if (!command.startsWith("prove")) {
+      arguments.add("--journal=" + journals.resolve("run" + ++commands));
+    }
     Command result =
         Command.run(
             provider.scheduler(),
             urls -> urls.contains(l1.url()) ? provider : l2,
             variables,
-            List.of(command.split(" ")));
+            arguments);
     String output = result.out() + result.err();
     if (!output.contains(expected)) {
       throw new IOException(output);

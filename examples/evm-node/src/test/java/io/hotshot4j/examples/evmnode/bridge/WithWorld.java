@@ -37,6 +37,7 @@ abstract class WithWorld {
   Genesis genesis;
   World world;
   EthereumAddress coming;
+  private int commands;
 
   @BeforeEach
   void start() throws Exception {
@@ -74,7 +75,12 @@ abstract class WithWorld {
     return run(variables(), all);
   }
 
-  static Command run(Map<String, String> variables, List<String> arguments) {
+  /** Runs a command, with a new journal of payments unless it names one. */
+  Command run(Map<String, String> variables, List<String> given) {
+    List<String> arguments = new ArrayList<>(given);
+    if (given.stream().noneMatch(it -> it.startsWith("--journal"))) {
+      arguments.add("--journal=" + directory.resolve("journal" + ++commands));
+    }
     Scheduler time = new VirtualTime(0);
     return Command.run(
         time,

@@ -19,6 +19,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -34,6 +35,9 @@ class FailedRequestsTest {
   private static final String SECRET = "11".repeat(32);
 
   private final Map<String, String> variables = new HashMap<>();
+
+  @TempDir Path journals;
+  private int commands;
 
   @Test
   void eachCommandPaysOnceOrNamesTheHash(@TempDir Path directory) throws Exception {
@@ -78,7 +82,12 @@ class FailedRequestsTest {
 
   /** Returns the word after a label, or throws all output if the command fails. */
   private String run(String label, String command, L1Client l1) throws IOException {
-    String[] words = command.split(" ");
+    // Each run begins anew, because the chain has been reset.
+    List<String> arguments = new ArrayList<>(List.of(command.split(" ")));
+    if (!command.startsWith("upgrade")) {
+      arguments.add("--journal=" + journals.resolve("run" + ++commands));
+    }
+    String[] words = arguments.toArray(String[]::new);
     CommandLine program = L2AdaptorProgram.subcommand(words[0], variables).orElseThrow();
     program.<Subcommand>getCommand().runIn(l1.scheduler(), _ -> l1);
     StringWriter output = new StringWriter();

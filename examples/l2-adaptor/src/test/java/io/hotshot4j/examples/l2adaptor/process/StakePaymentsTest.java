@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,9 @@ class StakePaymentsTest {
 
   private final Map<String, String> environment =
       new HashMap<>(Map.of("ESPRESSO_STAKE_PAYER", PAYER));
+
+  @TempDir Path journals;
+  private int commands;
 
   @Test
   void eachCommandPaysOnceOrNamesTheHash(@TempDir Path directory) throws Exception {
@@ -70,7 +74,11 @@ class StakePaymentsTest {
               StakesProgram.commandLine(SEQUENCER, name, environment, _ -> client).orElseThrow();
           StringWriter out = new StringWriter();
           StringWriter err = new StringWriter();
-          if (program.setOut(new PrintWriter(out)).setErr(new PrintWriter(err)).execute(options)
+          // Each run begins anew, because the chain has been reset.
+          String journal = "--journal=" + journals.resolve("run" + ++commands);
+          String[] arguments =
+              Stream.concat(Stream.of(options), Stream.of(journal)).toArray(String[]::new);
+          if (program.setOut(new PrintWriter(out)).setErr(new PrintWriter(err)).execute(arguments)
               != 0) {
             throw new IOException(err.toString());
           }

@@ -10,6 +10,7 @@ import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,7 @@ public final class PaymentArguments {
       paramLabel = "DIR",
       description =
           "Directory that records each transaction before it is sent, so that a repeated command"
-              + " does not pay twice; 'memory' for none. [default: the variable "
+              + " does not pay twice. [default: the variable "
               + VARIABLE
               + ", or ~/.local/state/hotshot4j/payments]")
   private @Nullable Storage journal;
@@ -47,19 +48,15 @@ public final class PaymentArguments {
    * twice.
    */
   public PaymentOptions options(Subcommand command) {
-    Optional<Path> directory;
-    try {
-      directory = journal();
-      directory.ifPresent(PaymentArguments::requireWritable);
-    } catch (ProgramException e) {
-      if (isNamed()) {
-        throw e;
-      }
-      // Only warn, because commands must work without a writable home, as in a container.
-      command.tell("warning: " + e.getMessage() + ". Without it, a repeated command pays again");
-      directory = Optional.empty();
-    }
-    return new WalletSettings(directory, maxGasPrice, Optional.of(command::afterSuccess));
+    return options(command, WalletSettings.FINALITY_TIMEOUT);
+  }
+
+  /** Like {@link #options(Subcommand)}, with another limit on each wait for L1's finality. */
+  public PaymentOptions options(Subcommand command, Duration finalityTimeout) {
+    Path directory = journal();
+    requireWritable(directory);
+    return new WalletSettings(
+        Optional.of(directory), maxGasPrice, Optional.of(command::afterSuccess), finalityTimeout);
   }
 
   /**
@@ -67,43 +64,46 @@ public final class PaymentArguments {
    * {@code command} succeeds.
    */
   public void adopt(Subcommand command, Hash transaction) {
-    Optional<Path> directory;
+    Path directory;
     try {
       directory = journal();
     } catch (ProgramException _) {
       return; // The other command cannot have used it either.
     }
-    directory.ifPresent(root ->
-        command.afterSuccess(() -> PaymentJournal.complete(root, transaction, command.time())));
+    command.afterSuccess(() -> PaymentJournal.complete(directory, transaction, command.time()));
   }
 
-  private boolean isNamed() {
-    return journal != null || !System.getenv().getOrDefault(VARIABLE, "").isBlank();
-  }
-
-  private Optional<Path> journal() {
+  private Path journal() {
     // Use the process's own environment: the default journal belongs to the user, whichever program
     // runs the command.
-    return journal == null ? defaultJournal(System.getenv()) : journal.directory();
+    return journal == null ? defaultJournal(System.getenv()) : onDisk(journal);
   }
 
-  static Optional<Path> defaultJournal(Map<String, String> environment) {
+  static Path defaultJournal(Map<String, String> environment) {
     String given = environment.getOrDefault(VARIABLE, "").strip();
     if (given.isEmpty()) {
-      return Optional.of(
-          DefaultDirectories.userState(environment, ".local/state")
-              .orElseThrow(() ->
-                  new ProgramException("the journal of payments: HOME is not set; use --journal"))
-              .resolve("hotshot4j/payments"));
+      return DefaultDirectories.userState(environment, ".local/state")
+          .orElseThrow(
+              () -> new ProgramException("the journal of payments: HOME is not set; use --journal"))
+          .resolve("hotshot4j/payments");
     }
     try {
-      return new UserPaths(environment, Path.of(""))
-          .storage(UserPaths.Written.argument(given))
-          .directory();
+      return onDisk(
+          new UserPaths(environment, Path.of("")).storage(UserPaths.Written.argument(given)));
     } catch (TypeConversionException e) {
       throw new ProgramException(
           "the journal of payments: %s, in --journal or %s".formatted(e.getMessage(), VARIABLE), e);
     }
+  }
+
+  private static Path onDisk(Storage storage) {
+    return storage
+        .directory()
+        .orElseThrow(() ->
+            new ProgramException(
+                ("the journal of payments cannot be in memory, or a repeated command would pay"
+                        + " again; give a directory in --journal or %s")
+                    .formatted(VARIABLE)));
   }
 
   private static void requireWritable(Path directory) {

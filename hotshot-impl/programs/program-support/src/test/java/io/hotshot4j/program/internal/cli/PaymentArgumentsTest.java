@@ -1,11 +1,13 @@
 package io.hotshot4j.program.internal.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.program.internal.ProgramException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class PaymentArgumentsTest {
@@ -18,10 +20,13 @@ class PaymentArgumentsTest {
     variables.put("HOTSHOT4J_JOURNAL", "~/paid");
     assertJournal("/h/paid", variables);
     variables.put("HOTSHOT4J_JOURNAL", "memory");
-    assertEquals(Optional.empty(), PaymentArguments.defaultJournal(variables));
+    String refusal =
+        assertThrows(ProgramException.class, () -> PaymentArguments.defaultJournal(variables))
+            .toString();
+    assertTrue(refusal.contains("cannot be in memory"), refusal);
   }
 
   private static void assertJournal(String expected, Map<String, String> variables) {
-    assertEquals(Optional.of(Path.of(expected)), PaymentArguments.defaultJournal(variables));
+    assertEquals(Path.of(expected), PaymentArguments.defaultJournal(variables));
   }
 }
