@@ -95,6 +95,7 @@ class HostedRollupTest {
                   return rollup.claims(BOB, 0).stream().findFirst();
                 });
         l1.finalizeBeyondStates();
+        l1.finalizeTransactionsOf(wallet.address());
         assertTrue(wallet.claim(claim));
         assertFalse(wallet.claim(claim));
 

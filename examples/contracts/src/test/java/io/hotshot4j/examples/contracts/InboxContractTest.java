@@ -108,10 +108,10 @@ class InboxContractTest {
     row("`confirm`", send(bridge, InboxContract.confirm(chain.prove(later)), BigInteger.ZERO));
     Bytes proof =
         NamespaceTree.of(payload).proveTransaction(1).write(new CanonicalWriter(64)).toBytes();
-    assertFalse(bridge.isPaid(transfer.hash()));
+    assertFalse(bridge.paid(transfer.hash()).isSet());
     Bytes call = InboxContract.withdraw(chain.prove(carrier), proof, entries.get(1));
     row("`withdraw` to an empty account", send(bridge, call, BigInteger.ZERO));
-    assertTrue(bridge.isPaid(transfer.hash()));
+    assertTrue(bridge.paid(transfer.hash()).isSet());
     assertEquals(
         ETHER, l1.rpc().call("eth_getBalance", USER.address().toString(), "latest").quantity());
 

@@ -76,7 +76,7 @@ class StakeTableTest {
       IntStream.range(0, 4).mapToObj(Ed25519::insecureKeyPair).toList();
   private static final Genesis GENESIS = Settlement.genesis(seats(0, 1));
 
-  private final Anvil l1 = Anvil.manual(Tools.anvil(Program.tools()));
+  private final Anvil l1 = Anvil.manual(Tools.anvil(Program.tools()), Anvil.FINAL_AT_ONCE);
   private final List<AutoCloseable> opened = new ArrayList<>(List.of(l1));
   private String lightClient;
   private String address = "";

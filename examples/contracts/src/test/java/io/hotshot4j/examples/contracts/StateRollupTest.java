@@ -26,6 +26,7 @@ import io.hotshot4j.ethereum.internal.types.AbiWriter;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.Mining;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.l1.Claim;
 import io.hotshot4j.l1.L1Message;
@@ -207,7 +208,9 @@ class StateRollupTest {
   }
 
   private void credit(L1Wallet wallet, Rollup<Long> node, long gwei) throws Exception {
-    wallet.deposit(gwei, ALICE);
+    try (var _ = new Mining(rpc)) {
+      wallet.deposit(gwei, ALICE);
+    }
     finalizeL1();
     Eventually.until(
         "credited",
@@ -268,6 +271,7 @@ class StateRollupTest {
     Rollup<Long> third = own(rollup(2, genesis, bridge).start());
     AutoCloseable load = load(third);
     awaitOpen(wallet, first);
+    own(new Mining(rpc));
     long failed = wallet.deposit(7, Bytes.ofUtf8("nobody"));
     credit(wallet, third, 1_000);
     String bob = "0x" + "b0".repeat(20);
@@ -526,6 +530,7 @@ class StateRollupTest {
     rpc.call("anvil_setCode", bob, "0x60006000fd"); // It reverts.
     assertRefused("refuses ether", () -> wallet.claim(claims.get(0)));
     rpc.call("anvil_setCode", bob, "0x");
+    own(new Mining(rpc));
     assertTrue(wallet.claim(claims.get(0)) && wallet.claim(claims.get(1)));
     assertEquals(500, gweiOf(bob));
   }

@@ -25,6 +25,7 @@ import io.hotshot4j.ethereum.internal.l1.Payer;
 import io.hotshot4j.examples.contracts.Tools;
 import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.Mining;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.l1.Claim;
 import io.hotshot4j.l1.L1Message;
@@ -152,6 +153,7 @@ class JavaClientTest {
     l1.mine(4);
     L1Wallet observer = own(L1Wallet.connect(providers, bridge, SECRET));
     Eventually.retryUntil("the bridge opens", observer::isOpen);
+    own(new Mining(l1.rpc()));
 
     // snippet:connect
     var builder = RollupClient.builder(genesis, nodes).account(SECRET).bridge(bridge, providers);
@@ -165,6 +167,15 @@ class JavaClientTest {
     for (String lost : List.of(bridge, safe, "00".repeat(20), address + "00".repeat(12))) {
       assertThrows(
           IllegalArgumentException.class, () -> wallet.deposit(1, Bytes.ofHex(lost)), lost);
+    }
+    assertEquals(safe, wallet.checkRecipient(safe));
+    // They revert, hit an invalid opcode, run out of gas, and revert only with ether.
+    for (String code : List.of("0x5f5ffd", "0xfe", "0x5b5f56", "0x34600557005b5f5ffd")) {
+      l1.call("anvil_setCode", safe, code);
+      String refusal =
+          assertThrows(IllegalArgumentException.class, () -> wallet.checkRecipient(safe), code)
+              .toString();
+      assertTrue(refusal.contains("refuses ether"), refusal);
     }
     RollupClient misconfigured =
         own(builder.signer(new WrongKey(Ed25519.insecureKeyPair(2).publicKey())).build());
@@ -181,7 +192,6 @@ class JavaClientTest {
     var cutOff = RollupClient.builder(genesis, List.of(URI.create(nodes.get(1) + "/none")));
     assertEquals(paid, depositOnce(cutOff, bridge, providers, journal, order));
     assertEquals(funds, observer.bridgeGwei());
-    l1.mine(4);
     Eventually.retryUntil("delivered", () -> wallet.isDelivered(second));
     String call = "300 " + address;
     Bytes key = Bytes.ofUtf8(wallet.client().toString());

@@ -22,7 +22,7 @@ public interface PaymentOptions {
   /**
    * Returns a copy that records each transaction in a directory, durably and before it is sent. A
    * payment that has failed or crashed is then resumed by any object or process with that
-   * directory, and payment ids outlast the process. The directory is created at the first payment,
+   * directory. A payment with an id requires one. The directory is created at the first payment,
    * holds no secret, and may serve several accounts and chains.
    */
   default PaymentOptions withJournal(Path directory) {

@@ -10,10 +10,8 @@ import io.hotshot4j.ethereum.internal.l1.Contract;
 import io.hotshot4j.ethereum.internal.l1.L1Fault;
 import io.hotshot4j.ethereum.internal.l1.L1Header;
 import io.hotshot4j.ethereum.internal.l1.MessageQueue;
-import io.hotshot4j.ethereum.internal.types.AbiWriter;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.l1.Provider.Terms;
-import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -43,9 +41,6 @@ import java.util.Optional;
  */
 record RpcProvider(Rpc rpc, EthereumAddress inbox) {
 
-  private static final int WORD = 32;
-  private static final String READ = "read(uint64,uint64)";
-
   Terms terms() throws IOException {
     MessageQueue queue = queue();
     try {
@@ -73,33 +68,16 @@ record RpcProvider(Rpc rpc, EthereumAddress inbox) {
   }
 
   List<L1Message> read(long first, long until) throws IOException {
-    Contract contract = queue().contract();
     try {
-      Bytes result = contract.call("latest", READ, new AbiWriter().number(first).number(until));
-      if (result.isEmpty()) {
-        throw contract.noCode(READ);
-      }
-      return messages(new CanonicalReader(result), first);
+      CanonicalReader page = new CanonicalReader(queue().page(first, until));
+      List<L1Message> messages = L1Message.readAll(page, first);
+      page.end();
+      return messages;
     } catch (DecodeException e) {
-      throw Contract.malformed(rpc.server(), READ, FailureText.text(e));
+      throw queue().malformedPage(e);
     } catch (RpcErrorException e) {
       throw e.withMessage(e.getMessage() + advice(e));
     }
-  }
-
-  private static List<L1Message> messages(CanonicalReader reader, long first)
-      throws IOException, DecodeException {
-    long offset = Contract.number(reader.raw(WORD), 0);
-    long length = Contract.number(reader.raw(WORD), 0);
-    if (offset != WORD || length > reader.remaining()) {
-      throw new DecodeException("it is not a byte string");
-    }
-    CanonicalReader content = new CanonicalReader(reader.raw((int) length));
-    reader.raw(Math.floorMod(-length, WORD));
-    reader.end();
-    List<L1Message> messages = L1Message.readAll(content, first);
-    content.end();
-    return messages;
   }
 
   private static String advice(RpcErrorException error) {

@@ -8,15 +8,14 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.ethereum.L1Connection;
 import io.hotshot4j.ethereum.PaymentOptions;
-import io.hotshot4j.ethereum.internal.l1.Contract;
+import io.hotshot4j.ethereum.internal.l1.Deposit;
 import io.hotshot4j.ethereum.internal.l1.L1Client;
+import io.hotshot4j.ethereum.internal.l1.ParentChain;
 import io.hotshot4j.ethereum.internal.l1.Payer;
 import io.hotshot4j.ethereum.internal.l1.PaymentRunner;
 import io.hotshot4j.ethereum.internal.l1.Sender;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.l1.Claim;
-import io.hotshot4j.l1.L1Message;
-import io.hotshot4j.l1.internal.Recipients;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.light.MerklePath;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
@@ -37,18 +36,21 @@ import java.util.Optional;
  * most 500 gwei for gas and writes no file, unless it has other {@link PaymentOptions}. Logs and
  * errors contain neither the secret nor more of the URL than its host and port. Thread-safe;
  * transactions are sent one at a time.
+ *
+ * <p>A method that pays returns, or reports a revert or a cancellation, only once L1 has finalized
+ * that outcome, which takes 13 to 19 minutes on Ethereum. Other threads can pay in the meantime.
  */
 public final class L1Wallet implements AutoCloseable {
-  private static final BigInteger GWEI = BigInteger.TEN.pow(9);
-
   private final L1Client l1;
   private final StateBridgeContract bridge;
   private final Sender sender;
+  private final BridgeFlags flags;
 
   private L1Wallet(EthereumAddress contract, Payer payer, L1Client l1, PaymentOptions options) {
     this.l1 = l1;
     bridge = new StateBridgeContract(l1, contract);
     sender = Sender.wallet(l1, payer, options);
+    flags = new BridgeFlags(bridge.contract());
   }
 
   /**
@@ -124,7 +126,7 @@ public final class L1Wallet implements AutoCloseable {
 
   private long gweiOf(EthereumAddress owner) throws IOException {
     BigInteger wei = l1.balance(owner.toString());
-    return wei.divide(GWEI).min(BigInteger.valueOf(Long.MAX_VALUE)).longValue();
+    return wei.divide(Deposit.GWEI).min(BigInteger.valueOf(Long.MAX_VALUE)).longValue();
   }
 
   /**
@@ -165,6 +167,7 @@ public final class L1Wallet implements AutoCloseable {
           "the bridge %s belongs to the genesis %s, not %s; do not deposit into it"
               .formatted(bridge.address(), terms.genesis(), genesis));
     }
+    ParentChain.requireNamedBy(l1, first.genesis());
     BridgeCreation expected =
         terms.code().startingWith(first, terms.bridge().step(), terms.bridge().window());
     if (!expected.bridge().equals(bridge.address())) {
@@ -177,136 +180,72 @@ public final class L1Wallet implements AutoCloseable {
   }
 
   /**
-   * Deposits ether, and waits until that is mined. The state machine gets the message when L1 has
-   * finalized it. If its handler fails, this account gets a refund to {@linkplain #claim claim}.
+   * Deposits ether, and waits until L1 has finalized that. The state machine then gets the message.
+   * If its handler fails, this account gets a refund to {@linkplain #claim claim}.
    *
    * @param gwei at least 1
    * @param data 1 to 4,096 bytes for the state machine, such as the account to credit
-   * @return the index of the message. It is provisional until L1 has finalized the deposit: a
-   *     reorganization may change it or remove the deposit, whose nonce this account's next
-   *     transaction then takes
+   * @return the index of the message, which no longer changes
    * @throws IOException if the bridge refuses or is not {@linkplain #isOpen open}, or its address
-   *     does not prove its code. If the message names a transaction hash that may be mined, call
-   *     this method again on this object with the same arguments: that resumes the deposit, and
-   *     never makes a second. The same holds after an interrupt. A new wallet knows of it only
-   *     through a {@linkplain PaymentOptions#withJournal journal}, and an unchanged balance proves
-   *     nothing
+   *     does not prove its code. If the message names a transaction hash, call this method again on
+   *     this object with the same arguments: that resumes the deposit, and never makes a second.
+   *     The same holds after an interrupt. A new wallet knows of it only through a {@linkplain
+   *     PaymentOptions#withJournal journal}, and an unchanged balance proves nothing
    */
-  public synchronized long deposit(long gwei, Bytes data) throws IOException, InterruptedException {
-    return send(gwei, data, "");
+  public long deposit(long gwei, Bytes data) throws IOException, InterruptedException {
+    return deposits().make(gwei, data, "", () -> {});
   }
 
   /**
    * Like {@link #deposit(long, Bytes)}, but all calls with one id make one deposit, and return its
-   * index, also after a success. With a {@linkplain PaymentOptions#withJournal journal}, that holds
-   * across crashes; without one, for this object.
+   * index, also after a success or a crash.
    *
    * @param id 1 to 256 characters, such as an order's number. It is not sent to L1
    * @throws IllegalArgumentException also if the id has been used with other arguments
+   * @throws IllegalStateException if there is no {@linkplain PaymentOptions#withJournal journal}
    */
-  public synchronized long deposit(long gwei, Bytes data, String id)
-      throws IOException, InterruptedException {
-    return send(gwei, data, PaymentRunner.requireId(id));
+  public long deposit(long gwei, Bytes data, String id) throws IOException, InterruptedException {
+    return deposits().make(gwei, data, PaymentRunner.requireId(id), () -> {});
   }
 
   /**
-   * Returns whether a deposit with these arguments would resume an earlier one instead of paying
-   * again. The id may be empty.
+   * Returns whether the bridge has paid the withdrawal with the claim's index, in a block that L1
+   * has finalized.
    */
-  synchronized boolean resumes(long gwei, Bytes data, String id)
-      throws IOException, InterruptedException {
-    BigInteger wei = BigInteger.valueOf(gwei).multiply(GWEI);
-    return sender.pay(
-        id, it -> it.resumes(bridge.address(), StateBridgeContract.deposit(data), wei));
-  }
-
-  private long send(long gwei, Bytes data, String id) throws IOException, InterruptedException {
-    if (gwei < 1) {
-      throw new IllegalArgumentException("a deposit must be at least 1 gwei, not " + gwei);
-    }
-    if (data.isEmpty() || data.length() > L1Message.MAX_DATA_BYTES) {
-      throw new IllegalArgumentException(
-          "a deposit's data must have 1 to 4,096 bytes, not " + data.length());
-    }
-    BigInteger wei = BigInteger.valueOf(gwei).multiply(GWEI);
-    return sender.pay(
-        id,
-        payment ->
-            bridge.indexIn(
-                Deposits.send(payment, checkedBridge(), StateBridgeContract.deposit(data), wei)));
-  }
-
-  /** Returns whether the bridge has paid the withdrawal with the claim's index. */
   public boolean isPaid(Claim claim) throws IOException {
-    return bridge.isPaid(claim.withdrawal().index());
+    return flags.paid(claim).isSetFinally();
   }
 
   /**
    * Has the bridge pay a withdrawal to its recipient, which need not be this account, and waits
-   * until that is mined. It is safe to repeat.
+   * until L1 has finalized that. It is safe to repeat.
    *
-   * @return false if the withdrawal with that index had been paid before
+   * @return false if the withdrawal with that index was paid by an earlier call or by somebody else
    * @throws IOException if the bridge refuses the claim, or the provider fails
    */
-  public synchronized boolean claim(Claim claim) throws IOException, InterruptedException {
-    return sender.pay(payment -> claim(payment, claim));
-  }
-
-  private boolean claim(PaymentRunner payment, Claim claim)
-      throws IOException, InterruptedException {
-    if (isPaid(claim)) {
-      return false;
-    }
-    try {
-      payment.update(checkedBridge().address(), StateBridgeContract.claim(claim));
-      return true;
-    } catch (IOException e) {
-      if (isPaid(claim)) {
-        return false; // Someone else claimed it first.
-      }
-      throw e;
-    }
+  public boolean claim(Claim claim) throws IOException, InterruptedException {
+    return sender.payFinally(
+        "",
+        payment -> {
+          bridge.terms();
+          return payment.ensure(flags.paid(claim), StateBridgeContract.claim(claim));
+        });
   }
 
   EthereumAddress bridge() {
     return bridge.address();
   }
 
-  /**
-   * Returns the check for addresses at which funds would be lost. It refuses the bridge's light
-   * client, and {@code to} if that is the staking contract.
-   */
-  Recipients recipients(EthereumAddress to) throws IOException {
-    Bytes lightClient = bridge.terms().bridge().lightClient();
-    Optional<Bytes> table =
-        isStakeTable(to, lightClient) ? Optional.of(to.bytes()) : Optional.empty();
-    return new Recipients(() -> Optional.of(lightClient), table);
+  L1Client provider() {
+    return l1;
   }
 
-  /** Returns whether an address has code, other than a delegation by its key under EIP-7702. */
-  boolean isContract(EthereumAddress address) throws IOException {
-    Bytes code = l1.call("eth_getCode", address.toString(), "latest").bytes();
-    return !code.isEmpty() && !code.toHex().startsWith("ef0100");
+  BridgeDeposits deposits() {
+    return new BridgeDeposits(bridge, sender);
   }
 
-  /**
-   * Returns whether an address is the staking contract ({@code StakeTable}) that uses this light
-   * client. No other contract records that address, so this calls the address itself.
-   */
-  private boolean isStakeTable(EthereumAddress address, Bytes lightClient) throws IOException {
-    if (!isContract(address)) {
-      return false;
-    }
-    Contract contract = new Contract(l1, address);
-    try {
-      contract.read("nextSeal()", 2);
-      return contract
-          .read("lightClient()", 1)
-          .slice(12, EthereumAddress.LENGTH)
-          .equals(lightClient);
-    } catch (Contract.Refused _) {
-      return false;
-    }
+  RecipientChecks recipients() {
+    return new RecipientChecks(bridge);
   }
 
   /**
@@ -333,12 +272,6 @@ public final class L1Wallet implements AutoCloseable {
     Hash leaf = BlockTree.leafHash(claim.withdrawal().commitment());
     return MerklePath.root(leaf, claim.withdrawal().index(), claim.count(), claim.path())
         .equals(Optional.of(bridge.root(claim.count())));
-  }
-
-  private StateBridgeContract checkedBridge() throws IOException {
-    bridge.terms();
-    bridge.requireCode(); // Ether sent to a bridge lost in a reorganization would be gone.
-    return bridge;
   }
 
   /** Closes the connections. A transaction that has been sent may still be mined. */

@@ -64,6 +64,7 @@ public final class RollupClient implements AutoCloseable {
   private final FinalityVerifier verifier;
   private final Optional<L1Wallet> wallet;
   private final NodeRotation nodes;
+  private final CallAccounts accounts;
   private final SecureRandom sequences = new SecureRandom();
 
   /**
@@ -98,6 +99,7 @@ public final class RollupClient implements AutoCloseable {
                 from.payments));
     nodes = new NodeRotation(from.nodes, from.perAttempt, from.total, from.time);
     nodes.tokens.putAll(from.tokens);
+    accounts = new CallAccounts(nodes, wallet);
   }
 
   /**
@@ -129,8 +131,17 @@ public final class RollupClient implements AutoCloseable {
   /**
    * Signs a call of the state machine, and returns it as a request that expires in 10 minutes.
    * {@link Request} can sign binary calls, and with other expiries.
+   *
+   * @throws IllegalArgumentException if it is a typed call with an account that {@link
+   *     #checkAccount} refuses. L1 is asked for at most 3 s, and skipped if it does not answer
    */
   public Request sign(String call) {
+    accounts.check(call);
+    return signUnchecked(call);
+  }
+
+  /** Like {@link #sign}, for a call that may name any account, for example to burn a token. */
+  public Request signUnchecked(String call) {
     long sequence = sequences.nextLong();
     Instant expiry = Instant.ofEpochMilli(nodes.time.currentTimeMillis()).plus(LIFETIME);
     return signer.isPresent()
@@ -268,9 +279,9 @@ public final class RollupClient implements AutoCloseable {
 
   /**
    * Checks the recipient of a withdrawal, and throws if the ether would be lost there: at address
-   * zero, a precompiled contract, the bridge, its light client or their staking contract. Pass each
-   * recipient through this before you {@link #sign} the call. It needs {@link Builder#bridge}, and
-   * later releases may refuse more.
+   * zero, a precompiled contract, the bridge, its light client, their staking contract, or any
+   * contract that refuses ether. Pass each recipient through this before you {@link #sign} the
+   * call. It needs {@link Builder#bridge}, and later releases may refuse more.
    *
    * @return the address in lowercase, as calls have it
    * @throws IllegalArgumentException with the reason, if the address is refused or malformed
@@ -278,14 +289,13 @@ public final class RollupClient implements AutoCloseable {
    */
   public String checkRecipient(String address) throws IOException {
     EthereumAddress to = EthereumAddress.parse("the recipient", address);
-    L1Wallet l1 = required(wallet, "bridge");
-    refuse(l1.recipients(to).objectionTo(to.bytes(), Optional.of(l1.bridge().bytes())));
+    required(wallet, "bridge").recipients().requirePayable(to);
     return "0x" + to.bytes().toHex();
   }
 
   /**
    * Parses an account that a call would credit, as {@link Account#checked} does. With {@link
-   * Builder#bridge}, it also refuses the rollup's contracts.
+   * Builder#bridge}, it also refuses the rollup's contracts, and any that refuses ether.
    *
    * @throws IllegalArgumentException with the reason
    * @throws IOException if the providers fail
@@ -294,20 +304,9 @@ public final class RollupClient implements AutoCloseable {
     Account account = Account.checked(text);
     Bytes bytes = account.bytes();
     if (wallet.isPresent() && bytes.length() == EthereumAddress.LENGTH) {
-      Optional<Bytes> bridge = Optional.of(wallet.get().bridge().bytes());
-      refuse(
-          wallet
-              .get()
-              .recipients(new EthereumAddress(bytes))
-              .objectionToAccount(bytes, bridge, Ed25519.verifier()));
+      wallet.get().recipients().requireAccount(new EthereumAddress(bytes));
     }
     return account;
-  }
-
-  private static void refuse(Optional<String> objection) {
-    if (objection.isPresent()) {
-      throw new IllegalArgumentException(objection.get());
-    }
   }
 
   private void checkBeneficiary(Bytes data) throws IOException {
@@ -315,7 +314,7 @@ public final class RollupClient implements AutoCloseable {
       signer.ifPresent(this::requireSigns);
     } else if (data.length() == EthereumAddress.LENGTH || Recipients.isPadded(data)) {
       checkAccount("0x" + data.toHex());
-      if (required(wallet, "bridge").isContract(new EthereumAddress(data))) {
+      if (required(wallet, "bridge").recipients().isContract(new EthereumAddress(data))) {
         throw new IllegalArgumentException(
             "funds for this account would be lost: it is a contract, which cannot sign calls");
       }
@@ -348,41 +347,45 @@ public final class RollupClient implements AutoCloseable {
 
   /**
    * Deposits ether into the bridge: calls {@link #verifyBridge}, and then {@link L1Wallet#deposit},
-   * whose rules for retries apply. Returns the index of the deposit's message, for {@link
-   * RollupReader#deposit}.
+   * whose rules for retries apply. Once L1 has finalized the deposit, returns the index of its
+   * message, for {@link RollupReader#deposit}.
    *
    * @throws IllegalArgumentException if the data is an address that could not spend the deposit.
    *     {@link L1Wallet} sends any data
    */
   public long deposit(long gwei, Bytes data) throws IOException, InterruptedException {
-    return checkedWallet(gwei, data, "").deposit(gwei, data);
+    return checkedDeposit(gwei, data, "");
   }
 
   /**
    * Like {@link #deposit(long, Bytes)}, but all calls with one id make one deposit, and return its
-   * index, also after a success. With a {@linkplain Builder#payments journal}, that holds across
-   * crashes; without one, for this object.
+   * index, also after a success or a crash.
    *
    * @param data {@code client().encoded()} for this client's own account
    * @param id 1 to 256 characters, such as an order's number. It is not sent to L1
    * @throws IllegalArgumentException also if the id has been used with other arguments
+   * @throws IllegalStateException if there is no {@linkplain Builder#payments journal}
    */
   public long deposit(long gwei, Bytes data, String id) throws IOException, InterruptedException {
-    return checkedWallet(gwei, data, PaymentRunner.requireId(id)).deposit(gwei, data, id);
+    return checkedDeposit(gwei, data, PaymentRunner.requireId(id));
   }
 
   /**
-   * Returns the wallet, after verifying the bridge and the beneficiary. A resumed deposit skips
-   * both checks, because a retry must not fail as if nothing had been sent.
+   * Verifies the bridge, the chain and the beneficiary each time that the deposit would be sent.
+   * One that L1 already has is resumed without them, so that its outcome is always reported.
    */
-  private L1Wallet checkedWallet(long gwei, Bytes data, String id)
+  private long checkedDeposit(long gwei, Bytes data, String id)
       throws IOException, InterruptedException {
-    L1Wallet l1 = required(wallet, "bridge");
-    if (!l1.resumes(gwei, data, id)) {
-      verifyBridge();
-      checkBeneficiary(data);
-    }
-    return l1;
+    return required(wallet, "bridge")
+        .deposits()
+        .make(
+            gwei,
+            data,
+            id,
+            () -> {
+              verifyBridge();
+              checkBeneficiary(data);
+            });
   }
 
   /**
@@ -397,9 +400,9 @@ public final class RollupClient implements AutoCloseable {
   }
 
   /**
-   * Returns the account's withdrawals and refunds that the bridge would pay now. It asks every node
-   * once, so that none can hide a claim. Anyone can withdraw to the account, so a claim may be
-   * worth less than its gas.
+   * Returns the account's withdrawals and refunds that the bridge would pay now, or has paid in a
+   * block that is not final yet. It asks every node once, so that none can hide a claim. Anyone can
+   * withdraw to the account, so a claim may be worth less than its gas.
    *
    * @param fromIndex skips earlier withdrawals, each of which costs requests to L1
    * @throws IOException if the providers fail
@@ -409,8 +412,8 @@ public final class RollupClient implements AutoCloseable {
   }
 
   /**
-   * Has the bridge pay out a withdrawal, as {@link L1Wallet#claim} does. Returns false if it had
-   * been paid before.
+   * Has the bridge pay out a withdrawal, as {@link L1Wallet#claim} does. Returns false if an
+   * earlier call or somebody else has had it paid.
    */
   public boolean claim(Claim claim) throws IOException, InterruptedException {
     return required(wallet, "bridge").claim(claim);
@@ -485,7 +488,7 @@ public final class RollupClient implements AutoCloseable {
     /**
      * Sets the journal (a file that records payments across crashes) and the limit on the gas price
      * for deposits and claims. By default there is no journal, so only this client can resume its
-     * payments.
+     * payments, and deposits cannot have ids.
      */
     public Builder payments(PaymentOptions options) {
       payments = Objects.requireNonNull(options, "options");

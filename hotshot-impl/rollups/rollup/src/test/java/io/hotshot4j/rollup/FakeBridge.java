@@ -131,7 +131,17 @@ final class FakeBridge implements AutoCloseable {
       case "eth_getBalance" -> Optional.of(Json.quantity(Long.MAX_VALUE));
       case "eth_getTransactionCount" -> Optional.of(Json.quantity(sent.size()));
       case "eth_getBlockByNumber" ->
-          Optional.of(Map.of("baseFeePerGas", "0x1")).filter(_ -> takesTransactions);
+          Optional.of(
+                  Map.of(
+                      "baseFeePerGas",
+                      "0x1",
+                      "number",
+                      "0x1",
+                      "hash",
+                      Hash.ZERO.toString(),
+                      "timestamp",
+                      "0x1"))
+              .filter(_ -> takesTransactions);
       case "eth_sendRawTransaction" -> {
         sent.add(parameters.items().getFirst().bytes());
         throw new IOException("the response is lost");

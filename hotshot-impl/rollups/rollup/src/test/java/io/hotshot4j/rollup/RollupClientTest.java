@@ -373,6 +373,29 @@ class RollupClientTest {
     }
   }
 
+  @Test
+  void aCallIsNotSignedIfAnAccountInItWouldLoseFunds() {
+    String zero = "'0x" + "00".repeat(20) + "'";
+    String good = "'0x" + "a1".repeat(20) + "'";
+    String call = "{'Pay':{'asset':%s,'to':[null,%s]}}";
+    RollupClient client = client(it -> it);
+    client.sign(call.formatted(good, good).replace('\'', '"'));
+    assertEquals(List.of(), paths);
+
+    answer(
+        "200{'calls':{'type':'union','cases':[{'name':'Pay','type':'record','fields':["
+            + "{'name':'asset','type':'bytes'},{'name':'to','type':'list','item':"
+            + "{'type':'optional','item':{'type':'account'}}}]}]}}");
+    client.sign(call.formatted(zero, good).replace('\'', '"'));
+    String burn = call.formatted(good, zero).replace('\'', '"');
+    String refusal =
+        assertThrows(IllegalArgumentException.class, () -> client.sign(burn)).toString();
+    assertTrue(refusal.contains("the zero address"), refusal);
+    assertEquals(client.client(), client.signUnchecked(burn).client());
+    answer("200{'calls':null}");
+    client.sign(burn);
+  }
+
   private static String info(EthereumAddress bridge, int rules) {
     return "200{'bridge':'%s','rules':%d}".formatted(bridge, rules);
   }

@@ -11,6 +11,7 @@ import io.hotshot4j.ethereum.PaymentOptions;
 import io.hotshot4j.ethereum.internal.http.RpcErrorException;
 import io.hotshot4j.ethereum.internal.l1.Contract;
 import io.hotshot4j.ethereum.internal.l1.CreationGas;
+import io.hotshot4j.ethereum.internal.l1.Deposit;
 import io.hotshot4j.ethereum.internal.l1.L1Client;
 import io.hotshot4j.ethereum.internal.l1.L1Header;
 import io.hotshot4j.ethereum.internal.l1.MessageQueue;
@@ -56,10 +57,11 @@ import java.util.function.LongSupplier;
  * and 40 hexadecimal digits.
  *
  * <p>Requests are retried, and fail over among the providers. A method that pays waits until its
- * transactions are mined, and names their hashes if it fails after sending. Repeating the failed
- * call on the same object resumes it. It pays at most 500 gwei for gas and writes no file, unless
- * it has other {@link PaymentOptions}. Logs and errors contain neither the payer's secret nor more
- * of a URL than its host and port. Not thread-safe.
+ * transactions are mined, or for a deposit or withdrawal until they are final, and names their
+ * hashes if it fails after sending. Repeating the failed call on the same object resumes it. It
+ * pays at most 500 gwei for gas and writes no file, unless it has other {@link PaymentOptions}.
+ * Logs and errors contain neither the payer's secret nor more of a URL than its host and port. Not
+ * thread-safe.
  */
 public final class L1Contracts implements AutoCloseable {
 
@@ -284,7 +286,7 @@ public final class L1Contracts implements AutoCloseable {
    */
   public Hash send(String inbox, long namespace, Bytes data)
       throws IOException, InterruptedException {
-    return transact(inbox, InboxContract.send(namespace, data));
+    return sender().pay(transaction(inbox, InboxContract.send(namespace, data)));
   }
 
   /**
@@ -304,7 +306,7 @@ public final class L1Contracts implements AutoCloseable {
       return found;
     });
     Contract bridge = new Contract(l1, new EthereumAddress(position.inbox()));
-    return finalized ? BridgeOpening.isFinal(l1, bridge) : BridgeOpening.isOpen(bridge, "latest");
+    return finalized ? BridgeOpening.isFinal(bridge) : BridgeOpening.isOpen(bridge, "latest");
   }
 
   /**
@@ -325,7 +327,7 @@ public final class L1Contracts implements AutoCloseable {
 
   /**
    * Deposits ether into a bridge that {@linkplain #isOpen has opened}, and returns the
-   * transaction's hash.
+   * transaction's hash once L1 has finalized it.
    *
    * @param to the recipient on the EVM chain
    * @param wei a whole number of gwei
@@ -338,11 +340,11 @@ public final class L1Contracts implements AutoCloseable {
 
   /**
    * Like {@link #deposit(String, String, BigInteger)}, but all calls with one id make one deposit,
-   * also after a success. With a {@linkplain PaymentOptions#withJournal journal}, that holds across
-   * crashes; without one, for this object.
+   * also after a success or a crash.
    *
    * @param id 1 to 256 characters, such as an order's number. It is not sent to L1
    * @throws IllegalArgumentException also if the id has been used with other arguments
+   * @throws IllegalStateException if there is no {@linkplain PaymentOptions#withJournal journal}
    */
   public Hash deposit(String bridge, String to, BigInteger wei, String id)
       throws IOException, InterruptedException {
@@ -354,14 +356,18 @@ public final class L1Contracts implements AutoCloseable {
     if (wei.signum() <= 0) {
       throw new IllegalArgumentException("a deposit must be at least 1 gwei, not " + wei + " wei");
     }
-    Bytes call = InboxContract.deposit(EthereumAddress.parse(to));
+    EthereumAddress recipient = EthereumAddress.parse(to);
+    Bytes call = InboxContract.deposit(recipient);
     return sender()
-        .pay(
+        .payFinally(
             id,
-            payment ->
-                Deposits.send(payment, requireBridge(bridge), call, wei)
-                    .field("transactionHash")
-                    .hash());
+            payment -> {
+              Deposit deposit = new Deposit(requireBridge(bridge), call, wei, recipient.bytes());
+              Deposit.Made made = Deposits.send(payment, deposit, () -> {});
+              return made.transaction().isPresent()
+                  ? made.transaction().get()
+                  : deposit.queue().transactionOf(made.index());
+            });
   }
 
   /**
@@ -486,18 +492,18 @@ public final class L1Contracts implements AutoCloseable {
 
   /**
    * Sends a withdrawal claim from {@link #proveTransfer} to a bridge, which pays the transfer's
-   * signer. Returns the L1 transaction's hash.
+   * signer. Returns the L1 transaction's hash once that is final.
    */
   public Hash withdraw(String bridge, Bytes claim) throws IOException, InterruptedException {
-    return transact(bridge, claim);
+    return sender().payFinally("", transaction(bridge, claim));
   }
 
   /**
    * Returns whether a bridge has paid out the withdrawal whose transfer on the EVM chain has this
-   * transaction hash.
+   * transaction hash, in a block that L1 has finalized.
    */
   public boolean isPaid(String bridge, Hash transfer) throws IOException {
-    return queue(bridge).isPaid(transfer);
+    return queue(bridge).paid(transfer).isSetFinally();
   }
 
   /** Closes the connections. A transaction that has been sent may still be mined. */
@@ -530,12 +536,10 @@ public final class L1Contracts implements AutoCloseable {
         .orElse(error);
   }
 
-  private Hash transact(String inbox, Bytes call) throws IOException, InterruptedException {
-    Sender paying = sender();
+  private Sender.Job<Hash> transaction(String inbox, Bytes call) throws IOException {
     InboxContract queue = queue(inbox);
     queue.exit(); // Check the contract first: an address without it would accept the call.
-    return paying.pay(
-        payment -> payment.send(queue.address(), call).field("transactionHash").hash());
+    return payment -> payment.send(queue.address(), call).field("transactionHash").hash();
   }
 
   private InboxContract requireBridge(String address) throws IOException {

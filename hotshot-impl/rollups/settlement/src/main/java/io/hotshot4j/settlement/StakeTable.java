@@ -44,11 +44,11 @@ import java.util.function.Supplier;
  * StakedMembers}.
  *
  * <p>A stake belongs to the account that paid it, and is named by the {@linkplain #addressOf
- * member's address}. Methods that send a transaction wait until it is mined. If the contract would
- * refuse it, they send nothing and throw an {@link IOException} that says what to do. They wait for
- * the account's other pending transactions, log each hash before sending, and name it in any later
- * exception. Logs and errors contain neither the payer's secret nor more of a URL than its host and
- * port. Not thread-safe.
+ * member's address}. Methods that send a transaction wait until it is mined, and those that pay or
+ * claim a stake until it is final. If the contract would refuse it, they send nothing and throw an
+ * {@link IOException} that says what to do. They wait for the account's other pending transactions,
+ * log each hash before sending, and name it in any later exception. Logs and errors contain neither
+ * the payer's secret nor more of a URL than its host and port. Not thread-safe.
  */
 public final class StakeTable implements AutoCloseable {
   private static final BigInteger GWEI = BigInteger.TEN.pow(9);
@@ -310,7 +310,7 @@ public final class StakeTable implements AutoCloseable {
         "only the admitter %s sets limits, and this account is %s; use the admitter's secret",
         terms.admitter(),
         account());
-    send(call, 0);
+    send(call);
   }
 
   /**
@@ -371,7 +371,12 @@ public final class StakeTable implements AutoCloseable {
         new Registration.Scope(genesis(), chainId, contract.address(), account(), before.nonce());
     Registration signed =
         Registration.sign(scope, Ed25519.signer(key), key::deriveSecret, gwei, url);
-    send(signed.call(address), gwei - before.gwei());
+    Bytes call = signed.call(address);
+    BigInteger wei = BigInteger.valueOf(gwei - before.gwei()).multiply(GWEI);
+    EthereumAddress table = contract.address();
+    sender()
+        .payFinally(
+            "", it -> wei.signum() == 0 ? it.update(table, call) : it.send(table, call, wei));
   }
 
   /**
@@ -383,7 +388,7 @@ public final class StakeTable implements AutoCloseable {
   public void leave(String member) throws IOException, InterruptedException {
     EthereumAddress address = EthereumAddress.parse(member);
     if (!checks().requireOwner(address, contract.stakeOf("latest", address)).hasLeft()) {
-      send(new AbiWriter().address(address).call("resign(address)"), 0);
+      send(new AbiWriter().address(address).call("resign(address)"));
     }
   }
 
@@ -402,8 +407,8 @@ public final class StakeTable implements AutoCloseable {
 
   /**
    * Has the contract repay the stake of a member that has left to the paying account, and returns
-   * the amount in gwei. The call needs the light client's committee, which is taken from the
-   * builder's genesis, members or nodes, or else from L1.
+   * the amount in gwei once L1 has finalized that. The call needs the light client's committee,
+   * which is taken from the builder's genesis, members or nodes, or else from L1.
    */
   public long claim(String member) throws IOException, InterruptedException {
     EthereumAddress address = EthereumAddress.parse(member);
@@ -431,7 +436,8 @@ public final class StakeTable implements AutoCloseable {
           terms.lightClient(),
           release);
     }
-    send(new AbiWriter().address(address).bytes(committee).call("claim(address,bytes)"), 0);
+    Bytes call = new AbiWriter().address(address).bytes(committee).call("claim(address,bytes)");
+    sender().payFinally("", payment -> payment.update(contract.address(), call));
     return stake.gwei();
   }
 
@@ -448,11 +454,8 @@ public final class StakeTable implements AutoCloseable {
     return sender().address();
   }
 
-  private void send(Bytes data, long gwei) throws IOException, InterruptedException {
-    BigInteger wei = BigInteger.valueOf(gwei).multiply(GWEI);
-    EthereumAddress table = contract.address();
-    sender()
-        .pay(payment -> gwei == 0 ? payment.update(table, data) : payment.send(table, data, wei));
+  private void send(Bytes data) throws IOException, InterruptedException {
+    sender().pay(payment -> payment.update(contract.address(), data));
   }
 
   /** Ends the connections. A transaction that has been sent may still be mined. */

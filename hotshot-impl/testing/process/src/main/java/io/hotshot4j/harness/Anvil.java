@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** An anvil process on a free port of loopback. */
@@ -24,6 +25,9 @@ public final class Anvil implements AutoCloseable, ProxyProvider.Backend {
 
   /** Anvil's default. */
   public static final long CHAIN_ID = 31_337;
+
+  /** The option that makes each block final at once, so that no payment waits for more blocks. */
+  public static final String FINAL_AT_ONCE = "--slots-in-an-epoch=0";
 
   private static final String FIRST_ACCOUNT = "0xf39fd6e51aad88f6f4ce6ab8827279cfffb92266";
 
@@ -45,8 +49,9 @@ public final class Anvil implements AutoCloseable, ProxyProvider.Backend {
   /**
    * Starts a chain that mines only when it is told, with a fixed fork so that gas is comparable.
    */
-  public static Anvil manual(Path program) throws IOException {
-    return new Anvil(program, "--hardfork=prague", "--no-mining", "--prune-history");
+  public static Anvil manual(Path program, String... options) throws IOException {
+    Stream<String> fixed = Stream.of("--hardfork=prague", "--no-mining", "--prune-history");
+    return new Anvil(program, Stream.concat(fixed, Stream.of(options)).toArray(String[]::new));
   }
 
   private void start() {

@@ -35,6 +35,7 @@ final class GethNode {
   private final Consumer<Trouble> troubles;
   private final Map<String, GethPool> pools = new TreeMap<>();
   private final NavigableSet<Long> checkpoints = new TreeSet<>();
+  private String hurried = "";
   private long head;
   private long finalityDepth = 1;
   private long baseFee = GWEI;
@@ -51,12 +52,14 @@ final class GethNode {
   void mine() throws IOException {
     anvil.call("anvil_setNextBlockBaseFeePerGas", Json.quantity(baseFee));
     pools.values().removeIf(GethPool::isEmpty);
+    boolean isHurried = false;
     for (Map.Entry<String, GethPool> pool : pools.entrySet()) {
       long nonce = nonce(pool.getKey(), head);
       for (SignedTransaction each : pool.getValue().take(nonce, baseFee)) {
         anvil.call("eth_sendRawTransaction", each.encoded());
         nonce++;
         finalizeThisEpoch();
+        isHurried |= pool.getKey().equalsIgnoreCase(hurried);
       }
       if (pool.getValue().pendingNonce(nonce) > nonce) {
         troubles.accept(Trouble.CAP_BELOW_BASE_FEE);
@@ -64,6 +67,13 @@ final class GethNode {
     }
     anvil.mine(1);
     head++;
+    if (isHurried) {
+      finalizeBeyondStates();
+    }
+  }
+
+  void hurry(String account) {
+    hurried = account;
   }
 
   /**

@@ -93,6 +93,14 @@ public final class HostedProvider implements AutoCloseable {
     node.finalizeBeyondStates();
   }
 
+  /**
+   * Calls {@link #finalizeBeyondStates} after each transaction of an account from now on, so that
+   * its payments need not wait for 128 blocks.
+   */
+  public synchronized void finalizeTransactionsOf(String account) {
+    node.hurry(account);
+  }
+
   /** Waits for a condition, which counts as false while it throws an exception. */
   public void await(String what, Callable<Boolean> condition) {
     Eventually.retryUntil(what, condition);

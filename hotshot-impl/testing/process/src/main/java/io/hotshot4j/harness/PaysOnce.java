@@ -81,10 +81,13 @@ public final class PaysOnce implements Rpc {
       mined.add(String.valueOf(hash.plain()));
       return hash;
     }
+    // Each block is final at once, because nothing here reorganizes the chain.
+    Object[] latest =
+        Arrays.stream(parameters).map(it -> "finalized".equals(it) ? "latest" : it).toArray();
     String request = mined + method + Arrays.toString(parameters);
     Json answer = answers.get(request);
     if (answer == null) {
-      answer = node.call(method, parameters);
+      answer = node.call(method, latest);
       answers.put(request, answer);
     }
     return answer;

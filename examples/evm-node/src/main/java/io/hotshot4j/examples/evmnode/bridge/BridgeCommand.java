@@ -91,12 +91,13 @@ abstract class BridgeCommand extends Subcommand {
 
   final L1Contracts connect(boolean pays) {
     return pays
-        ? L1Contracts.connect(open(l1.providers()), secret(), this::tell, payments.options(this))
+        ? L1Contracts.connect(
+            open(l1.providers()), secret(), this::tell, payments.options(this, timeout))
         : L1Contracts.connect(open(l1.providers()));
   }
 
   final Sender wallet(L1Client chain, Consumer<String> notices) {
-    return Sender.wallet(chain, Payer.of(secret()), notices, payments.options(this));
+    return Sender.wallet(chain, Payer.of(secret()), notices, payments.options(this, timeout));
   }
 
   /** Returns the payment's id, or an empty string. */

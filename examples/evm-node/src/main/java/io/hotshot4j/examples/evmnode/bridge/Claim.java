@@ -11,6 +11,7 @@ import io.hotshot4j.examples.evmnode.settlement.NodeApi;
 import io.hotshot4j.examples.evmnode.settlement.Nodes;
 import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.settlement.L1Contracts;
+import io.hotshot4j.settlement.internal.l1.InboxContract;
 import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.util.Optional;
@@ -49,6 +50,9 @@ record Claim(
   Optional<Bytes> call(Optional<Place> given, Consumer<Place> onFound) throws IOException {
     if (contracts.isPaid(bridge, hash)) {
       return Optional.empty();
+    }
+    if (new InboxContract(l1, EthereumAddress.parse(bridge)).paid(hash).isSet()) {
+      throw new IOException("the bridge has paid the transfer, but L1 has not finalized that");
     }
     Place place = given.isPresent() ? given.get() : find(onFound);
     return Optional.of(nodes.ask(node -> call(node, place.number(), place.index())));

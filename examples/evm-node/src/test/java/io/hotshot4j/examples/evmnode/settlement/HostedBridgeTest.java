@@ -101,6 +101,7 @@ class HostedBridgeTest {
       l1.await("a block is settled", () -> node.client.finalized().number() > 0);
 
       l1.finalizeBeyondStates();
+      l1.finalizeTransactionsOf(USER.toString());
       String transfer = printed("transfer", run(user, "withdraw", "2", eth));
       assertEquals("already paid", run(user, "withdraw", transfer, eth).strip());
 

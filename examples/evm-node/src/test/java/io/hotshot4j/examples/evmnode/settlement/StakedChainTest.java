@@ -42,7 +42,7 @@ class StakedChainTest {
   @Test
   void aRegisteredNodeBecomesAMemberAndSignsStates(@TempDir Path directory) throws Exception {
     assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 26 or later");
-    try (Anvil l1 = new Anvil(Tools.anvil(Program.tools()));
+    try (Anvil l1 = new Anvil(Tools.anvil(Program.tools()), Anvil.FINAL_AT_ONCE);
         LocalChain chain = new LocalChain(directory, 4)) {
       l1.fund(StakeTable.accountOf(PAYER));
       String client = LightClient.deploy(l1.url(), PAYER, chain.genesis());
@@ -57,7 +57,6 @@ class StakedChainTest {
         }
         stakes.seal();
       }
-      l1.mine(64); // The seal is final.
       for (Node node : chain.nodes()) {
         int observers = node.equals(chain.node(0)) ? 1 : 0;
         node.start(options(l1, inbox, table, "--peer-observers=" + observers));

@@ -48,7 +48,7 @@ class SeatUrlsTest {
     KeyPair leaver = Ed25519.insecureKeyPair(0);
     KeyPair mover = Ed25519.insecureKeyPair(1);
     Genesis genesis = Settlement.genesis(List.of(Seat.of(leaver)));
-    try (Anvil l1 = Anvils.with()) {
+    try (Anvil l1 = Anvils.with(Anvil.FINAL_AT_ONCE)) {
       String client = LightClient.deploy(l1.url(), Wallet.MNEMONIC, genesis);
       String address = StakeTable.deploy(l1.url(), Wallet.MNEMONIC, client, StakeTerms.open(1, 1));
       // The first provider is no L1 node.

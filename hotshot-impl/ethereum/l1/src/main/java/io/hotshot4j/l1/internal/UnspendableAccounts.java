@@ -49,7 +49,7 @@ public final class UnspendableAccounts {
   }
 
   /** Completes a description. The account is not quoted, because it may be a misplaced secret. */
-  static String objection(String what) {
+  public static String objection(String what) {
     return "funds for this account would be lost: it is " + what;
   }
 

@@ -8,6 +8,7 @@ import io.hotshot4j.chaos.bridge.Network.Node;
 import io.hotshot4j.ethereum.internal.http.JsonRpc;
 import io.hotshot4j.l1.Claim;
 import io.hotshot4j.rollup.L1Wallet;
+import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -29,6 +30,10 @@ final class BridgeLoad implements AutoCloseable {
   private static final int ACCOUNTS = 4;
   private static final int DEPOSITORS = 2;
   private static final int CLAIMERS = 6;
+
+  /** A payment waits for finality, during which its wallet can make others. */
+  private static final int THREADS_PER_WALLET = 3;
+
   private static final List<String> DEPOSITS =
       List.of("credit", "credit", "fail", "credit", "spin");
   private static final List<String> WITHDRAWALS =
@@ -77,10 +82,14 @@ final class BridgeLoad implements AutoCloseable {
     return all;
   }
 
-  void startSpending(SeededWorkers workers) {
+  void startSpending(SeededWorkers workers) throws IOException {
+    String outsider = rpc.call("eth_accounts").items().getLast().text();
+    workers.repeat("deposit without a wallet", 600, random -> depositRaw(outsider, random));
     for (L1Wallet wallet : wallets.subList(0, DEPOSITORS)) {
       AtomicLong turn = new AtomicLong();
-      workers.repeat("deposit", 600, random -> deposit(wallet, next(DEPOSITS, turn), random));
+      for (int i = 0; i < THREADS_PER_WALLET; i++) {
+        workers.repeat("deposit", 600, random -> deposit(wallet, next(DEPOSITS, turn), random));
+      }
     }
     for (int i = 0; i < 2; i++) {
       workers.repeat("transfer", 200, this::transfer);
@@ -99,7 +108,9 @@ final class BridgeLoad implements AutoCloseable {
   void startClaiming(SeededWorkers workers) throws IOException {
     workers.repeat("find claims", 400, this::findClaims);
     for (L1Wallet wallet : wallets.subList(DEPOSITORS, wallets.size())) {
-      workers.repeat("claim", 150, random -> claim(wallet, random));
+      for (int i = 0; i < THREADS_PER_WALLET; i++) {
+        workers.repeat("claim", 150, random -> claim(wallet, random));
+      }
     }
     String outsider = rpc.call("eth_accounts").items().getFirst().text();
     workers.repeat("repeat a claim", 1000, random -> repeat(outsider, random));
@@ -112,6 +123,24 @@ final class BridgeLoad implements AutoCloseable {
   private void deposit(L1Wallet wallet, String verb, Random random) throws Exception {
     String data = verb + " " + ids.incrementAndGet() + " " + random.nextInt(ACCOUNTS);
     wallet.deposit(100_000 + random.nextInt(900_000), Bytes.ofUtf8(data));
+  }
+
+  /** Sends a deposit that, unlike a wallet's, stays removed after a reorganization. */
+  private void depositRaw(String from, Random random) throws IOException {
+    Bytes data = Bytes.ofUtf8("credit " + ids.incrementAndGet() + " " + random.nextInt(ACCOUNTS));
+    rpc.call(
+        "eth_sendTransaction",
+        Map.of(
+            "from",
+            from,
+            "to",
+            bridge,
+            "gas",
+            "0x80000",
+            "value",
+            Json.quantity(100_000_000_000_000L),
+            "data",
+            Calls.deposit(data)));
   }
 
   private String execute(String verb, long id, Object to, Random random) throws Exception {

@@ -38,6 +38,10 @@ final class Calls {
     return data.toString();
   }
 
+  static String deposit(Bytes data) {
+    return call("deposit(bytes)", 32) + encode(data.toHex());
+  }
+
   static String claim(Claim claim) {
     String withdrawal = encode(claim.withdrawal().encoded().toHex());
     String path =

@@ -50,7 +50,6 @@ record Faults(BridgeDrill drill, L1Chain l1, Network network, Random random) {
 
   private static boolean hasEverything(List<Block> blocks) {
     return all(blocks, Effects::deposits).stream().anyMatch(it -> it.id().startsWith("credit"))
-        // A wallet may still be waiting for a deposit in the latest block, and send it again.
         && !all(blocks.subList(0, blocks.size() / 2), Effects::deposits).isEmpty()
         && !all(blocks, Effects::payments).isEmpty()
         && sum(blocks, Effects::updates) > 0

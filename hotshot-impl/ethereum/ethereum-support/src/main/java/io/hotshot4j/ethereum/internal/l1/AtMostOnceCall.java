@@ -1,28 +1,22 @@
 package io.hotshot4j.ethereum.internal.l1;
 
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.ethereum.internal.l1.DepositSearch.Found;
 import io.hotshot4j.ethereum.internal.l1.NonceSearch.Use;
 import io.hotshot4j.ethereum.internal.l1.NonceSearch.Way;
 import io.hotshot4j.support.internal.json.Json;
-import io.hotshot4j.support.internal.json.JsonException;
-import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
-import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * Executes one L1 contract call or transfer at most once, despite retries and crashes. Once its
  * transaction has been sent to a provider, the call keeps that nonce, whatever the provider
  * answered, until a finalized block has used the nonce without making the call. The rest of this
- * class only decides whether to wait or to fail.
+ * class only decides whether to wait or to fail, and reports a failure only once it is final.
  */
 final class AtMostOnceCall {
   private static final int MAX_STALE_NONCES = 3;
-
-  /** How long to wait for finality. Ethereum normally finalizes a block within 19 minutes. */
-  private static final Duration WAIT_FOR_FINALITY = Duration.ofMinutes(25);
-
-  private static final Duration POLL = Duration.ofSeconds(6);
 
   /** Classifies a transaction that was not sent for this call, but has used the call's nonce. */
   private enum Rival {
@@ -45,29 +39,33 @@ final class AtMostOnceCall {
 
   private final Sender sender;
   private final L1Client l1;
-  private final Scheduler time;
   private final PaymentJournal journal;
+  private final FinalityWait finality;
   private final Call call;
   private final String id;
-  private final Optional<Hash> event;
+  private final Optional<DepositSearch> queue;
   private final PaymentRunner.Guard guard;
   private Optional<NonceTransactions> inDoubt = Optional.empty();
 
+  /** L1's finalized block, as read before the facts that are compared with it; -1 until then. */
+  private long finalized = -1;
+
+  /** Creates a call, which is a deposit if {@code queue} is present. */
   AtMostOnceCall(
       Sender sender,
       L1Client l1,
-      PaymentJournal journal,
+      PaymentJobs jobs,
       Call call,
       String id,
-      Optional<Hash> event,
+      Optional<DepositSearch> queue,
       PaymentRunner.Guard guard) {
     this.sender = sender;
     this.l1 = l1;
-    this.time = l1.scheduler();
-    this.journal = journal;
+    this.journal = jobs.journal();
+    this.finality = jobs.finality();
     this.call = call;
     this.id = id;
-    this.event = event;
+    this.queue = queue;
     this.guard = guard;
   }
 
@@ -81,36 +79,60 @@ final class AtMostOnceCall {
 
   /**
    * Sends the call, or resumes the {@code earlier} transactions for it, and returns the receipt
-   * once it is mined. The receipt may show a revert.
+   * once it is mined. If the receipt shows a revert, that is final.
    */
   Json run(Optional<NonceTransactions> earlier) throws IOException, InterruptedException {
     inDoubt = earlier;
-    if (earlier.isPresent()) {
+    if (earlier.isPresent() && !sender.isUsed(earlier.get().nonce)) {
       NonceTransactions attempt = earlier.get();
-      sender.tell(
-          "resuming the earlier payment, the %s, instead of paying twice".formatted(attempt));
-      if (!sender.isUsed(attempt.nonce)) {
-        if (!attempt.isKnown(l1)) {
-          guard.check();
-        }
-        sender.closeGap(attempt.nonce);
+      requireUnpaid(attempt); // The account's EIP-7702 code can deposit without using a nonce.
+      if (!attempt.isKnown(l1)) {
+        guard.check();
       }
+      sender.closeGap(attempt.nonce);
     }
+    Optional<NonceTransactions> lost = Optional.empty();
     for (int stale = 0; stale <= MAX_STALE_NONCES; stale++) {
       if (inDoubt.isEmpty()) {
-        guard.check();
-        inDoubt = Optional.of(sender.begin(call, id));
+        inDoubt = Optional.of(begin(lost));
       }
       NonceTransactions attempt = inDoubt.get();
       Optional<Json> receipt = settle(attempt, inDoubt.equals(earlier));
       if (receipt.isPresent()) {
         return receipt.get();
       }
-      forget(attempt);
+      inDoubt = Optional.empty();
+      if (attempt.wasOffered()) {
+        lost = Optional.of(attempt);
+      }
     }
     throw new IOException(
         "other transactions keep taking the nonces of %s; nothing has been paid"
             .formatted(sender.address()));
+  }
+
+  /**
+   * Chooses a nonce for the call.
+   *
+   * @param lost the call's previous attempt, which stays in the journal until the new one is sent
+   */
+  private NonceTransactions begin(Optional<NonceTransactions> lost)
+      throws IOException, InterruptedException {
+    guard.check();
+    NonceTransactions attempt = sender.begin(call, id);
+    if (lost.isPresent()) {
+      // Check after choosing the nonce, which waits for the owner's pending transactions.
+      requireUnpaid(lost.get());
+      attempt.succeed(lost.get());
+    }
+    if (queue.isPresent()) {
+      long block = attempt.origin.block();
+      attempt.startAt(
+          lost.isPresent()
+              ? lost.get().start()
+              : new NonceTransactions.Start(block, L1Header.read(l1, block).timeSeconds()));
+    }
+    return attempt;
   }
 
   /**
@@ -119,65 +141,112 @@ final class AtMostOnceCall {
    */
   private Optional<Json> settle(NonceTransactions attempt, boolean isResumed)
       throws IOException, InterruptedException {
-    long end = time.nanoTime() + WAIT_FOR_FINALITY.toNanos();
-    long finalized = -1;
     while (true) {
-      Sender.Outcome outcome =
-          sender.send(attempt, search -> search.after(attempt.origin.block(), call, event));
+      Sender.Outcome outcome = sender.send(attempt, search -> find(search, attempt));
       if (!attempt.wasOffered()) {
         return Optional.empty();
       }
-      long block;
       if (outcome.receipt().isPresent()) {
         Json receipt = outcome.receipt().get();
         if (receipt.field("status").counter() == 1) {
           return outcome.receipt();
         }
-        if (!attempt.hasFailed()) {
-          fail(attempt);
-          return outcome.receipt();
+        if (isFinal(receipt.field("blockNumber").counter(), "the transaction has reverted")) {
+          requireUnpaid(attempt);
+          return markFailed(attempt) ? outcome.receipt() : Optional.empty();
         }
-        block = receipt.field("blockNumber").counter();
-      } else {
-        Use use = outcome.rival().orElseThrow();
-        Hash hash = use.transaction().field("hash").hash();
-        switch (judge(attempt, use, isResumed)) {
-          case SPEED_UP -> {
-            sender.tell("the account has made this payment with the transaction " + hash);
-            attempt.adopt(hash);
-            journal.put(attempt);
-            continue;
-          }
-          case UNCLEAR -> throw unclear(attempt, hash);
-          case DELEGATED -> throw delegated(attempt, hash);
-          case OTHER_PAYMENT -> {
-            attempt.exclude(hash);
-            journal.put(attempt);
-          }
-          case CANCELLATION -> {
-            if (!attempt.hasFailed()) {
-              throw cancelled(attempt, hash);
-            }
-          }
-        }
-        block = use.block();
+        continue;
       }
-      // Finality was read before the outcome, so no reorganization lies between the two.
-      if (block <= finalized) {
+      Use use = outcome.rival().orElseThrow();
+      Rival rival = judge(attempt, use, isResumed);
+      if (rival == Rival.SPEED_UP) {
+        Hash hash = use.hash().orElseThrow();
+        sender.tell("the account has made this payment with the transaction " + hash);
+        attempt.adopt(hash);
+        journal.put(attempt);
+        continue;
+      }
+      if (rival == Rival.OTHER_PAYMENT) {
+        attempt.exclude(use.hash().orElseThrow());
+        journal.put(attempt);
+      }
+      if (isFinal(use.block(), "another transaction has used nonce " + attempt.nonce)) {
+        requireUnpaid(attempt);
+        requireNoReport(attempt, rival, use);
         return Optional.empty();
       }
-      finalized = awaitFinality(attempt, block, end);
+    }
+  }
+
+  private Optional<Use> find(NonceSearch search, NonceTransactions attempt) throws IOException {
+    if (queue.isEmpty()) {
+      return search.after(attempt.origin.block());
+    }
+    List<Long> blocks = queue.get().equalTo(attempt).stream().map(Found::block).toList();
+    return search.ofDeposit(attempt.origin.block(), blocks);
+  }
+
+  /**
+   * Returns whether a block was final before the caller read what happened in it. If not, it waits
+   * for that, and the caller must read again.
+   */
+  private boolean isFinal(long block, String event) throws IOException, InterruptedException {
+    if (block <= finalized) {
+      return true;
+    }
+    finalized = finality.until(block, event);
+    return false;
+  }
+
+  /**
+   * Throws if the call is a deposit, and the bridge's queue has an equal one that may be this
+   * payment. The journal then records it as such, so that a repeat returns it.
+   */
+  private void requireUnpaid(NonceTransactions attempt) throws IOException, InterruptedException {
+    while (queue.isPresent()) {
+      Optional<Found> equal = queue.get().unexplained(attempt);
+      if (equal.isEmpty()) {
+        return;
+      }
+      if (isFinal(equal.get().block(), "the account has made an equal deposit")) {
+        long index = equal.get().index();
+        journal.assign(call, Optional.of(attempt), new Deposit.Made(index, Optional.empty()));
+        inDoubt = Optional.empty();
+        throw new IOException(
+            ("instead of the %s, the account has made an equal deposit, message %d; check whether"
+                    + " you meant that one. A repeat takes it as this payment and sends nothing%s")
+                .formatted(
+                    attempt,
+                    index,
+                    id.isEmpty()
+                        ? "; after that, you can pay again"
+                        : ". If it is another, pay with a new id"));
+      }
+    }
+  }
+
+  /** Throws if the caller must learn of the transaction that has taken the nonce for good. */
+  private void requireNoReport(NonceTransactions attempt, Rival rival, Use use) throws IOException {
+    switch (rival) {
+      case UNCLEAR -> throw unclear(attempt, use.hash().orElseThrow());
+      case DELEGATED -> throw delegated(attempt, use.hash().orElseThrow());
+      case CANCELLATION -> {
+        if (markFailed(attempt)) {
+          throw cancelled(attempt, use.hash().map(Hash::toString).orElse("another transaction"));
+        }
+      }
+      case SPEED_UP, OTHER_PAYMENT -> {}
     }
   }
 
   private Rival judge(NonceTransactions attempt, Use use, boolean isResumed) throws IOException {
-    Json mined = use.transaction();
-    if (attempt.excludes(mined.field("hash").hash())) {
+    if (use.hash().filter(attempt::excludes).isPresent()) {
       return Rival.OTHER_PAYMENT;
     }
     if (use.way() != Way.OWN) {
-      return use.way() == Way.AUTHORIZATION ? Rival.CANCELLATION : Rival.DELEGATED;
+      return use.way() == Way.MAY_HAVE_CALLED ? Rival.DELEGATED : Rival.CANCELLATION;
     }
+    Json mined = use.transaction().orElseThrow();
     boolean isSame = Call.of(mined).equals(call);
     // An equal gas limit marks a speed-up: wallet apps usually keep the limit, whereas it differs
     // between equal payments.
@@ -199,20 +268,21 @@ final class AtMostOnceCall {
   }
 
   /**
-   * Records in the journal that the attempt's failure has been reported to the caller. It is
-   * reported only once: a caller that repeats the payment wants to pay despite the failure.
+   * Records in the journal that the attempt has failed, and returns whether that is news. A failure
+   * is reported only once: a caller that repeats the payment wants to pay despite it.
    */
-  private void fail(NonceTransactions attempt) throws IOException {
+  private boolean markFailed(NonceTransactions attempt) throws IOException {
+    boolean isNews = !attempt.hasFailed();
     attempt.markFailed();
     journal.put(attempt);
+    return isNews;
   }
 
-  private IOException cancelled(NonceTransactions attempt, Hash other) throws IOException {
-    fail(attempt);
+  private IOException cancelled(NonceTransactions attempt, String other) {
     inDoubt = Optional.empty();
     return new IOException(
-        ("the %s was replaced by %s, which does not make this payment. If you repeat the payment,"
-                + " it is sent once that is final")
+        ("the %s was replaced by %s, which does not make this payment. That is final; if you"
+                + " repeat the payment, it is sent again")
             .formatted(attempt, other));
   }
 
@@ -235,7 +305,7 @@ final class AtMostOnceCall {
         problem
             + (id.isEmpty()
                 ? "A repeat takes it as this payment and sends nothing; after that, you can pay again"
-                : "If not, pay with a new id once it is final"));
+                : "If not, pay with a new id"));
   }
 
   /**
@@ -247,47 +317,8 @@ final class AtMostOnceCall {
     inDoubt = Optional.empty();
     return new IOException(
         ("the %s was replaced by %s, in which the account's code (EIP-7702) may have made this"
-                + " payment. A repeat sends nothing. If that transaction is final and has not paid,"
+                + " payment. A repeat sends nothing. If that transaction has not paid,"
                 + " pay with a new id or another journal")
             .formatted(attempt, other));
-  }
-
-  /**
-   * Waits until L1 has finalized {@code block}, and returns the finalized block's number. Throws
-   * once the deadline {@code end}, in nanoseconds, has passed.
-   */
-  private long awaitFinality(NonceTransactions attempt, long block, long end)
-      throws IOException, InterruptedException {
-    for (int polls = 0; ; polls++) {
-      boolean isOver = time.nanoTime() - end >= 0;
-      try {
-        long finalized = l1.readFinalized();
-        if (finalized >= block) {
-          return finalized;
-        }
-      } catch (JsonException e) {
-        if (isOver) {
-          throw e;
-        }
-      }
-      if (isOver) {
-        throw new L1Fault(
-            L1Fault.Kind.PENDING,
-            ("nonce %d was used without making this payment, but L1 has not finalized block %d;"
-                    + " repeat it once it has. An idle development chain needs more blocks for that")
-                .formatted(attempt.nonce, block));
-      }
-      if (polls == 0) {
-        sender.tell(
-            "nonce %d was used without making this payment, which is sent again once L1 has finalized block %d"
-                .formatted(attempt.nonce, block));
-      }
-      time.sleep(POLL);
-    }
-  }
-
-  private void forget(NonceTransactions attempt) throws IOException {
-    inDoubt = Optional.empty();
-    journal.remove(attempt);
   }
 }

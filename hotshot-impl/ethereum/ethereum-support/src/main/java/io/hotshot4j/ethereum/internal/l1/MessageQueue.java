@@ -1,13 +1,18 @@
 package io.hotshot4j.ethereum.internal.l1;
 
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalReader;
+import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.ethereum.internal.http.Rpc;
+import io.hotshot4j.ethereum.internal.types.AbiWriter;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.ethereum.internal.types.Keccak;
 import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,9 +38,19 @@ public class MessageQueue {
   /** The longest such time that a bridge accepts. */
   public static final Duration MAX_DELAY = Duration.ofDays(180);
 
-  static final Hash SENT = Keccak.hash(Bytes.ofUtf8("Sent(uint64,address,uint64,uint64)"));
+  private static final Hash SENT = Keccak.hash(Bytes.ofUtf8("Sent(uint64,address,uint64,uint64)"));
+
+  private static final String READ = "read(uint64,uint64)";
+  private static final int WORD = 32;
+  private static final int MAX_DATA_BYTES = 4096;
 
   private final Contract contract;
+
+  /** A message of the queue, without its namespace. */
+  public record Entry(long index, EthereumAddress sender, long gwei, Bytes data) {}
+
+  /** The number and the time, in Unix seconds, of the L1 block in which a message was sent. */
+  public record Place(long block, long seconds) {}
 
   /** Creates a reader for the contract at an address. */
   public MessageQueue(Rpc provider, EthereumAddress address) {
@@ -138,18 +153,106 @@ public class MessageQueue {
     return contract.number("overdue()") != 0;
   }
 
+  /** Returns where a message was sent, which must exist. */
+  public Place sentAt(long index) throws IOException {
+    Bytes words = contract.read("sentAt(uint64)", new AbiWriter().number(index), 2);
+    return new Place(Contract.number(words, 0), Contract.number(words, 1));
+  }
+
+  /**
+   * Returns the contract's encoding of up to 16 messages from index {@code first} on, which were
+   * sent in blocks up to {@code until}. A provider that lacks that block answers with a revert.
+   */
+  public Bytes page(long first, long until) throws IOException {
+    Bytes result = contract.call("latest", READ, new AbiWriter().number(first).number(until));
+    if (result.isEmpty()) {
+      throw contract.noCode(READ);
+    }
+    try {
+      CanonicalReader reader = new CanonicalReader(result);
+      long offset = Contract.number(reader.raw(WORD), 0);
+      long length = Contract.number(reader.raw(WORD), 0);
+      if (offset != WORD || length > reader.remaining()) {
+        throw new DecodeException("it is not a byte string");
+      }
+      Bytes content = reader.raw((int) length);
+      reader.raw(Math.floorMod(-length, WORD));
+      reader.end();
+      return content;
+    } catch (DecodeException e) {
+      throw malformedPage(e);
+    }
+  }
+
+  /** Returns the exception for a {@link #page} that cannot be decoded. */
+  public IOException malformedPage(DecodeException cause) {
+    return Contract.malformed(contract.provider().server(), READ, FailureText.text(cause));
+  }
+
+  /**
+   * Returns the messages of one sender from index {@code first} on, which were sent in blocks up to
+   * {@code until}. It takes a request for each 16 messages of all senders.
+   */
+  public List<Entry> sentBy(EthereumAddress sender, long first, long until) throws IOException {
+    List<Entry> found = new ArrayList<>();
+    for (var page = entries(first, until);
+        !page.isEmpty();
+        page = entries(page.getLast().index() + 1, until)) {
+      page.stream().filter(it -> it.sender().equals(sender)).forEach(found::add);
+    }
+    return found;
+  }
+
+  /** Returns the messages of one {@link #page}. */
+  public List<Entry> entries(long first, long until) throws IOException {
+    try {
+      CanonicalReader page = new CanonicalReader(page(first, until));
+      List<Entry> entries = new ArrayList<>();
+      for (int count = page.u8(); entries.size() < count; ) {
+        EthereumAddress sender = new EthereumAddress(page.raw(EthereumAddress.LENGTH));
+        page.i64(); // The namespace.
+        long index = first + entries.size();
+        entries.add(new Entry(index, sender, page.i64(), page.bytes(MAX_DATA_BYTES, "a message")));
+      }
+      return entries;
+    } catch (DecodeException e) {
+      throw malformedPage(e);
+    }
+  }
+
   /** Returns the index of the message that the transaction with this receipt has sent. */
   public long indexIn(Json receipt) throws IOException {
+    return indicesIn(receipt).stream()
+        .findFirst()
+        .orElseThrow(() ->
+            new IOException(
+                "the L1 transaction sent no message; check that " + address() + " is an inbox"));
+  }
+
+  List<Long> indicesIn(Json receipt) throws IOException {
+    List<Long> indices = new ArrayList<>();
     for (Json log : receipt.field("logs").items()) {
       List<Json> topics = log.field("topics").items();
       if (log.field("address").bytes().equals(address().bytes())
           && topics.size() > 1
           && topics.get(0).hash().equals(SENT)) {
-        return Contract.number(topics.get(1).bytes(Hash.LENGTH), 0);
+        indices.add(Contract.number(topics.get(1).bytes(Hash.LENGTH), 0));
       }
     }
-    throw new IOException(
-        "the L1 transaction sent no message; check that " + address() + " is an inbox");
+    return indices;
+  }
+
+  /** Returns the hash of the transaction that has sent a message, from the provider's logs. */
+  public Hash transactionOf(long index) throws IOException {
+    long block = sentAt(index).block();
+    Hash topic = Hash.of(new AbiWriter().number(index).toBytes().toByteArray());
+    List<Json> logs = LogSearch.oldestFirst(contract, List.of(SENT, topic), block, block).all();
+    if (logs.isEmpty()) {
+      throw new IOException(
+          "the deposit is message %d, but %s lacks the logs of its block, %d; use another provider"
+              .formatted(index, contract.provider().server(), block));
+    }
+    return logs.getFirst().field("transactionHash").hash();
   }
 
   private Optional<EthereumAddress> addressOf(String function) throws IOException {

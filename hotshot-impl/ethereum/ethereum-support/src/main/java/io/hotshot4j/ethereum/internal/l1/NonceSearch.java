@@ -7,9 +7,11 @@ import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Finds the transaction that has used a nonce of an account, as its own or in an EIP-7702
@@ -24,28 +26,15 @@ record NonceSearch(L1Client l1, long chainId, EthereumAddress account, long nonc
    */
   private static final int MAX_REORGANIZED = 128;
 
-  /**
-   * The number of blocks to scan above which the called contract's logs are searched first, as a
-   * shortcut. If the logs show nothing, the blocks are still scanned.
-   */
-  private static final int MAX_READ_BLOCKS = 256;
-
-  /**
-   * How many blocks after the nonce's use to search for more transactions that carry the same
-   * EIP-7702 authorization. Anybody can copy an authorization, so the transaction that it was meant
-   * for may follow some blocks later.
-   */
-  private static final int SPONSOR_BLOCKS = 64;
-
   /** How a transaction has used the nonce. */
   enum Way {
     /** The account sent the transaction itself, with that nonce. */
     OWN,
     /**
-     * The transaction carries the account's EIP-7702 authorization with that nonce, and has not
-     * made the payment.
+     * The nonce was used in another way, such as by an EIP-7702 authorization. Unless the payment
+     * is a deposit, that transaction is known not to have made it.
      */
-    AUTHORIZATION,
+    OTHER,
     /**
      * The transaction used the nonce as its own or in an EIP-7702 authorization, and the account's
      * delegated code may have made the payment's call.
@@ -53,8 +42,34 @@ record NonceSearch(L1Client l1, long chainId, EthereumAddress account, long nonc
     MAY_HAVE_CALLED
   }
 
-  /** The transaction that has used the nonce, and a block by which the nonce was used. */
-  record Use(long block, Json transaction, Way way) {}
+  /** A block by which the nonce was used, and the transaction that used it, if that is known. */
+  record Use(long block, Optional<Json> transaction, Way way) {
+    Optional<Hash> hash() throws JsonException {
+      return transaction.isEmpty()
+          ? Optional.empty()
+          : Optional.of(transaction.get().field("hash").hash());
+    }
+  }
+
+  /** The blocks, inclusive, of which one has used the nonce. */
+  private record Range(long first, long last) {}
+
+  /** Returns the transactions that an account has sent in a block. */
+  static List<Json> sentBy(L1Client l1, EthereumAddress account, long block) throws IOException {
+    List<Json> own = new ArrayList<>();
+    for (Json mined : transactions(l1, block).orElse(List.of())) {
+      if (mined.field("from").bytes().equals(account.bytes())) {
+        own.add(mined);
+      }
+    }
+    return own;
+  }
+
+  /** Returns a block's transactions, or empty if the provider lacks the block. */
+  private static Optional<List<Json>> transactions(L1Client l1, long number) throws IOException {
+    Json block = l1.call("eth_getBlockByNumber", Json.quantity(number), true);
+    return block.isNull() ? Optional.empty() : Optional.of(block.field("transactions").items());
+  }
 
   /** Searches the latest 16 blocks for a transaction that the account sent with the nonce. */
   Optional<Use> recent() throws IOException {
@@ -63,81 +78,101 @@ record NonceSearch(L1Client l1, long chainId, EthereumAddress account, long nonc
   }
 
   /**
+   * Returns how the nonce of a deposit was used; empty if it is unused. Only a few blocks are read,
+   * because the bridge's queue, not the transaction, tells whether the deposit has been made.
+   *
+   * @param unused a block in which the nonce was unused
+   * @param candidates the blocks in which the account has made an equal deposit
+   */
+  Optional<Use> ofDeposit(long unused, List<Long> candidates) throws IOException {
+    Optional<Range> range = locate(unused);
+    if (range.isEmpty()) {
+      return Optional.empty();
+    }
+    long last = range.get().last();
+    for (long block : Stream.concat(Stream.of(last), candidates.stream()).distinct().toList()) {
+      for (Json mined : sentBy(l1, account, block)) {
+        if (isOwn(mined)) {
+          return Optional.of(new Use(block, Optional.of(mined), Way.OWN));
+        }
+      }
+    }
+    return Optional.of(new Use(last, Optional.empty(), Way.OTHER));
+  }
+
+  /**
    * Searches all blocks that can contain the transaction that used the nonce. Empty if the provider
    * does not show it.
    *
    * @param unused a block in which the nonce was unused
-   * @param event the signature hash of an event that the call emits, with the account as its second
-   *     indexed argument
    */
-  Optional<Use> after(long unused, Call call, Optional<Hash> event) throws IOException {
-    long first = Math.max(1, unused - MAX_REORGANIZED);
-    long head = l1.head();
-    long last = head;
-    if (count(last).orElse(0L) <= nonce) {
+  Optional<Use> after(long unused) throws IOException {
+    Optional<Range> range = locate(unused);
+    if (range.isEmpty()) {
       return Optional.empty();
     }
-    // Binary search for the block that used the nonce. If the provider lacks old states, it ends at
-    // the oldest one that the provider has.
-    for (long low = first; low < last; ) {
-      long middle = (low + last) >>> 1;
-      Optional<Long> count = count(middle);
-      if (count.orElse(0L) > nonce) {
-        last = middle;
-      } else {
-        low = middle + 1;
-        first = count.isPresent() ? low : first;
-      }
-    }
-    if (last - unused > MAX_READ_BLOCKS && first < last && event.isPresent()) {
-      Optional<Use> use = inLogs(call.to().orElseThrow(), event.get(), first, last);
-      if (use.isPresent()) {
-        return use;
-      }
-    }
-    // A replacement usually follows soon after the original.
-    long start = Math.min(last, Math.max(first, unused + 1));
+    long first = range.get().first();
+    long last = range.get().last();
     Authorizations seen = new Authorizations(this);
-    Optional<Use> own = read(start, last, seen);
-    if (own.isEmpty() && start != first) {
+    Optional<Use> own = read(last, last, seen);
+    // A replacement usually follows soon after the original.
+    long start = Math.clamp(unused + 1, first, last);
+    if (own.isEmpty() && start < last) {
+      own = read(start, last - 1, seen);
+    }
+    if (own.isEmpty() && start > first) {
       own = read(start - 1, first, seen);
     }
     if (own.isPresent()) {
-      // A delegated account makes calls by sending them to itself, or through a contract that
-      // calls it. Only an event tells the latter from an ordinary transaction.
-      Json mined = own.get().transaction();
+      // A delegated account makes calls by sending them to itself.
+      Json mined = own.get().transaction().orElseThrow();
       Call made = Call.of(mined);
-      boolean isIndirect =
-          event.isPresent() ? !made.to().equals(call.to()) : made.to().equals(Optional.of(account));
-      return isIndirect
+      return made.to().equals(Optional.of(account))
               && !made.data().isEmpty()
-              && mayHaveCalled(mined, call, event, seen, own.get().block())
-          ? Optional.of(new Use(own.get().block(), mined, Way.MAY_HAVE_CALLED))
+              && mayHaveCalled(mined, seen, own.get().block())
+          ? Optional.of(new Use(own.get().block(), Optional.of(mined), Way.MAY_HAVE_CALLED))
           : own;
     }
-    if (seen.sponsors.isEmpty()) {
-      return Optional.empty();
-    }
-    long end = Math.min(head, last + SPONSOR_BLOCKS);
-    if ((end > last && read(last + 1, end, seen).isPresent()) || seen.hasGap) {
+    if (seen.sponsors.isEmpty() || seen.hasGap) {
       return Optional.empty();
     }
     // Only the first sponsor has used the nonce, but L1 runs the calls of all of them.
     for (Json sponsor : seen.sponsors) {
-      if (mayHaveCalled(sponsor, call, event, seen, end)) {
-        return Optional.of(new Use(last, sponsor, Way.MAY_HAVE_CALLED));
+      if (mayHaveCalled(sponsor, seen, last)) {
+        return Optional.of(new Use(last, Optional.of(sponsor), Way.MAY_HAVE_CALLED));
       }
     }
-    return Optional.of(new Use(last, seen.sponsors.getFirst(), Way.AUTHORIZATION));
+    return Optional.of(new Use(last, Optional.of(seen.sponsors.getFirst()), Way.OTHER));
   }
 
   /**
-   * Returns whether the account's EIP-7702 code may have made {@code call} within the transaction
-   * {@code mined}. Returns false only with proof that it did not.
+   * Bisects the account's nonce over the blocks; empty if the nonce is unused. The range ends at
+   * the block that has used the nonce, or at the oldest one whose state the provider has.
    */
-  private boolean mayHaveCalled(
-      Json mined, Call call, Optional<Hash> event, Authorizations seen, long block)
-      throws IOException {
+  private Optional<Range> locate(long unused) throws IOException {
+    long last = l1.head();
+    if (count(last) <= nonce) {
+      return Optional.empty();
+    }
+    long first = Math.clamp(unused - MAX_REORGANIZED, Math.min(1, last), last);
+    for (long low = first; low < last; ) {
+      long middle = (low + last) >>> 1;
+      long count = count(middle);
+      if (count > nonce) {
+        last = middle;
+      } else {
+        low = middle + 1;
+        first = count > 0 ? low : first;
+      }
+    }
+    return Optional.of(new Range(first, last));
+  }
+
+  /**
+   * Returns whether the account's EIP-7702 code may have made a call within the transaction {@code
+   * mined}. Returns false only with proof that it did not.
+   */
+  private boolean mayHaveCalled(Json mined, Authorizations seen, long block) throws IOException {
     String hash = mined.field("hash").hash().toString();
     Json receipt = l1.call("eth_getTransactionReceipt", hash);
     if (receipt.isNull()) {
@@ -146,17 +181,10 @@ record NonceSearch(L1Client l1, long chainId, EthereumAddress account, long nonc
     if (receipt.field("status").counter() == 0) {
       return false;
     }
-    if (event.isPresent()) {
-      for (Json log : receipt.field("logs").items()) {
-        if (log.field("address").bytes().equals(call.to().orElseThrow().bytes())
-            && isOfAccount(log, event.get())) {
-          return true;
-        }
-      }
-      return false;
+    if (count(block) == 0) {
+      return true; // The provider lacks the state, and may show any account without code.
     }
-    // A call without an event leaves no trace in a receipt, so the only proof is that the
-    // transaction ran no code at all.
+    // A call leaves no trace in a receipt, so the only proof is that no code ran at all.
     EthereumAddress to = Call.of(mined).to().orElse(account);
     boolean runsDelegate = to.equals(account) && seen.sponsors.contains(mined);
     for (EthereumAddress each : runsDelegate ? seen.delegates : Set.of(to)) {
@@ -168,16 +196,13 @@ record NonceSearch(L1Client l1, long chainId, EthereumAddress account, long nonc
     return false;
   }
 
-  private boolean isOfAccount(Json log, Hash event) throws IOException {
-    List<Json> topics = log.field("topics").items();
-    return topics.size() > 2
-        && topics.get(0).hash().equals(event)
-        && Contract.addressAt(topics.get(2).bytes(32), 0).equals(account);
-  }
-
-  private Optional<Long> count(long block) throws IOException {
+  /**
+   * Returns the account's nonce after a block. 0 proves nothing: it also stands for a state that
+   * the provider lacks, for which Besu answers 0 and other clients an error.
+   */
+  private long count(long block) throws IOException {
     Optional<Json> count = state("eth_getTransactionCount", account, block);
-    return count.isEmpty() ? Optional.empty() : Optional.of(count.get().counter());
+    return count.isEmpty() ? 0 : count.get().counter();
   }
 
   /** Reads an account's nonce or code in a block. Empty if the provider lacks the block's state. */
@@ -199,9 +224,9 @@ record NonceSearch(L1Client l1, long chainId, EthereumAddress account, long nonc
   private Optional<Use> read(long from, long to, Authorizations seen) throws IOException {
     long step = from <= to ? 1 : -1;
     for (long number = from; number != to + step; number += step) {
-      Json block = l1.call("eth_getBlockByNumber", Json.quantity(number), true);
-      seen.hasGap |= block.isNull();
-      List<Json> all = block.isNull() ? List.of() : block.field("transactions").items();
+      Optional<List<Json>> block = transactions(l1, number);
+      seen.hasGap |= block.isEmpty();
+      List<Json> all = block.orElse(List.of());
       for (Json mined : all) {
         try {
           seen.add(mined);
@@ -211,7 +236,7 @@ record NonceSearch(L1Client l1, long chainId, EthereumAddress account, long nonc
       }
       for (Json mined : all) {
         if (isOwn(mined)) {
-          return Optional.of(new Use(number, mined, Way.OWN));
+          return Optional.of(new Use(number, Optional.of(mined), Way.OWN));
         }
       }
     }
@@ -221,19 +246,5 @@ record NonceSearch(L1Client l1, long chainId, EthereumAddress account, long nonc
   private boolean isOwn(Json mined) throws IOException {
     return mined.field("from").bytes().equals(account.bytes())
         && mined.field("nonce").counter() == nonce;
-  }
-
-  private Optional<Use> inLogs(EthereumAddress contract, Hash event, long from, long to)
-      throws IOException {
-    for (Json log : new Contract(l1, contract).logs(event, from, to)) {
-      if (isOfAccount(log, event)) {
-        Json mined = l1.call("eth_getTransactionByHash", log.field("transactionHash").text());
-        // If the account's code has made the call, the nonce may be a sponsor's.
-        if (isOwn(mined) && Call.of(mined).to().equals(Optional.of(contract))) {
-          return Optional.of(new Use(log.field("blockNumber").counter(), mined, Way.OWN));
-        }
-      }
-    }
-    return Optional.empty();
   }
 }

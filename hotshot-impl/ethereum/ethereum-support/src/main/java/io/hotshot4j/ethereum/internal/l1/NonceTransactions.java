@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -44,6 +45,14 @@ final class NonceTransactions {
    */
   record Origin(String id, long block, long seconds) {}
 
+  /**
+   * The L1 block at which a deposit's first attempt began. Earlier messages are not this payment.
+   *
+   * @param seconds that block's time; {@link Long#MAX_VALUE} if an earlier release has not recorded
+   *     it
+   */
+  record Start(long block, long seconds) {}
+
   private record Offer(Hash hash, Fees fees) {}
 
   final Call call;
@@ -57,6 +66,12 @@ final class NonceTransactions {
   /** Transactions with this nonce that belong to other payments. */
   private final Set<Hash> others = new LinkedHashSet<>();
 
+  /** For a deposit, the indices of equal messages that belong to other payments. */
+  private final Set<Long> otherMessages = new LinkedHashSet<>();
+
+  private Optional<Start> start = Optional.empty();
+  private Optional<Deposit.Made> message = Optional.empty();
+  private Optional<NonceTransactions> predecessor = Optional.empty();
   private Optional<Fees> pooled;
   private boolean wasAccepted;
   private boolean mayBePooled;
@@ -133,6 +148,58 @@ final class NonceTransactions {
 
   boolean excludes(Hash hash) {
     return others.contains(hash);
+  }
+
+  Set<Hash> otherTransactions() {
+    return Set.copyOf(others);
+  }
+
+  /** Returns whether a call sends the same amount to the same address as this one. */
+  boolean paysLike(Call other) {
+    return call.to().equals(other.to()) && call.wei().equals(other.wei());
+  }
+
+  /** Marks this as an attempt of a deposit that began at {@code first}. */
+  void startAt(Start first) {
+    start = Optional.of(first);
+  }
+
+  Start start() {
+    return start.orElse(new Start(origin.block(), Long.MAX_VALUE));
+  }
+
+  /** Returns whether this is a deposit whose message is not known for good. */
+  boolean awaitsMessage() {
+    return start.isPresent() && message.isEmpty();
+  }
+
+  /** Returns the message in a finalized block that is this deposit, once that is known. */
+  Optional<Deposit.Made> message() {
+    return message;
+  }
+
+  void assign(Deposit.Made made) {
+    message = Optional.of(made);
+  }
+
+  List<Long> otherMessages() {
+    return List.copyOf(otherMessages);
+  }
+
+  void excludeMessage(long index) {
+    otherMessages.add(index);
+  }
+
+  /** Makes this the next attempt of a payment whose {@code earlier} one has lost its nonce. */
+  void succeed(NonceTransactions earlier) {
+    predecessor = Optional.of(earlier);
+    others.addAll(earlier.others);
+    otherMessages.addAll(earlier.otherMessages);
+  }
+
+  /** Returns the attempt that this one replaces in the journal, if any. */
+  Optional<NonceTransactions> predecessor() {
+    return predecessor;
   }
 
   /** Returns whether a revert or cancellation of this call has been reported to the caller. */
@@ -229,12 +296,20 @@ final class NonceTransactions {
 
   Optional<Json> receipt(Rpc l1) throws IOException {
     for (Offer offer : sent) {
-      Optional<Json> receipt = lookUp(l1, "eth_getTransactionReceipt", offer.hash());
-      if (receipt.isPresent() && receipt.get().field("blockNumber").isText()) {
+      Optional<Json> receipt = receipt(l1, offer.hash());
+      if (receipt.isPresent()) {
         return receipt;
       }
     }
     return Optional.empty();
+  }
+
+  /** Returns a transaction's receipt, if the provider shows it as mined. */
+  static Optional<Json> receipt(Rpc l1, Hash hash) throws IOException {
+    Optional<Json> receipt = lookUp(l1, "eth_getTransactionReceipt", hash);
+    return receipt.isPresent() && receipt.get().field("blockNumber").isText()
+        ? receipt
+        : Optional.empty();
   }
 
   /**
@@ -253,16 +328,25 @@ final class NonceTransactions {
    * Returns the call, nonce and sent transactions as a JSON entry of the {@link PaymentJournal}.
    */
   Map<String, Object> toJson() {
-    return Map.of(
-        "id", origin.id(),
-        "block", origin.block(),
-        "seconds", origin.seconds(),
-        "call", call.toJson(),
-        "nonce", nonce,
-        "gas", gas,
-        "sent", sent.stream().map(NonceTransactions::toJson).toList(),
-        "others", others.stream().map(Hash::toString).toList(),
-        "failed", hasFailed);
+    Map<String, Object> entry =
+        new TreeMap<>(
+            Map.of(
+                "id", origin.id(),
+                "block", origin.block(),
+                "seconds", origin.seconds(),
+                "call", call.toJson(),
+                "nonce", nonce,
+                "gas", gas,
+                "sent", sent.stream().map(NonceTransactions::toJson).toList(),
+                "others", others.stream().map(Hash::toString).toList(),
+                "failed", hasFailed));
+    start.ifPresent(it -> entry.put("start", Map.of("block", it.block(), "seconds", it.seconds())));
+    message.ifPresent(it -> entry.put("message", it.index()));
+    message.flatMap(Deposit.Made::transaction).ifPresent(it -> entry.put("mined", it.toString()));
+    if (!otherMessages.isEmpty()) {
+      entry.put("otherMessages", otherMessages());
+    }
+    return entry;
   }
 
   private static Map<String, String> toJson(Offer offer) {
@@ -294,7 +378,26 @@ final class NonceTransactions {
       attempt.others.add(other.hash());
     }
     attempt.hasFailed = entry.field("failed").isTrue();
+    attempt.readDeposit(entry);
     return attempt;
+  }
+
+  /** Reads the fields that only a deposit has, and that the journals of earlier releases lack. */
+  private void readDeposit(Json entry) throws JsonException {
+    if (entry.has("start")) {
+      Json first = entry.field("start");
+      startAt(new Start(first.field("block").integer(), first.field("seconds").integer()));
+    }
+    if (entry.has("message")) {
+      Optional<Hash> mined =
+          entry.has("mined") ? Optional.of(entry.field("mined").hash()) : Optional.empty();
+      assign(new Deposit.Made(entry.field("message").integer(), mined));
+    }
+    if (entry.has("otherMessages")) {
+      for (Json index : entry.field("otherMessages").items()) {
+        excludeMessage(index.integer());
+      }
+    }
   }
 
   @Override

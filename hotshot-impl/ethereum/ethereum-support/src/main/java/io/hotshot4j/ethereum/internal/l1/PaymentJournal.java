@@ -203,8 +203,9 @@ public final class PaymentJournal {
 
   /** Adds or updates a payment's transactions, and saves the journal durably. */
   void put(NonceTransactions attempt) throws IOException {
-    boolean isNew = !attempts.contains(attempt);
-    if (isNew) {
+    List<NonceTransactions> before = attempts();
+    if (!attempts.contains(attempt)) {
+      attempt.predecessor().ifPresent(attempts::remove);
       attempts.add(attempt);
     }
     for (NonceTransactions other : attempts) {
@@ -216,9 +217,27 @@ public final class PaymentJournal {
     try {
       save();
     } catch (IOException e) {
-      attempts.removeIf(it -> isNew && it.equals(attempt));
+      attempts.clear();
+      attempts.addAll(before);
       throw e;
     }
+  }
+
+  /**
+   * Records that a message in a finalized block is the deposit that a call was to make, and so not
+   * that of any other payment. Saves the journal.
+   *
+   * @param owner the deposit's attempt; empty if another journal has it
+   */
+  void assign(Call call, Optional<NonceTransactions> owner, Deposit.Made message)
+      throws IOException {
+    owner.ifPresent(it -> it.assign(message));
+    for (NonceTransactions other : attempts) {
+      if (other.paysLike(call) && other.message().isEmpty()) {
+        other.excludeMessage(message.index());
+      }
+    }
+    save();
   }
 
   /**
@@ -248,12 +267,15 @@ public final class PaymentJournal {
 
   /**
    * Removes the matching payments, whose caller knows the result. Payments with an id are kept, and
-   * old ones move to files of their own.
+   * old ones move to files of their own, unless they must still learn of other deposits.
    */
   void complete(Predicate<NonceTransactions> which) throws IOException {
     attempts.removeIf(which.and(it -> it.origin.id().isEmpty()));
     for (NonceTransactions it : attempts()) {
-      if (directory.isPresent() && !it.origin.id().isEmpty() && it.nonce + RECENT_NONCES < next) {
+      if (directory.isPresent()
+          && !it.origin.id().isEmpty()
+          && !it.awaitsMessage()
+          && it.nonce + RECENT_NONCES < next) {
         write(fileOf(directory.get(), it.origin.id()), List.of(it));
         attempts.remove(it);
       }

@@ -6,19 +6,21 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.ethereum.internal.types.AbiWriter;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.support.internal.json.Json;
-import io.hotshot4j.support.internal.text.FailureText;
-import java.io.Closeable;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
- * Sends the L1 transactions of a job passed to {@link Sender#pay}, and waits until each is mined.
- * It locks the {@link PaymentJournal} during the job, and marks the job's payments complete there.
+ * Sends the L1 transactions of one job passed to {@link Sender#pay} or {@link Sender#payFinally},
+ * and waits until each is mined. It reports a revert or a cancellation only once that is final.
  */
 public final class PaymentRunner {
   /**
@@ -28,87 +30,48 @@ public final class PaymentRunner {
   @FunctionalInterface
   public interface Guard {
     /** Throws if the transaction must not be sent. */
-    void check() throws IOException;
+    void check() throws IOException, InterruptedException;
   }
 
+  /** A payment that has been mined, with its transaction if that is known. */
+  private record Success(NonceTransactions attempt, Optional<Hash> transaction) {}
+
+  private final PaymentJobs jobs;
   private final Sender sender;
   private final L1Client l1;
-  private final WalletSettings settings;
+  private final String id;
 
-  /**
-   * The {@link NonceTransactions#firstHash} of each payment that has succeeded but is not yet
-   * marked complete in the journal. An identical call pays again instead of resuming these.
-   */
-  private final List<Hash> returned = new ArrayList<>();
+  /** The payments that this job has seen succeed, by their {@link NonceTransactions#firstHash}. */
+  private final Map<Hash, Success> own = new LinkedHashMap<>();
 
-  private PaymentJournal journal = PaymentJournal.inMemory();
-  private boolean hasChosenJournal;
-
-  // These fields describe the job that is running.
-  private final List<String> mined = new ArrayList<>();
+  private final List<Hash> reverted = new ArrayList<>();
   private Optional<AtMostOnceCall> current = Optional.empty();
-  private String id = "";
 
-  PaymentRunner(Sender sender, L1Client l1, WalletSettings settings) {
+  /** The block that was final when the current run of the job began. */
+  private long finalized;
+
+  private long lastBlock;
+
+  PaymentRunner(PaymentJobs jobs, Sender sender, L1Client l1, String id) {
+    this.jobs = jobs;
     this.sender = sender;
     this.l1 = l1;
-    this.settings = settings;
-  }
-
-  PaymentJournal journal() {
-    return journal;
-  }
-
-  /** Runs a job while the journal is locked. Jobs do not nest. */
-  <T> T run(String id, Sender.Job<T> job) throws IOException, InterruptedException {
-    Closeable lock = lockJournal();
     this.id = id;
-    mined.clear();
-    current = Optional.empty();
-    int before = returned.size();
-    try (lock) {
-      T result = job.run(this);
-      if (returned.size() > before) {
-        if (settings.deferred().isPresent()) {
-          settings.deferred().get().accept(this::completeLater);
-        } else {
-          complete();
-        }
-      }
-      return result;
-    } catch (IOException | InterruptedException | RuntimeException e) {
-      returned.subList(Math.min(before, returned.size()), returned.size()).clear();
-      String sent = hashes();
-      if (sent.isEmpty()) {
-        throw e;
-      }
-      if (e instanceof InterruptedException) {
-        throw (InterruptedException) new InterruptedException("interrupted" + sent).initCause(e);
-      }
-      throw new IOException(FailureText.text(e) + sent, e);
-    }
   }
 
-  private Closeable lockJournal() throws IOException, InterruptedException {
-    if (settings.journal().isPresent() && !hasChosenJournal) {
-      journal = PaymentJournal.in(settings.journal().get(), l1, sender.chainId(), address());
-      hasChosenJournal = true;
-    }
-    return journal.lock(l1.scheduler(), sender::tell);
+  /** Starts a run of the job. */
+  void begin(long finalizedBlock) {
+    finalized = finalizedBlock;
+    lastBlock = 0;
   }
 
-  private void completeLater() throws IOException, InterruptedException {
-    if (!returned.isEmpty()) {
-      Closeable lock = lockJournal();
-      try (lock) {
-        complete();
-      }
-    }
+  /** Returns the highest block on which the result of the current run depends. */
+  long lastBlock() {
+    return lastBlock;
   }
 
-  private void complete() throws IOException {
-    journal.complete(it -> returned.contains(it.firstHash()));
-    returned.clear();
+  List<Hash> own() {
+    return List.copyOf(own.keySet());
   }
 
   /** Returns a contract's creation code with its ABI-encoded constructor arguments appended. */
@@ -156,36 +119,114 @@ public final class PaymentRunner {
   }
 
   /**
-   * Sends a transaction that adds a message to an inbox or bridge contract, and returns its receipt
-   * if it succeeds. {@code guard} is checked before sending.
+   * Makes a deposit, unless the bridge's queue shows that it has been made since this payment
+   * began. Only a job of {@link Sender#payFinally} may call this. {@code guard} is checked before
+   * sending.
    */
-  public Json enqueue(MessageQueue queue, Bytes data, BigInteger wei, Guard guard)
+  public Deposit.Made deposit(Deposit deposit, Guard guard)
       throws IOException, InterruptedException {
-    Call call = new Call(Optional.of(queue.address()), data, wei);
-    return send(call, Optional.of(MessageQueue.SENT), guard);
+    Call call = deposit.toCall();
+    Optional<NonceTransactions> earlier = earlier(call);
+    if (earlier.isPresent() && earlier.get().message().isPresent()) {
+      Deposit.Made made = earlier.get().message().get();
+      take(earlier.get(), made.transaction());
+      return made;
+    }
+    var search = new DepositSearch(l1, jobs.journal(), address(), deposit);
+    Json receipt = send(call, Optional.of(search), guard);
+    Hash hash = receipt.field("transactionHash").hash();
+    var made = new Deposit.Made(deposit.queue().indexIn(receipt), Optional.of(hash));
+    if (receipt.field("blockNumber").counter() <= finalized) {
+      jobs.journal().assign(call, earlier(call), made);
+    }
+    return made;
+  }
+
+  /** Takes a message that the bridge has recorded under this job's id as the job's deposit. */
+  public void adopt(Deposit deposit, long index) throws IOException {
+    if (dependOn(deposit.queue().sentAt(index).block())) {
+      Optional<NonceTransactions> earlier = earlier(deposit.toCall());
+      jobs.journal().assign(deposit.toCall(), earlier, new Deposit.Made(index, Optional.empty()));
+    }
   }
 
   /**
    * Sends an idempotent call that sets a contract's state, and returns its receipt. An identical
-   * earlier call is resumed only while its nonce is unused, because the state may have changed
-   * since it was mined.
+   * call of an earlier job is resumed only while its nonce is unused, because the state may have
+   * changed since it was mined.
    */
   public Json update(EthereumAddress to, Bytes data) throws IOException, InterruptedException {
-    Optional<NonceTransactions> earlier = earlier(new Call(Optional.of(to), data, BigInteger.ZERO));
-    if (earlier.isPresent() && sender.isUsed(earlier.get().nonce)) {
-      journal.remove(earlier.get());
-    }
+    forgetIfMined(new Call(Optional.of(to), data, BigInteger.ZERO));
     return send(to, data);
+  }
+
+  /**
+   * Sends a call that sets a contract's flag, unless the flag is set already or somebody else sets
+   * it first. Returns whether a transaction of this job has set it.
+   */
+  public boolean ensure(ContractFlag flag, Bytes data) throws IOException, InterruptedException {
+    Call call = new Call(Optional.of(flag.contract().address()), data, BigInteger.ZERO);
+    forgetIfMined(call);
+    if (earlier(call).filter(this::isOwn).isEmpty() && isSet(flag)) {
+      return false;
+    }
+    Guard isUnset =
+        () -> {
+          if (flag.isSet()) {
+            throw new IOException("another transaction has made this call");
+          }
+        };
+    try {
+      send(call, Optional.empty(), isUnset);
+      return true;
+    } catch (IOException e) {
+      // The failure may be that of a request, after this job's transaction has set the flag.
+      if (current.flatMap(AtMostOnceCall::inDoubt).filter(this::mayHaveSucceeded).isPresent()
+          || !isSet(flag)) {
+        throw e;
+      }
+      current = Optional.empty();
+      return false;
+    }
+  }
+
+  private boolean mayHaveSucceeded(NonceTransactions attempt) {
+    try {
+      return attempt.receipt(l1).isPresent() && !attempt.hasFailed();
+    } catch (IOException _) {
+      return true;
+    }
+  }
+
+  /** Returns whether a flag is set. If that is not final yet, neither is the job's result. */
+  private boolean isSet(ContractFlag flag) throws IOException {
+    boolean isSet = flag.isSet();
+    if (isSet && !flag.isFinal()) {
+      dependOn(Math.max(l1.head(), finalized + 1));
+    }
+    return isSet;
+  }
+
+  /** Records that the job's result depends on a block, and returns whether that is final. */
+  private boolean dependOn(long block) {
+    lastBlock = Math.max(lastBlock, block);
+    return block <= finalized;
+  }
+
+  private void forgetIfMined(Call call) throws IOException {
+    Optional<NonceTransactions> earlier = earlier(call);
+    if (earlier.isPresent() && !isOwn(earlier.get()) && sender.isUsed(earlier.get().nonce)) {
+      jobs.journal().remove(earlier.get());
+    }
+  }
+
+  private boolean isOwn(NonceTransactions attempt) {
+    return own.containsKey(attempt.firstHash());
   }
 
   /** Returns whether the journal has a resumable payment with this recipient and value. */
   public boolean mayResume(EthereumAddress to, BigInteger wei) throws IOException {
     return earlier(it -> it.to().equals(Optional.of(to)) && it.wei().equals(wei)).isPresent();
-  }
-
-  /** Returns whether sending this call would resume a payment in the journal instead of paying. */
-  public boolean resumes(EthereumAddress to, Bytes data, BigInteger wei) throws IOException {
-    return earlier(new Call(Optional.of(to), data, wei)).isPresent();
   }
 
   private Optional<NonceTransactions> earlier(Call call) throws IOException {
@@ -194,12 +235,17 @@ public final class PaymentRunner {
 
   private Optional<NonceTransactions> earlier(Predicate<Call> matches) throws IOException {
     if (id.isEmpty()) {
-      return journal.attempts().stream()
+      List<NonceTransactions> recorded = jobs.journal().attempts();
+      // Another process may have resumed this job's payment, and removed it from the journal.
+      return Stream.of(
+              recorded.stream().filter(this::isOwn),
+              own.values().stream().map(Success::attempt),
+              recorded.stream().filter(it -> !jobs.taken().contains(it.firstHash())))
+          .flatMap(Function.identity())
           .filter(it -> it.origin.id().isEmpty() && matches.test(it.call))
-          .filter(it -> !returned.contains(it.firstHash()))
           .findFirst();
     }
-    Optional<NonceTransactions> named = journal.withId(id);
+    Optional<NonceTransactions> named = jobs.journal().withId(id);
     if (named.isPresent() && !matches.test(named.get().call)) {
       throw new IllegalArgumentException(
           "the payment id belongs to the %s, which has other arguments; use a new id"
@@ -208,35 +254,59 @@ public final class PaymentRunner {
     return named;
   }
 
-  private Json send(Call call, Optional<Hash> event, Guard guard)
+  private Json send(Call call, Optional<DepositSearch> queue, Guard guard)
       throws IOException, InterruptedException {
-    AtMostOnceCall transfer = new AtMostOnceCall(sender, l1, journal, call, id, event, guard);
+    Optional<NonceTransactions> earlier = earlier(call);
+    var transfer = new AtMostOnceCall(sender, l1, jobs, call, id, queue, guard);
     current = Optional.of(transfer);
-    Json receipt = transfer.run(earlier(call));
+    // Until the call succeeds again, it is in doubt: a reorganization may have removed it.
+    boolean isOwn = earlier.filter(this::isOwn).isPresent();
+    if (isOwn) {
+      own.remove(earlier.get().firstHash());
+      jobs.taken().remove(earlier.get().firstHash());
+    } else if (earlier.isPresent()) {
+      sender.tell(
+          "resuming the earlier payment, the %s, instead of paying twice".formatted(earlier.get()));
+    }
+    Json receipt = transfer.run(earlier);
     Hash hash = receipt.field("transactionHash").hash();
-    boolean hasSucceeded = receipt.field("status").counter() == 1;
     current = Optional.empty();
-    mined.add(
-        ". The transaction " + hash + (hasSucceeded ? " has been mined" : " has cost only gas"));
-    if (!hasSucceeded) {
+    if (receipt.field("status").counter() != 1) {
+      reverted.add(hash);
       throw new IOException("the transaction reverted" + sender.whyReverted(call));
     }
-    returned.add(transfer.inDoubt().orElseThrow().firstHash());
+    take(transfer.inDoubt().orElseThrow(), Optional.of(hash));
+    dependOn(receipt.field("blockNumber").counter());
     return receipt;
+  }
+
+  private void take(NonceTransactions attempt, Optional<Hash> mined) {
+    own.put(attempt.firstHash(), new Success(attempt, mined));
+    jobs.taken().add(attempt.firstHash());
   }
 
   /**
    * Returns the sentences to append to a failure's message, with the hashes of the job's
    * transactions; empty if nothing has been sent.
+   *
+   * @param needsFinality whether the job was to wait for finality
+   * @param where tells the user where a repeat finds the payment
    */
-  private String hashes() {
-    String doubt =
-        ". The %s may be mined nevertheless, until a finalized block has used that nonce. To resume it, repeat the payment %s";
-    String where =
-        settings.journal().isPresent()
-            ? "with the same journal"
-            : "on the same object, not in a new process";
-    return String.join("", mined)
-        + current.flatMap(AtMostOnceCall::inDoubt).map(it -> doubt.formatted(it, where)).orElse("");
+  String hashes(boolean needsFinality, String where) {
+    StringBuilder text = new StringBuilder();
+    own.values().stream()
+        .flatMap(it -> it.transaction().stream())
+        .forEach(it -> text.append(". The transaction %s has been mined".formatted(it)));
+    boolean isOpen = needsFinality && !text.isEmpty();
+    text.append(isOpen ? ", which may not be final yet" : "");
+    reverted.forEach(it -> text.append(". The transaction %s has cost only gas".formatted(it)));
+    Optional<NonceTransactions> inDoubt = current.flatMap(AtMostOnceCall::inDoubt);
+    inDoubt.ifPresent(it ->
+        text.append(
+            ". The %s may be mined nevertheless, until a finalized block has used that nonce"
+                .formatted(it)));
+    return isOpen || inDoubt.isPresent()
+        ? text + ". To resume it, repeat the payment " + where
+        : text.toString();
   }
 }

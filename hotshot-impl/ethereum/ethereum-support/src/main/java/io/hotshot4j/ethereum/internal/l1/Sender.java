@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
  * <p>A {@linkplain #wallet wallet} shares its account with other programs, so it replaces only the
  * transaction that it is waiting for, and earlier ones of its own that no mempool shows. {@link
  * AtMostOnceCall} keeps it from paying twice. A {@linkplain #writer writer} serves a {@link
- * BatchWriter}, owns its account, and replaces any transaction that is stuck there. Not
- * thread-safe.
+ * BatchWriter}, owns its account, and replaces any transaction that is stuck there. Only a wallet's
+ * methods that pay are thread-safe.
  */
 public final class Sender {
   private static final Logger LOG = LoggerFactory.getLogger(Sender.class);
@@ -73,7 +73,7 @@ public final class Sender {
   private final Duration feeRaiseDelay;
   private final BigInteger maxGasPrice;
   private final GasBudget budget;
-  private final PaymentRunner payment;
+  private final PaymentJobs jobs;
 
   /**
    * The transactions of the last {@link #post}, until one is mined. A later call with the same
@@ -100,7 +100,7 @@ public final class Sender {
     this.feeRaiseDelay = feeRaiseDelay;
     this.maxGasPrice = BigInteger.valueOf(settings.maxGasPrice());
     this.budget = new GasBudget(gasPerDay, time::nanoTime);
-    this.payment = new PaymentRunner(this, l1, settings);
+    this.jobs = new PaymentJobs(this, l1, settings);
   }
 
   /** Returns a sender for {@link #pay}, with default options, that logs each transaction's hash. */
@@ -189,9 +189,21 @@ public final class Sender {
    * Like {@link #pay(Job)}, for a job that makes one L1 call, with an idempotency key.
    *
    * @param id unless empty, only a job with this id resumes the call, also after it has succeeded
+   * @throws IllegalStateException if there is an id, but no journal on disk
    */
   public <T> T pay(String id, Job<T> job) throws IOException, InterruptedException {
-    return payment.run(id, job);
+    return jobs.run(id, false, job);
+  }
+
+  /**
+   * Like {@link #pay(String, Job)}, but returns only a result that L1 has finalized. Once the job's
+   * transactions are mined, it lets other jobs run while it waits, and then runs the job again. The
+   * job's calls then check the same transactions, and resend any that a reorganization has removed.
+   *
+   * @param id may be empty
+   */
+  public <T> T payFinally(String id, Job<T> job) throws IOException, InterruptedException {
+    return jobs.run(id, true, job);
   }
 
   /**
@@ -267,9 +279,9 @@ public final class Sender {
       long head = l1.head();
       String block = Json.quantity(head);
       long nonce = count(block);
-      boolean mayAppear = nonce < payment.journal().next() && polls < feeRaiseDelay.dividedBy(POLL);
+      boolean mayAppear = nonce < jobs.journal().next() && polls < feeRaiseDelay.dividedBy(POLL);
       if (!mayAppear && !isPendingAnywhere(nonce)) {
-        payment.journal().restartAt(nonce);
+        jobs.journal().restartAt(nonce);
         // Randomize the gas limit. With a stale nonce, an equal payment would otherwise have the
         // same hash as the previous one.
         long gas = estimate(call, block) + time.random().nextInt(GAS_JITTER);
@@ -325,7 +337,7 @@ public final class Sender {
       NonceTransactions attempt =
           new NonceTransactions(filler, free, gas, origin("", l1.head()), Optional.empty());
       send(attempt, NonceSearch::recent);
-      payment.journal().remove(attempt);
+      jobs.journal().remove(attempt);
     }
   }
 
@@ -417,12 +429,12 @@ public final class Sender {
             fees,
             hash -> {
               if (!ownsAccount) {
-                payment.journal().put(attempt);
+                jobs.journal().put(attempt);
               }
               tell("sending transaction %s with nonce %d".formatted(hash, attempt.nonce));
             });
     if (isAccepted) {
-      payment.journal().seen(attempt.nonce);
+      jobs.journal().seen(attempt.nonce);
     }
     return isAccepted;
   }
@@ -436,7 +448,7 @@ public final class Sender {
     if (!attempt.isOutbid()) {
       return feePolicy.atLeast(refused.tip(), refused.cap());
     }
-    return payment.journal().attempts().stream()
+    return jobs.journal().attempts().stream()
         .filter(it -> it.nonce == attempt.nonce && !it.equals(attempt))
         .map(it -> feePolicy.after(it.lastFees()))
         .reduce(refused, Fees::max);
@@ -489,14 +501,14 @@ public final class Sender {
     Optional<Json> receipt = attempt.receipt(l1);
     if (receipt.isPresent()) {
       budget.mined(attempt.nonce, Math.min(receipt.get().field("gasUsed").counter(), attempt.gas));
-      payment.journal().seen(attempt.nonce);
+      jobs.journal().seen(attempt.nonce);
     }
     if (receipt.isPresent() || !attempt.wasOffered()) {
       return Optional.of(new Outcome(receipt, Optional.empty()));
     }
     // Search the blocks: a missing receipt proves nothing, as it may come from a lagging server.
     Optional<Use> use = search.with(new NonceSearch(l1, chainId(), address(), attempt.nonce));
-    if (use.isPresent() && !attempt.has(use.get().transaction().field("hash").hash())) {
+    if (use.isPresent() && use.get().hash().filter(attempt::has).isEmpty()) {
       return Optional.of(new Outcome(Optional.empty(), use));
     }
     if (isOver) {

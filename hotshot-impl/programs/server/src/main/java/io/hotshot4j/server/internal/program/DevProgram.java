@@ -19,6 +19,7 @@ import io.hotshot4j.rollup.Rollup;
 import io.hotshot4j.server.internal.web.WebModule;
 import io.hotshot4j.state.ReplicatedState;
 import io.hotshot4j.state.StateSummary;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,8 +28,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -211,17 +217,33 @@ final class DevProgram extends Subcommand {
     try (L1Wallet wallet = L1Wallet.connect(l1.url(), bridge, payer)) {
       await(l1, "waiting for the bridge to open", wallet::isOpen);
     }
-    for (int account = 0; account < accounts; account++) {
-      try (L1Wallet wallet = L1Wallet.connect(l1.url(), bridge, DevL1.secret(account).toHex())) {
-        wallet.deposit(DEPOSIT_GWEI, Bytes.ofHex(wallet.address()));
-      }
-    }
+    deposit(l1, bridge);
     awaitMembers(
         l1,
         "waiting for the members to follow L1",
         node -> node.l1Status().position().filter(it -> it.next() >= accounts).isPresent());
     Files.writeString(state.bridge(), bridge);
     return bridge;
+  }
+
+  /** Deposits for all test accounts at once, because each deposit waits for L1's finality. */
+  private void deposit(DevL1 l1, String bridge) throws IOException, InterruptedException {
+    List<Callable<Long>> deposits = new ArrayList<>();
+    for (int account = 0; account < accounts; account++) {
+      String secret = DevL1.secret(account).toHex();
+      deposits.add(() -> {
+        try (L1Wallet wallet = L1Wallet.connect(l1.url(), bridge, secret)) {
+          return wallet.deposit(DEPOSIT_GWEI, Bytes.ofHex(wallet.address()));
+        }
+      });
+    }
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (Future<Long> each : threads.invokeAll(deposits)) {
+        each.get();
+      }
+    } catch (ExecutionException e) {
+      throw new IOException(FailureText.describe(e.getCause()), e);
+    }
   }
 
   private String resume(DevL1 l1, DevState state) throws IOException, InterruptedException {

@@ -1,13 +1,11 @@
 package io.hotshot4j.settlement.internal.l1;
 
-import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.ethereum.internal.http.Rpc;
+import io.hotshot4j.ethereum.internal.l1.Deposit;
 import io.hotshot4j.ethereum.internal.l1.L1Header;
 import io.hotshot4j.ethereum.internal.l1.MessageQueue;
 import io.hotshot4j.ethereum.internal.l1.PaymentRunner;
-import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.util.Optional;
 
 /**
@@ -41,17 +39,16 @@ public final class Deposits {
   }
 
   /**
-   * Sends a deposit, unless the bridge is {@linkplain #whyStale stale}. A deposit that was already
-   * sent to L1 is resumed in any case, so that its sender learns the outcome.
+   * Sends a deposit, unless {@code guard} throws or the bridge is {@linkplain #whyStale stale}. A
+   * deposit that L1 already has is resumed in any case, so that its sender learns the outcome.
    */
-  public static Json send(PaymentRunner payment, MessageQueue bridge, Bytes call, BigInteger wei)
+  public static Deposit.Made send(PaymentRunner payment, Deposit deposit, PaymentRunner.Guard guard)
       throws IOException, InterruptedException {
-    return payment.enqueue(
-        bridge,
-        call,
-        wei,
+    return payment.deposit(
+        deposit,
         () -> {
-          Optional<String> refusal = whyStale(bridge);
+          guard.check();
+          Optional<String> refusal = whyStale(deposit.queue());
           if (refusal.isPresent()) {
             throw new IOException(refusal.get());
           }

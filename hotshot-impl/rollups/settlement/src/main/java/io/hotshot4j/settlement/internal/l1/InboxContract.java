@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.ethereum.internal.http.Rpc;
 import io.hotshot4j.ethereum.internal.l1.Contract;
+import io.hotshot4j.ethereum.internal.l1.ContractFlag;
 import io.hotshot4j.ethereum.internal.l1.MessageQueue;
 import io.hotshot4j.ethereum.internal.l1.PaymentRunner;
 import io.hotshot4j.ethereum.internal.types.AbiWriter;
@@ -90,10 +91,11 @@ public final class InboxContract extends MessageQueue {
 
   /**
    * Returns whether a bridge has paid out the withdrawal whose transfer on the EVM chain has this
-   * transaction hash.
+   * transaction hash, as a flag.
    */
-  public boolean isPaid(Hash transaction) throws IOException {
+  public ContractFlag paid(Hash transaction) {
     AbiWriter hash = new AbiWriter().word(transaction);
-    return Contract.number(contract().read("paid(bytes32)", hash, 1), 0) != 0;
+    return new ContractFlag(
+        contract(), "paid(bytes32)", hash, "Withdrawn(bytes32,address,uint256)");
   }
 }

@@ -5,12 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.ethereum.internal.http.Rpc;
 import io.hotshot4j.ethereum.internal.http.RpcErrorException;
 import io.hotshot4j.ethereum.internal.http.RpcException;
 import io.hotshot4j.ethereum.internal.l1.L1Client;
-import io.hotshot4j.ethereum.internal.l1.MessageQueue;
 import io.hotshot4j.ethereum.internal.l1.Payer;
 import io.hotshot4j.ethereum.internal.l1.Sender;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
@@ -26,7 +24,6 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -70,13 +67,15 @@ class DelegationTest {
   private final Sender wallet =
       Sender.wallet(new L1Client(List.of(provider), time), Payer.of(KEY), _ -> {});
   private final Map<String, Object> shown = sponsored(authorization(KEY, 1, 0));
-  private final List<Object> logs = new ArrayList<>();
   private final Set<String> contracts = new HashSet<>();
   private final Map<Long, Optional<Object>> otherBlocks = new HashMap<>();
   private String status = "0x1";
   private long oldestState;
+
+  /** Whether a missing state is that of an empty account, as with Besu, and not an error. */
+  private boolean answersZero;
+
   private boolean finalizes = true;
-  private boolean isDeposit;
 
   DelegationTest() {
     l1.afterSend = () -> l1.pool.put(0L, RIVAL);
@@ -89,16 +88,16 @@ class DelegationTest {
       if (method.matches("eth_get(Code|TransactionCount)")
           && given.get(1).startsWith("0x")
           && Long.decode(given.get(1)) < oldestState) {
+        if (answersZero) {
+          return Json.of("state", method.equals("eth_getCode") ? "0x" : "0x0");
+        }
         throw new RpcErrorException("pruned", -32000, "missing trie node", Json.of("", null));
       }
       if (method.equals("eth_getCode")) {
         return Json.of("code", contracts.contains(given.get(0)) ? "0x60" : "0x");
       }
       if (method.equals("eth_getTransactionReceipt") && given.get(0).equals("" + RIVAL.hash())) {
-        return Json.of("receipt", Map.of("status", status, "logs", logs));
-      }
-      if (method.equals("eth_getTransactionReceipt") && given.get(0).equals("" + Hash.ZERO)) {
-        return Json.of("receipt", Map.of("status", "0x1", "logs", List.of()));
+        return Json.of("receipt", Map.of("status", status, "logs", List.of()));
       }
       if (method.equals("eth_getBlockByNumber") && given.get(0).equals("finalized") && !finalizes) {
         return l1.call(method, "0x1", false);
@@ -158,22 +157,8 @@ class DelegationTest {
             "s", "0x" + signature.s().toString(16)));
   }
 
-  private void depositBy(EthereumKey key) {
-    isDeposit = true;
-    String sender = "0x" + "00".repeat(12) + key.address().bytes().toHex();
-    List<String> topics =
-        List.of(
-            "" + Keccak.hash(Bytes.ofUtf8("Sent(uint64,address,uint64,uint64)")),
-            "" + Hash.ZERO,
-            sender);
-    logs.add(Map.of("address", TO.toString(), "topics", topics));
-  }
-
   private void pay() throws IOException, InterruptedException {
-    wallet.pay(payment ->
-        isDeposit
-            ? payment.enqueue(new MessageQueue(provider, TO), Bytes.EMPTY, WEI, () -> {})
-            : payment.send(TO, Bytes.EMPTY, WEI));
+    wallet.pay(payment -> payment.send(TO, Bytes.EMPTY, WEI));
   }
 
   private void assertFails(String text) {
@@ -202,9 +187,8 @@ class DelegationTest {
   }
 
   @Test
-  void aRepeatWaitsForFinality() {
+  void nothingIsReportedOrSentBeforeFinality() {
     finalizes = false;
-    assertFails("does not make this payment");
     assertNeverPays("has not finalized");
   }
 
@@ -236,12 +220,13 @@ class DelegationTest {
     assertNeverPays("still indexing");
   }
 
-  @Test
-  void withoutOldStatesEveryBlockMustBeRead() throws Exception {
-    depositBy(SPONSOR);
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void withoutOldStatesEveryBlockMustBeRead(boolean zero) throws Exception {
     assertFails("does not make this payment");
     time.sleep(Duration.ofMinutes(10));
     oldestState = 20;
+    answersZero = zero;
     otherBlocks.put(9L, Optional.empty());
     assertNeverPays("still indexing");
     otherBlocks.clear();
@@ -250,23 +235,7 @@ class DelegationTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aSponsorThatFollowsACopyOfItsAuthorizationIsNamed(boolean deposits) {
-    Map<String, Object> late = sponsored(authorization(KEY, 1, 0));
-    late.put("to", DELEGATE.toString());
-    contracts.add(DELEGATE.toString());
-    if (deposits) {
-      depositBy(KEY);
-    }
-    shown.put("hash", Hash.ZERO.toString());
-    assertFails("does not make this payment");
-    otherBlocks.put(9L, Optional.of(late));
-    assertNeverPays(RIVAL.hash() + ", in which the account's code");
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {"contract", "delegate", "delegated sponsor", "deposit", "own relay", "own batch"})
+  @ValueSource(strings = {"contract", "delegate", "delegated sponsor", "own batch"})
   void aTransactionThatMayHavePaidIsNamed(String way) {
     String account = KEY.address().toString();
     switch (way) {
@@ -278,13 +247,6 @@ class DelegationTest {
       case "delegated sponsor" ->
           shown.put(
               "authorizationList", List.of(authorization(KEY, 1, 0), authorization(SPONSOR, 1, 1)));
-      case "deposit" -> depositBy(KEY);
-      case "own relay" -> {
-        shown.putAll(Map.of("from", account, "to", DELEGATE.toString(), "input", "0x01"));
-        shown.putAll(Map.of("gas", "0x1", "maxFeePerGas", "0x1", "maxPriorityFeePerGas", "0x1"));
-        shown.remove("authorizationList");
-        depositBy(KEY);
-      }
       default -> {
         shown.putAll(Map.of("from", account, "to", account, "input", "0x01"));
         shown.remove("authorizationList");
@@ -295,12 +257,11 @@ class DelegationTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"reverted", "another's deposit", "delegate without code"})
+  @ValueSource(strings = {"reverted", "delegate without code"})
   void aTransactionThatCannotHavePaidCancels(String way) throws Exception {
     contracts.add(SPONSOR.address().toString());
     switch (way) {
       case "reverted" -> status = "0x0";
-      case "another's deposit" -> depositBy(SPONSOR);
       default -> shown.put("to", KEY.address().toString());
     }
     assertCancels();

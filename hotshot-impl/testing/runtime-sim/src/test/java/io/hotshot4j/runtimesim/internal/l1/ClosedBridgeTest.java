@@ -175,8 +175,15 @@ class ClosedBridgeTest {
 
   /** The provider has no old states, many blocks have passed, and it may lack their logs. */
   @ParameterizedTest
-  @CsvSource({"false, false", "false, true", "true, false"})
-  void anOldDepositIsFoundSpedUpOrCancelled(boolean cancels, boolean hidesLogs) throws Exception {
+  @CsvSource({
+    "false, false, false",
+    "false, true, false",
+    "true, false, false",
+    "false, true, true",
+    "true, false, true"
+  })
+  void anOldDepositIsFoundSpedUpOrCancelled(boolean cancels, boolean hidesLogs, boolean answersZero)
+      throws Exception {
     try (ScriptedChain chain = new ScriptedChain(Kind.STATE_MACHINE, 1, WINDOW)) {
       settleOnce(chain);
       ModelL1 model = chain.l1.model;
@@ -189,6 +196,9 @@ class ClosedBridgeTest {
                   && parameters[1] instanceof String tag
                   && tag.startsWith("0x")
                   && Long.decode(tag) < model.head() - 128) {
+                if (answersZero) {
+                  return Json.of(method, "0x0"); // As Besu does.
+                }
                 throw BackEnd.error(BackEnd.NO_STATE);
               }
               if (hidesLogs && method.equals("eth_getLogs")) {
@@ -209,6 +219,7 @@ class ClosedBridgeTest {
       interrupted.stop();
       EthereumTransaction old = model.pool.entries.removeFirst().signed().orElseThrow();
       chain.time.sleep(Duration.ofHours(1));
+      settleOnce(chain); // The bridge takes the speed-up only while the chain settles.
       EthereumTransaction replacement =
           new EthereumTransaction(
               old.type(),
@@ -230,8 +241,8 @@ class ClosedBridgeTest {
         assertRefused("does not make this payment", deposit);
       } else {
         assertEquals(1L, deposit.call());
-        assertTrue(hidesLogs || chain.l1.requests - before < 100, "it has read block after block");
       }
+      assertTrue(chain.l1.requests - before < 100, "it has read block after block");
       assertEquals(cancels ? 1 : 2, chain.l1.messages());
     }
   }

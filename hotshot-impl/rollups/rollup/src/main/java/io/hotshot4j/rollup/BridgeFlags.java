@@ -1,0 +1,14 @@
+package io.hotshot4j.rollup;
+
+import io.hotshot4j.ethereum.internal.l1.Contract;
+import io.hotshot4j.ethereum.internal.l1.ContractFlag;
+import io.hotshot4j.ethereum.internal.types.AbiWriter;
+import io.hotshot4j.l1.Claim;
+
+/** The records with which a {@code StateBridge} keeps from doing something twice. */
+record BridgeFlags(Contract bridge) {
+  ContractFlag paid(Claim claim) {
+    AbiWriter index = new AbiWriter().number(claim.withdrawal().index());
+    return new ContractFlag(bridge, "paid(uint64)", index, "Claimed(uint64,address,uint64)");
+  }
+}
