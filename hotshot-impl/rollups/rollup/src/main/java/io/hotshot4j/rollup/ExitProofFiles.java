@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * Writes the files of {@link ExitProofWriter} for one state, one entry at a time. Their format is
- * in {@code doc/spec/bridges.md}.
+ * in {@code doc/spec/proofs.md#exit-proofs}.
  */
 final class ExitProofFiles {
   private final Path directory;

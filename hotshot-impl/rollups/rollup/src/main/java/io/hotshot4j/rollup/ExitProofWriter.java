@@ -4,10 +4,16 @@ import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.ethereum.L1Connection;
+import io.hotshot4j.ethereum.internal.l1.L1Client;
+import io.hotshot4j.ethereum.internal.l1.ParentChain;
+import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.node.chain.Progress;
 import io.hotshot4j.node.members.Members;
+import io.hotshot4j.settlement.internal.l1.StateBridgeContract;
 import io.hotshot4j.state.StateReplay;
 import io.hotshot4j.state.internal.bridge.ProvableState;
 import io.hotshot4j.state.machine.StateView;
@@ -16,9 +22,12 @@ import io.hotshot4j.state.typed.Counters;
 import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,6 +93,74 @@ public final class ExitProofWriter {
    */
   public static ExitProofWriter of(StateReplay replay, Counters<Account> balances) {
     return new ExitProofWriter(replay, balances);
+  }
+
+  /**
+   * Proves the state at a bridge's anchor, which {@link #write} reads from L1.
+   *
+   * @param providers JSON-RPC endpoints of L1, used for failover
+   * @throws IllegalArgumentException if the address or a URL is malformed
+   */
+  public ExitProofWriter bridge(String address, List<URI> providers) {
+    return bridge(address, L1Client.opener(providers));
+  }
+
+  /** Like {@link #bridge(String, List)}, over a shared connection. */
+  public ExitProofWriter bridge(String address, L1Connection connection) {
+    return bridge(address, () -> L1Client.borrow(connection));
+  }
+
+  private ExitProofWriter bridge(String address, Supplier<L1Client> connect) {
+    EthereumAddress bridge = EthereumAddress.parse("the bridge", address);
+    anchor =
+        () -> {
+          try (L1Client l1 = connect.get()) {
+            Genesis genesis = replay.genesis();
+            return l1.fromOne(provider -> {
+              ParentChain.requireNamedBy(provider, genesis);
+              return read(new StateBridgeContract(provider, bridge), genesis);
+            });
+          }
+        };
+    return this;
+  }
+
+  private Anchor read(StateBridgeContract bridge, Genesis genesis) throws IOException {
+    StateBridgeContract.Terms terms = bridge.terms();
+    Bytes table =
+        terms
+            .exit()
+            .orElseThrow(
+                () -> refusal(bridge, "has no exit, so no proof can take a balance out of it"))
+            .balances();
+    if (!terms.genesis().equals(genesis.hash())) {
+      throw refusal(
+          bridge,
+          "belongs to genesis %s, but the source has %s: check both"
+              .formatted(terms.genesis(), genesis.hash()));
+    }
+    if (!table.equals(balances.storePrefix())) {
+      throw refusal(
+          bridge,
+          "pays from another table than '%s': name the one that it was deployed with"
+              .formatted(balances.name()));
+    }
+    // Each call may see a later L1 block. A frozen anchor is fixed, and any other only rises.
+    boolean isFrozen = bridge.isFrozen();
+    long height = bridge.anchorHeight();
+    if (height == 0) {
+      throw refusal(bridge, "has not opened, so there is nothing to prove");
+    }
+    Hash state = bridge.anchor();
+    if (bridge.anchorHeight() != height) {
+      throw refusal(bridge, "has just confirmed another state: try again");
+    }
+    return new Anchor(
+        bridge.chainId().orElseThrow(), new BlockHeight(height), Optional.of(state), isFrozen);
+  }
+
+  private static HotShotException refusal(StateBridgeContract bridge, String why) {
+    return new HotShotException("the bridge " + bridge.address() + " " + why);
   }
 
   /** Proves the state at a height without asking L1, so that nothing shows it to be the anchor. */

@@ -54,6 +54,7 @@ final class FakeBridge implements AutoCloseable {
   volatile long withdrawals;
   volatile long next;
   volatile Duration age = Duration.ZERO;
+  volatile Hash anchor = Hash.ZERO;
   volatile long anchorHeight;
   volatile long anchorTime;
   volatile long freezableAt = -1;
@@ -161,7 +162,7 @@ final class FakeBridge implements AutoCloseable {
     String finalized = "isFinalized(" + LightClientContract.STATE + ",uint256)";
     String names =
         "genesis() committee() newest() isOpen() withdrawals() age() overdue() next() "
-            + "delay() balances() anchorHeight() anchorTime() freezableAt() isFrozen() ";
+            + "delay() balances() anchor() anchorHeight() anchorTime() freezableAt() isFrozen() ";
     String name =
         Stream.of((names + finalized).split(" ", -1))
             .filter(each -> AbiWriter.selector(each).equals(data.slice(0, 4)))
@@ -182,6 +183,7 @@ final class FakeBridge implements AutoCloseable {
           case "overdue()" -> out.number(age.compareTo(WINDOW) > 0 ? 1 : 0);
           case "delay()" -> out.number(exit.map(it -> it.delay().toSeconds()).orElse(0L));
           case "balances()" -> out.bytes(exit.map(ExitTerms::balances).orElse(Bytes.EMPTY));
+          case "anchor()" -> out.word(anchor);
           case "anchorHeight()" -> out.number(anchorHeight);
           case "anchorTime()" -> out.number(anchorTime);
           case "freezableAt()" -> out.number(freezableAt);
