@@ -38,6 +38,7 @@ module io.hotshot4j.support {
       io.hotshot4j.engine,
       io.hotshot4j.ethereum,
       io.hotshot4j.runtimesim,
+      io.hotshot4j.server,
       io.hotshot4j.settlement,
       io.hotshot4j.state,
       io.hotshot4j.storage;

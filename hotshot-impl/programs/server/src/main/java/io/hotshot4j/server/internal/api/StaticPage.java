@@ -56,10 +56,17 @@ record StaticPage(Source files, PageOrigins origins) {
     };
   }
 
+  /** Returns the content type of the file at a path, or null if it must not be published. */
+  static @Nullable String typeOf(String path) {
+    return path.matches("/[\\w./-]{1,255}") && !path.contains("/.")
+        ? TYPES.get(path.substring(path.lastIndexOf('.') + 1))
+        : null;
+  }
+
   void serve(Context context) throws IOException {
     String path = context.path().endsWith("/") ? context.path() + "index.html" : context.path();
-    String type = TYPES.get(path.substring(path.lastIndexOf('.') + 1));
-    if (type == null || !path.matches("/[\\w./-]{1,255}") || path.contains("/.")) {
+    String type = typeOf(path);
+    if (type == null) {
       throw new NotFoundResponse();
     }
     try (InputStream file = files.open(path)) {

@@ -51,6 +51,7 @@ import picocli.CommandLine.Parameters;
       "  check         verify the chain in a home",
       "  replay        execute a stored chain, and find the first block that differs",
       "  compare       find the first call and key that differ in two reports",
+      "  exit-proofs   write the proofs that users need to leave a frozen bridge",
       "  recover       print the next step of a node's recovery, and what it loses",
       "  rejoin        discard the safety record of a copied home",
       "  recover-from  have a member take part in a joint recovery",
@@ -109,6 +110,7 @@ public final class Commands extends Program {
           case "restore" -> plain.apply(new RestoreProgram(ReplicatedState::chainTools));
           case "check" -> plain.apply(new CheckProgram(ReplicatedState::chainTools));
           case "replay" -> plain.apply(new ReplayProgram(rollup.machine()));
+          case "exit-proofs" -> ExitProofsProgram.commandLine(rollup, environment);
           case "compare" -> plain.apply(new ReplayProgram.Compare());
           case "recover" ->
               Programs.commandLine(
@@ -136,6 +138,6 @@ public final class Commands extends Program {
   public Integer call() {
     throw noSuchCommand(
         words,
-        "dev, keys, genesis, deploy, run, mark-new-key, members, stakes, approve, event-digest, snapshot, backup, restore, check, replay, compare, recover, rejoin, recover-from, export, import, bundle or types");
+        "dev, keys, genesis, deploy, run, mark-new-key, members, stakes, approve, event-digest, snapshot, backup, restore, check, replay, compare, exit-proofs, recover, rejoin, recover-from, export, import, bundle or types");
   }
 }

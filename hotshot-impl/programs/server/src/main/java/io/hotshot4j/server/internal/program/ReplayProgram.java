@@ -5,10 +5,8 @@ import io.hotshot4j.node.chain.ReplayReport;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.cli.LogLevel;
-import io.hotshot4j.program.internal.cli.SqliteLibrary;
 import io.hotshot4j.program.internal.cli.Subcommand;
 import io.hotshot4j.program.internal.commands.ProgressLines;
-import io.hotshot4j.state.Backend;
 import io.hotshot4j.state.StateReplay;
 import io.hotshot4j.state.machine.StateMachine;
 import java.io.IOException;
@@ -17,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -33,6 +32,8 @@ final class ReplayProgram extends Subcommand {
 
   @Parameters(paramLabel = "SOURCE", description = "A node's home, a backup or an export.")
   private @Nullable Path source;
+
+  @Mixin private RetainedStateArguments begin = new RetainedStateArguments();
 
   @Option(
       names = "--to",
@@ -57,16 +58,15 @@ final class ReplayProgram extends Subcommand {
       throw new ProgramException("--to must be at least 1, not " + to);
     }
     LogLevel.ERROR.apply();
-    SqliteLibrary.place(Optional.empty());
     StateReplay replay =
         StateReplay.of(Objects.requireNonNull(source), machine)
             .members(Members.create())
             .progress(new ProgressLines(program().getErr(), System::nanoTime));
     Optional.ofNullable(to).map(BlockHeight::new).ifPresent(replay::to);
     Optional.ofNullable(report).ifPresent(replay::report);
-    try (Scratch scratch = Scratch.create()) {
-      String database = "jdbc:sqlite:" + scratch.path().resolve("state.db").toUri();
-      ReplayReport done = replay.run(Backend.jdbc(database + "?synchronous=OFF"));
+    try (Scratch scratch = Scratch.create();
+        var _ = begin.open(replay)) {
+      ReplayReport done = replay.run(scratch.database());
       say(
           "good: blocks %s to %s, with %s calls, have the network's states"
               .formatted(done.first(), done.last(), done.calls()));

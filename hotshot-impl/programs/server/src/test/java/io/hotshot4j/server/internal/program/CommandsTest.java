@@ -96,7 +96,7 @@ class CommandsTest {
 
   @Test
   void everyCommandHasHelpInTheProgramsOwnWords() {
-    assertEquals(1 + 23 + 5 + 7, checkHelp(""));
+    assertEquals(1 + 24 + 5 + 7, checkHelp(""));
   }
 
   /** Returns the number of commands that it has checked. */
@@ -121,6 +121,7 @@ class CommandsTest {
   void theGuideUsesOnlyCommandsAndOptionsThatExist() throws IOException {
     String page =
         (Files.readString(Path.of("../../../doc/rollups/rollup-program.md"))
+                + Files.readString(Path.of("../../../doc/rollups/exit.md"))
                 + Files.readString(Path.of("../../../doc/embedding/bugs.md")))
             .replace("\\\n", "");
     List<MatchResult> calls =
@@ -459,12 +460,25 @@ class CommandsTest {
   void aReplayReportsABlockAndChangesNothing() throws IOException {
     setUp("a");
     BlockHeight height;
+    BlockHeight second;
     try (RollupNode node = found("a", "--genesis ~/genesis.json")) {
       height = node.rollup().state().execute(Transaction.ofUtf8("pay")).join().height();
       succeed("replay ~/a --to " + height + " --report ~/good");
+      refused(1, "stop it first", "replay ~/a --from ~/a/machine-state.db");
+      second = node.rollup().state().execute(Transaction.ofUtf8("pay")).join().height();
+      node.rollup().state().engine().takeSnapshot().toCompletableFuture().join();
     }
     Map<Path, Bytes> before = contents();
     assertTrue(succeed("replay ~/a").startsWith("good: blocks 1 to"));
+    assertEquals(
+        "good: blocks %s to %s, with 1 calls, have the network's states"
+            .formatted(height.next(), second),
+        succeed(
+                "replay ~/a --from ~/a/machine-state.db --after %s --to %s"
+                    .formatted(height, second))
+            .strip());
+    refused(1, "is not a file", "replay ~/a --from ~/none.db");
+    refused(1, "--after needs --from", "replay ~/a --after 1");
     assertEquals(before, contents());
     succeed("compare ~/good ~/good");
     Files.writeString(
