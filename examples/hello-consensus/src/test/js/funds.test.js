@@ -38,6 +38,15 @@ test("deposits and claims have the calldata of the vectors", async (t) => {
   ]);
 });
 
+test("a deposit reports each step once", async (t) => {
+  const [l1, steps] = [new World(t), []];
+  const { deposit } = await l1.connect();
+  const { outcome } = await l1.start(deposit(1n, (...step) => steps.push(step.join(" ").trim())));
+  const hash = l1.mine();
+  await outcome;
+  assert.deepEqual(steps, ["signing", `mining ${hash}`, `delivering ${hash}`]);
+});
+
 const other = privateKeyToAccount(uint(2, 32));
 const noQuorum = () =>
   Response.json({ code: "unavailable", message: "no quorum" }, { status: 503 });

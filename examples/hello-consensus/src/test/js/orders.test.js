@@ -137,6 +137,20 @@ for (const [bridge, delay] of Object.entries({ "without ids": null, "with ids": 
   });
 }
 
+test("of two orders whose errors have named one deposit, only the first takes it", async (t) => {
+  const l1 = Object.assign(new World(t), { statuses: ["pending"] });
+  const orders = [ORDER, { id: "next" }];
+  for (const order of orders) await cancelled(l1, order);
+  l1.include({ from: STRANGER, to: STRANGER, inner: BY_HAND });
+  const { deposit } = await l1.connect();
+  const pay = (order) => settled(deposit(7n, undefined, undefined, order));
+  for (const order of orders) assert.match((await pay(order)).message, /number 0/);
+  const [first, second] = orders.map(pay);
+  await sleep(10_000);
+  l1.statuses = [];
+  assert.deepEqual([(await first).index, (await second).code], [0n, "reverted"]);
+});
+
 test("the bridge's ids stand in for a lost journal", async (t) => {
   const l1 = new World(t, { delay: 0n });
   const first = await paid(l1);

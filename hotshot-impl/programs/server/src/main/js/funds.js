@@ -7,7 +7,7 @@ import { RollupError } from "./errors.js";
 import { accountChecker, checkBeneficiary, checkRecipient } from "./recipients.js";
 
 /** @import { Context } from "./hotshot.js" */
-/** @import { Claim, Client, Hex, Withdrawal } from "./index.js" */
+/** @import { Claim, Client, Hex, Progress, Withdrawal } from "./index.js" */
 /** @import { OpenL1 } from "./payouts.js" */
 
 const MAX_LISTED = 1000;
@@ -57,6 +57,13 @@ export function funds(context, l1) {
     check(size(bytes) >= 1 && size(bytes) <= 4096, "a deposit's data must be 1 to 4,096 bytes");
     if (!raw && size(bytes) === 20) parseAccount(data);
 
+    let isSigning = false;
+    /** Reports the test signature and the transaction's as one step. @type {Progress} */
+    const report = (step, transaction) => {
+      if (!isSigning || step !== "signing") progress(step, transaction);
+      isSigning ||= step === "signing";
+    };
+
     async function prepare() {
       await bridge.requireOpen();
       const isOwn = bytes === wallet().account;
@@ -64,12 +71,12 @@ export function funds(context, l1) {
       await requireRunning();
       if (raw || !isOwn || wallet().hasSigned) return;
       const askedAt = Date.now();
-      progress("signing");
+      report("signing");
       await wallet().sign(TEST_CALL, 0n);
       if (Date.now() - askedAt > STALE_MILLIS) await prepare();
     }
     const input = id === undefined ? calldata("deposit", bytes) : await orderCall(bytes, id);
-    return payments.deposit({ gwei: `${gwei}`, input, order: id }, progress, prepare);
+    return payments.deposit({ gwei: `${gwei}`, input, order: id }, report, prepare);
   }
 
   /** Returns the input of a deposit with an id, which the bridge checks if it can. @param {Hex} data @param {string} id */

@@ -35,7 +35,7 @@ const isValid = (entry) =>
   [entry?.id, entry?.input, entry?.hash ?? "", entry?.order ?? ""].every(
     (text) => typeof text === "string",
   ) &&
-  isDecimal(entry.gwei) &&
+  [entry.gwei, entry.named ?? "0"].every(isDecimal) &&
   (!entry.offer || [entry.offer.gas, entry.offer.tip, entry.offer.cap].every(isDecimal)) &&
   (!entry.delivery || [entry.delivery.index, entry.delivery.height].every(isDecimal)) &&
   [entry.block, entry.time ?? 0, entry.finalized ?? 0, entry.leastNonce, entry.nonce ?? 0].every(

@@ -147,7 +147,7 @@ export function payouts({ wallet }, l1) {
     const { payments } = l1();
     const sent = payments.journal.list().find((it) => it.id === id && callOf(it.input));
     check(sent, `nothing is pending with the id ${id}`);
-    return payments.follow(sent, progress);
+    return payments.outcomes.follow(sent, progress);
   }
 
   /** @type {BridgeClient["forget"]} */

@@ -26,6 +26,7 @@ public final class WebModule {
           "funds.js",
           "journal.js",
           "nodes.js",
+          "outcomes.js",
           "payments.js",
           "payouts.js",
           "proofs.js",
