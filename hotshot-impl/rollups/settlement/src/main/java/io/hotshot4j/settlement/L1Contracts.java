@@ -10,6 +10,7 @@ import io.hotshot4j.ethereum.L1Connection;
 import io.hotshot4j.ethereum.PaymentOptions;
 import io.hotshot4j.ethereum.internal.http.RpcErrorException;
 import io.hotshot4j.ethereum.internal.l1.Contract;
+import io.hotshot4j.ethereum.internal.l1.ContractFlag;
 import io.hotshot4j.ethereum.internal.l1.CreationGas;
 import io.hotshot4j.ethereum.internal.l1.Deposit;
 import io.hotshot4j.ethereum.internal.l1.L1Client;
@@ -503,7 +504,17 @@ public final class L1Contracts implements AutoCloseable {
    * transaction hash, in a block that L1 has finalized.
    */
   public boolean isPaid(String bridge, Hash transfer) throws IOException {
-    return queue(bridge).paid(transfer).isSetFinally();
+    return isPaid(bridge, transfer, true);
+  }
+
+  /**
+   * Like {@link #isPaid(String, Hash)}.
+   *
+   * @param finalized false to count a payment that a reorganization can still remove
+   */
+  public boolean isPaid(String bridge, Hash transfer, boolean finalized) throws IOException {
+    ContractFlag paid = queue(bridge).paid(transfer);
+    return finalized ? paid.isSetFinally() : paid.isSet();
   }
 
   /** Closes the connections. A transaction that has been sent may still be mined. */

@@ -11,7 +11,6 @@ import io.hotshot4j.examples.evmnode.settlement.NodeApi;
 import io.hotshot4j.examples.evmnode.settlement.Nodes;
 import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.settlement.L1Contracts;
-import io.hotshot4j.settlement.internal.l1.InboxContract;
 import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.util.Optional;
@@ -51,7 +50,7 @@ record Claim(
     if (contracts.isPaid(bridge, hash)) {
       return Optional.empty();
     }
-    if (new InboxContract(l1, EthereumAddress.parse(bridge)).paid(hash).isSet()) {
+    if (contracts.isPaid(bridge, hash, false)) {
       throw new IOException("the bridge has paid the transfer, but L1 has not finalized that");
     }
     Place place = given.isPresent() ? given.get() : find(onFound);
