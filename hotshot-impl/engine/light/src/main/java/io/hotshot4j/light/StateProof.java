@@ -52,9 +52,17 @@ public record StateProof(long size, List<Bytes> nodes, List<Bytes> regime) {
    *     the middle of a migration, in which any key may be missing
    */
   public Optional<Bytes> verify(BlockHeader header, Bytes key) throws DecodeException {
-    machineVersion(header);
+    return verify(header.stateCommitment(), key);
+  }
+
+  /**
+   * Like {@link #verify(BlockHeader, Bytes)}, for the state with this commitment, such as one that
+   * a contract has stored.
+   */
+  public Optional<Bytes> verify(Hash state, Bytes key) throws DecodeException {
+    machineVersion(state);
     Bytes whole = new CanonicalWriter(1 + key.length()).u8(APPLICATION_SPACE).raw(key).toBytes();
-    return verify(header, whole, nodes);
+    return verify(state, whole, nodes);
   }
 
   /**
@@ -65,7 +73,11 @@ public record StateProof(long size, List<Bytes> nodes, List<Bytes> regime) {
    *     middle of a migration
    */
   public long machineVersion(BlockHeader header) throws DecodeException {
-    Optional<Bytes> stored = verify(header, REGIME_KEY, regime);
+    return machineVersion(header.stateCommitment());
+  }
+
+  private long machineVersion(Hash state) throws DecodeException {
+    Optional<Bytes> stored = verify(state, REGIME_KEY, regime);
     if (stored.isEmpty()) {
       return 1;
     }
@@ -77,12 +89,12 @@ public record StateProof(long size, List<Bytes> nodes, List<Bytes> regime) {
     return reader.i64();
   }
 
-  private Optional<Bytes> verify(BlockHeader header, Bytes key, List<Bytes> visited)
+  private Optional<Bytes> verify(Hash state, Bytes key, List<Bytes> visited)
       throws DecodeException {
     Hash root = visited.isEmpty() ? Hash.ZERO : Sha256.hash(visited.getFirst());
     Hash commitment =
         CanonicalWriter.tagged("hotshot4j/state", REFERENCE_BYTES).hash(root).i64(size).sha256();
-    if (!commitment.equals(header.stateCommitment())) {
+    if (!commitment.equals(state)) {
       throw new DecodeException("the proof is not for the state that the header commits to");
     }
     Iterator<Bytes> path = visited.iterator();

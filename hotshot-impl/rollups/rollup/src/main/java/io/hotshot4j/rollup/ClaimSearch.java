@@ -2,8 +2,11 @@ package io.hotshot4j.rollup;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.ethereum.internal.http.Http;
 import io.hotshot4j.l1.Claim;
+import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.light.MerklePath;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.state.request.RequestException.Reason;
 import io.hotshot4j.support.internal.json.Json;
@@ -11,6 +14,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -29,6 +33,12 @@ final class ClaimSearch {
     this.nodes = nodes;
     this.wallet = wallet;
     this.account = Bytes.ofHex(wallet.address());
+  }
+
+  /** Returns the root to which a claim's Merkle path leads, if it has the right length. */
+  static Optional<Hash> rootOf(Claim claim) {
+    Hash leaf = BlockTree.leafHash(claim.withdrawal().commitment());
+    return MerklePath.root(leaf, claim.withdrawal().index(), claim.count(), claim.path());
   }
 
   List<Claim> unpaid(long fromIndex) throws IOException, InterruptedException {

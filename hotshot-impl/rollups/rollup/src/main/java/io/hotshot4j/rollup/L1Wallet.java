@@ -16,8 +16,6 @@ import io.hotshot4j.ethereum.internal.l1.PaymentRunner;
 import io.hotshot4j.ethereum.internal.l1.Sender;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.l1.Claim;
-import io.hotshot4j.light.BlockTree;
-import io.hotshot4j.light.MerklePath;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
 import io.hotshot4j.settlement.internal.l1.Deposits;
 import io.hotshot4j.settlement.internal.l1.StateBridgeContract;
@@ -30,12 +28,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An account on Ethereum (L1) that deposits into a {@link Rollup}'s bridge and claims withdrawals.
- * It waits up to 2 minutes for the account's other pending transactions, and never replaces them.
- * It logs each transaction's hash before sending, and names it in any later exception. It pays at
- * most 500 gwei for gas and writes no file, unless it has other {@link PaymentOptions}. Logs and
- * errors contain neither the secret nor more of the URL than its host and port. Thread-safe;
- * transactions are sent one at a time.
+ * An account on Ethereum (L1) that deposits into a {@link Rollup}'s bridge, claims withdrawals, and
+ * {@linkplain #exit() leaves} a chain that has halted. It waits up to 2 minutes for the account's
+ * other pending transactions, and never replaces them. It logs each transaction's hash before
+ * sending, and names it in any later exception. It pays at most 500 gwei for gas and writes no
+ * file, unless it has other {@link PaymentOptions}. Logs and errors contain neither the secret nor
+ * more of the URL than its host and port. Thread-safe; transactions are sent one at a time.
  *
  * <p>A method that pays returns, or reports a revert or a cancellation, only once L1 has finalized
  * that outcome, which takes 13 to 19 minutes on Ethereum. Other threads can pay in the meantime.
@@ -132,11 +130,16 @@ public final class L1Wallet implements AutoCloseable {
   /**
    * Returns whether {@link #deposit} is possible now. The bridge must have had its first
    * confirmation, and its time limit (window) must not have passed for confirming a message or, by
-   * L1's clock, since the chain's newest state on L1. Claims do not depend on this.
+   * L1's clock, since the chain's newest state on L1. Nor may it be frozen, or ready to be. Claims
+   * do not depend on this.
    */
   public boolean isOpen() throws IOException {
-    bridge.terms();
-    return bridge.isOpen() && !bridge.isOverdue() && Deposits.whyStale(bridge).isEmpty();
+    BridgeExit.Status exit = exit().status();
+    return !exit.isFrozen()
+        && !exit.canFreeze()
+        && bridge.isOpen()
+        && !bridge.isOverdue()
+        && Deposits.whyStale(bridge).isEmpty();
   }
 
   /**
@@ -198,9 +201,10 @@ public final class L1Wallet implements AutoCloseable {
 
   /**
    * Like {@link #deposit(long, Bytes)}, but all calls with one id make one deposit, and return its
-   * index, also after a success or a crash.
+   * index, also after a success or a crash. A bridge that takes ids also keeps that promise if the
+   * journal is lost, or on another machine.
    *
-   * @param id 1 to 256 characters, such as an order's number. It is not sent to L1
+   * @param id 1 to 256 characters, such as an order's number. Its hash may become public on L1
    * @throws IllegalArgumentException also if the id has been used with other arguments
    * @throws IllegalStateException if there is no {@linkplain PaymentOptions#withJournal journal}
    */
@@ -230,6 +234,21 @@ public final class L1Wallet implements AutoCloseable {
           bridge.terms();
           return payment.ensure(flags.paid(claim), StateBridgeContract.claim(claim));
         });
+  }
+
+  /** Returns the way to get this account's ether back if the chain has halted for good. */
+  public BridgeExit exit() {
+    return new BridgeExit(bridge, sender, Optional.empty());
+  }
+
+  /**
+   * Like {@link #exit()}, for the ether of another account, such as a contract wallet. This account
+   * pays only the gas.
+   *
+   * @throws IllegalArgumentException if the address is malformed
+   */
+  public BridgeExit exit(String owner) {
+    return new BridgeExit(bridge, sender, Optional.of(EthereumAddress.parse("the owner", owner)));
   }
 
   EthereumAddress bridge() {
@@ -269,9 +288,7 @@ public final class L1Wallet implements AutoCloseable {
 
   /** Returns whether a claim's Merkle path leads to a root that the bridge has stored. */
   boolean isConfirmed(Claim claim) throws IOException {
-    Hash leaf = BlockTree.leafHash(claim.withdrawal().commitment());
-    return MerklePath.root(leaf, claim.withdrawal().index(), claim.count(), claim.path())
-        .equals(Optional.of(bridge.root(claim.count())));
+    return ClaimSearch.rootOf(claim).equals(Optional.of(bridge.root(claim.count())));
   }
 
   /** Closes the connections. A transaction that has been sent may still be mined. */

@@ -3,6 +3,7 @@ package io.hotshot4j.rollup;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.ethereum.internal.http.Rpc;
+import io.hotshot4j.ethereum.internal.http.RpcErrorException;
 import io.hotshot4j.ethereum.internal.l1.Contract;
 import io.hotshot4j.ethereum.internal.l1.EtherRecipients;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
@@ -82,6 +83,11 @@ record RecipientChecks(StateBridgeContract bridge) {
           .slice(12, EthereumAddress.LENGTH)
           .equals(lightClient);
     } catch (Contract.Refused _) {
+      return false;
+    } catch (RpcErrorException e) {
+      if (!e.isExecutionFailure()) {
+        throw e;
+      }
       return false;
     }
   }

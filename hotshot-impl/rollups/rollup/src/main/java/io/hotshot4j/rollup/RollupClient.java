@@ -362,7 +362,7 @@ public final class RollupClient implements AutoCloseable {
    * index, also after a success or a crash.
    *
    * @param data {@code client().encoded()} for this client's own account
-   * @param id 1 to 256 characters, such as an order's number. It is not sent to L1
+   * @param id 1 to 256 characters, such as an order's number. Its hash may become public on L1
    * @throws IllegalArgumentException also if the id has been used with other arguments
    * @throws IllegalStateException if there is no {@linkplain Builder#payments journal}
    */

@@ -56,6 +56,11 @@ public final class RpcErrorException extends RpcException {
     return mentions("revert|invalid ?(fe)?opcode|invalid ?jump|^VM execution error\\.?( 0x\\w*)?$");
   }
 
+  /** Like {@link #isRevert}, but also for code that has run out of gas or broken its stack. */
+  public boolean isExecutionFailure() {
+    return isRevert() || mentions("out ?of ?gas|stack ?(under|over)flow|opcode ?not ?found");
+  }
+
   /** Returns whether an Ethereum client no longer has the state of the requested block. */
   public boolean isMissingState() {
     return !isRevert()

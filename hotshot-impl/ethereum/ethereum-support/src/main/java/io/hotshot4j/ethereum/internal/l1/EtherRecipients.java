@@ -61,7 +61,7 @@ public final class EtherRecipients {
       l1.call("eth_call", call);
       return false;
     } catch (RpcErrorException e) {
-      if (e.isRevert() || e.mentions("out ?of ?gas|stack ?(under|over)flow|opcode ?not ?found")) {
+      if (e.isExecutionFailure()) {
         return true;
       }
       throw e;

@@ -52,6 +52,7 @@ import picocli.CommandLine.Parameters;
       "  replay        execute a stored chain, and find the first block that differs",
       "  compare       find the first call and key that differ in two reports",
       "  exit-proofs   write the proofs that users need to leave a frozen bridge",
+      "  exit          get a user's ether back from a chain that has halted",
       "  recover       print the next step of a node's recovery, and what it loses",
       "  rejoin        discard the safety record of a copied home",
       "  recover-from  have a member take part in a joint recovery",
@@ -123,6 +124,7 @@ public final class Commands extends Program {
                   new ExportProgram(
                       ReplicatedState::chainTools, new FileOutputStream(FileDescriptor.out)));
           case "import" -> plain.apply(new ImportProgram(ReplicatedState::chainTools, System.in));
+          case "exit" -> ExitProgram.commandLine(names, environment);
           case "bundle" -> plain.apply(new BundleProgram(rollup.page()));
           case "types" -> plain.apply(new TypesProgram(rollup.types()));
           default ->
@@ -138,6 +140,6 @@ public final class Commands extends Program {
   public Integer call() {
     throw noSuchCommand(
         words,
-        "dev, keys, genesis, deploy, run, mark-new-key, members, stakes, approve, event-digest, snapshot, backup, restore, check, replay, compare, exit-proofs, recover, rejoin, recover-from, export, import, bundle or types");
+        "dev, keys, genesis, deploy, run, mark-new-key, members, stakes, approve, event-digest, snapshot, backup, restore, check, replay, compare, exit-proofs, exit, recover, rejoin, recover-from, export, import, bundle or types");
   }
 }

@@ -1,6 +1,5 @@
 package io.hotshot4j.server.internal.program;
 
-import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.cli.Converters;
 import io.hotshot4j.program.internal.cli.PaymentArguments;
 import io.hotshot4j.program.internal.cli.ProgramNames;
@@ -87,12 +86,7 @@ final class DeployProgram extends Subcommand {
     if (delay != null && rollup.isWithoutExit()) {
       throw new ParameterException(program(), "remove --exit-delay: this rollup has no exit");
     }
-    String payer =
-        l1.payer(environment())
-            .orElseThrow(() ->
-                new ProgramException(
-                    "give the secret of the L1 account that pays, with --payer-file or "
-                        + ProviderArguments.PAYER_VARIABLE));
+    String payer = l1.requirePayer(environment());
     Deployment bridge = rollup.deployment(GenesisFile.read(genesis)).step(step).window(window);
     Optional.ofNullable(delay).ifPresent(bridge::delay);
     say(bridge.payments(payments.options(this)).deploy(open(l1.providers), payer));

@@ -1,5 +1,6 @@
 package io.hotshot4j.server.internal.program;
 
+import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.cli.Converters;
 import io.hotshot4j.program.internal.cli.Passwords;
 import java.net.URI;
@@ -42,5 +43,14 @@ final class ProviderArguments {
     return payerFile != null
         ? Optional.of(Passwords.text("payer", payerFile))
         : Optional.ofNullable(environment.get(PAYER_VARIABLE)).filter(it -> !it.isBlank());
+  }
+
+  /** Like {@link #payer}, for a command that cannot do without it. */
+  String requirePayer(Map<String, String> environment) {
+    return payer(environment)
+        .orElseThrow(() ->
+            new ProgramException(
+                "give the secret of the L1 account that pays, with --payer-file or "
+                    + PAYER_VARIABLE));
   }
 }

@@ -96,7 +96,7 @@ class CommandsTest {
 
   @Test
   void everyCommandHasHelpInTheProgramsOwnWords() {
-    assertEquals(1 + 24 + 5 + 7, checkHelp(""));
+    assertEquals(1 + 25 + 5 + 7, checkHelp(""));
   }
 
   /** Returns the number of commands that it has checked. */

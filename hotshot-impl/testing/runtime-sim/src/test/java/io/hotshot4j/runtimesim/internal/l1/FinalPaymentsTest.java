@@ -234,6 +234,26 @@ class FinalPaymentsTest {
   }
 
   @Test
+  void theSameIdOnAnotherMachineIsTheSameDeposit(@TempDir Path elsewhere) throws Exception {
+    L1Wallet other = wallet(PaymentOptions.defaults().withJournal(elsewhere));
+    FutureTask<Long> first = start(() -> deposit("a"), Duration.ofMillis(1));
+    FutureTask<Long> second = start(() -> other.deposit(1, DATA, "a"), BLOCKS);
+    assertFalse(second.isDone());
+    model.reorganize(4, chain.time.random(), true);
+    model.transact(OTHER, chain.l1.bridge, DEPOSIT, ModelContract.GWEI);
+    assertEquals(List.of(2L, 2L), List.of(finish(first), finish(second)));
+    assertEquals(List.of(2L), deposits());
+  }
+
+  @Test
+  void anEqualDepositWithAnotherIdIsNotThePayment(@TempDir Path elsewhere) throws Exception {
+    crashWithLostDeposit("a");
+    assertEquals(1, wallet(PaymentOptions.defaults().withJournal(elsewhere)).deposit(1, DATA, "b"));
+    assertFails("does not make this payment", "a");
+    assertEquals(2, deposit("a"));
+  }
+
+  @Test
   void aJournalWithoutTheStartOfADepositStillFindsIt() throws Exception {
     crashWithLostDeposit("");
     try (Stream<Path> accounts = Files.list(journal)) {
