@@ -1,17 +1,5 @@
-// The elements of the page, and the progress of its actions.
-import { RollupError, formatUnits, parseUnits } from "./hotshot.js";
-
-const STEPS = {
-  connecting: "Allow in the wallet",
-  signing: "Sign in the wallet",
-  mining: "Mined on L1",
-  delivering: "Credited on the rollup",
-  submitting: "Final on the rollup",
-  confirming: "Confirmed on L1",
-};
-
-/** @typedef {keyof typeof STEPS} Step */
-/** @typedef {(progress: (step: Step) => void) => Promise<unknown>} Action */
+// The elements that both pages are made of.
+import { formatUnits, parseUnits } from "./hotshot.js";
 
 /** @param {string} id */
 export const $ = (id) => /** @type {HTMLInputElement} */ (document.getElementById(id));
@@ -22,8 +10,13 @@ export const format = (number) => number.toLocaleString("en");
 /** @param {bigint} gwei */
 export const ether = (gwei) => formatUnits(gwei, 9);
 
+/** @param {Date} date */
+export const time = (date) => date.toLocaleString("en", { dateStyle: "medium", timeStyle: "long" });
+
+export const pause = () => new Promise((resolve) => setTimeout(resolve, 1500));
+
 /** Reads a field in units of its last decimal. It never rounds. @param {string} id */
-export function number(id, decimals = 9) {
+export function number(id, most = 2n ** 63n - 1n, decimals = 9) {
   const text = $(id).value.trim();
   if (!new RegExp(`^(?=.*[1-9])\\d*(\\.\\d{0,${decimals}})?$`).test(text)) {
     const kind = decimals
@@ -31,8 +24,15 @@ export function number(id, decimals = 9) {
       : "a whole number above 0";
     throw new Error(`the ${id} must be ${kind}`);
   }
-  return parseUnits(text, decimals);
+  const value = parseUnits(text, decimals);
+  if (value > most)
+    throw new Error(`the ${id} must be at most ${decimals ? `${ether(most)} ETH` : format(most)}`);
+  return value;
 }
+
+/** Gives a message a capital letter and one full stop. @param {string} text */
+export const sentence = (text) =>
+  text.replace(/^\w/, (first) => first.toUpperCase()).replace(/\.?\s*$/, ".");
 
 /**
  * Strings become text nodes, so nothing from a user or a node is ever parsed as HTML.
@@ -69,51 +69,56 @@ addEventListener("click", (event) => event.detail > 1 && event.stopPropagation()
 const running = new Set();
 
 /**
- * A button that is disabled while its action runs.
- * @param {string} label @param {string} id @param {() => Promise<unknown>} action
+ * Lets a button start an action, but not again while that runs. Unlike a disabled button, it keeps
+ * the focus.
+ * @param {HTMLElement} node @param {() => Promise<unknown>} action
  */
-export function button(label, id, action) {
-  async function onclick() {
-    running.add(id);
-    $(id).disabled = true;
+export function bind(node, action) {
+  node.ariaDisabled = `${running.has(node.id)}`;
+  node.onclick = async () => {
+    if (running.has(node.id)) return;
+    running.add(node.id);
+    node.ariaDisabled = "true";
     await action();
-    running.delete(id);
-  }
-  return element("button", [label], { id, onclick, disabled: running.has(id) });
+    running.delete(node.id);
+    $(node.id)?.setAttribute("aria-disabled", "false");
+  };
+  return node;
 }
 
+/** @param {string} label @param {string} id @param {() => Promise<unknown>} action */
+export const button = (label, id, action) => bind(element("button", [label], { id }), action);
+
+/** The last failure of each task that has not succeeded since. @type {Map<unknown, string>} */
+const problems = new Map();
+
 /**
- * Runs an action, and shows its steps and its failure.
- * @param {string} title @param {Step[]} steps @param {Action} action
- * @param {(error: RollupError) => Record<string, () => unknown>} remedies buttons for a doubt
+ * Runs a task, and shows its failure until it succeeds. Returns its result, or undefined.
+ * @template T @param {() => Promise<T>} task
  */
-export async function track(title, steps, action, remedies = () => ({})) {
-  const items = steps.map((step) => element("li", [STEPS[step]]));
-  const entry = element("li", [element("span", [title]), element("ol", items)]);
-  $("activity").prepend(entry);
-  let current = 0;
-  /** @param {string} state */
-  const mark = (state) =>
-    items.forEach((item, i) => {
-      if (i > current) item.removeAttribute("class");
-      else item.className = i < current ? "done" : state;
-    });
+async function report(task) {
   try {
-    mark("current");
-    await action((step) => {
-      current = steps.indexOf(step);
-      mark("current");
-    });
-    current = steps.length - 1;
-    mark("done");
+    const result = await task();
+    problems.delete(task);
+    return result;
   } catch (error) {
-    mark("failed");
-    const reason = /** @type {Error} */ (error).message.replace(/^the state machine [^:]*: /, "");
-    const inDoubt = error instanceof RollupError && error.inDoubt;
-    const advice = inDoubt ? ". It may still take effect; do not sign it again." : "";
-    entry.append(element("p", [reason + advice], { role: "alert" }));
-    for (const [label, remedy] of Object.entries(inDoubt ? remedies(error) : {})) {
-      entry.append(element("button", [label], { onclick: () => (entry.remove(), remedy()) }));
-    }
+    problems.set(task, sentence(/** @type {Error} */ (error).message));
+  } finally {
+    $("problem").textContent = [...new Set(problems.values())].join(" ");
   }
+}
+
+/** Repeats a task until it has a result. @template T @param {() => Promise<T>} task */
+export async function retry(task) {
+  for ($("problem").textContent = ""; ; await pause()) {
+    const result = await report(task);
+    if (result) return result;
+  }
+}
+
+/** Repeats each task in its own loop, so that a slow one delays no other. @param {(() => Promise<unknown>)[]} tasks */
+export function repeat(...tasks) {
+  tasks.forEach(async (task) => {
+    for (; ; await pause()) await report(task);
+  });
 }

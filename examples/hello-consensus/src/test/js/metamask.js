@@ -11,19 +11,23 @@ import { providerErrors, rpcErrors } from "@metamask/rpc-errors";
 import { createWalletClient, http, toHex } from "viem";
 
 export class MetaMask {
-  /** Responses by method, in place of the real ones. */
+  /** Responses by method, in place of the real ones, or functions that may return one. */
   scripted = {};
   requests = 0;
+  /** How often the user was asked to sign or send. */
+  prompts = 0;
   transactions = [];
   #chainId = "0x1";
   #urls = new Map([["0x1", null]]);
   #isConnected = false;
   #server;
   #account;
-  #page;
+  #context;
 
-  constructor(page, account) {
-    [this.#page, this.#account] = [page, account];
+  /** With `l1`, the wallet already knows that chain by its `chainId` and `url`. */
+  constructor(context, account, l1) {
+    [this.#context, this.#account] = [context, account];
+    if (l1) this.#urls.set(toHex(Number(l1.chainId)), l1.url);
     const getAccounts = async () =>
       this.#isConnected ? [this.#account.address.toLowerCase()] : [];
     const method =
@@ -102,21 +106,38 @@ export class MetaMask {
     return this.#emit("accountsChanged", [account.address]);
   }
 
-  #emit = (name, detail) =>
-    this.#page.evaluate(
-      ([name, detail]) => void setTimeout(() => dispatchEvent(new CustomEvent(name, { detail }))),
-      [name, detail],
+  #emit(name, detail) {
+    const emit = ([name, detail]) =>
+      void setTimeout(() => dispatchEvent(new CustomEvent(name, { detail })));
+    return Promise.all(this.#context.pages().map((page) => page.evaluate(emit, [name, detail])));
+  }
+
+  /**
+   * Leaves the next prompt of a method open. Returns, once it has appeared, its parameter and a
+   * function that closes it with a response, or approves it without one.
+   */
+  hold(method) {
+    return new Promise((opened) => {
+      this.scripted[method] = ({ params }) => {
+        delete this.scripted[method];
+        return new Promise((close) => opened({ parameter: params[0], close }));
+      };
+    });
+  }
+
+  async #answer(call) {
+    if (/^eth_(sign|send)/.test(call.method)) this.prompts++;
+    const scripted = this.scripted[call.method];
+    return (
+      (typeof scripted === "function" ? await scripted(call) : scripted) ??
+      this.#server.handle({ jsonrpc: "2.0", id: ++this.requests, ...call })
     );
+  }
 
   /** Announces it by EIP-6963 from the next load on, after another wallet. */
   async install() {
-    await this.#page.exposeFunction(
-      "askWallet",
-      (call) =>
-        this.scripted[call.method] ??
-        this.#server.handle({ jsonrpc: "2.0", id: ++this.requests, ...call }),
-    );
-    await this.#page.addInitScript(() => {
+    await this.#context.exposeFunction("askWallet", (call) => this.#answer(call));
+    await this.#context.addInitScript(() => {
       const own = {
         request: (call) =>
           window

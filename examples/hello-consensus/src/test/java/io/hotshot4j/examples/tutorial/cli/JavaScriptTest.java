@@ -16,9 +16,9 @@ class JavaScriptTest {
   @Test
   void itsTypesAreConsistent() throws Exception {
     String options = "--allowJs --checkJs --noEmit --strict --skipLibCheck --target es2024";
+    String files = "declarations.ts page/exchange.js page/exit.js";
     WebScripts.install("types")
-        .run(
-            (BIN + "tsc declarations.ts page/exchange.js --module nodenext " + options).split(" "));
+        .run((BIN + "tsc " + files + " --module nodenext " + options).split(" "));
   }
 
   @Test

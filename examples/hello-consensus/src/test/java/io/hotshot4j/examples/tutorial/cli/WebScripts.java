@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * A directory with the JavaScript client and the scripts that test it, below their npm packages.
  */
-record WebScripts(Path directory) {
+public record WebScripts(Path directory) {
   private static final List<String> SOURCES =
       List.of("../../hotshot-impl/programs/server/src/main/js", "src/test/js");
 
@@ -32,7 +32,8 @@ record WebScripts(Path directory) {
     }
     copy("../../doc/spec", "*-vectors.json", directory);
     Path page = Files.createDirectories(directory.resolve("page"));
-    copy("tutorial/page", "{index,exchange,view}.*", page);
+    copy("tutorial/page", "*", page);
+    Files.deleteIfExists(page.resolve("hotshot.js")); // A run of `dev` in the template leaves one.
     Files.copy(directory.resolve("index.d.ts"), page.resolve("hotshot.d.ts"), REPLACE_EXISTING);
     return new WebScripts(directory);
   }
@@ -47,10 +48,32 @@ record WebScripts(Path directory) {
 
   /** Uses the exchange's page, which {@code dev} serves from this first port on. */
   static void browse(int port) {
+    String chromium = chromium();
+    assertDoesNotThrow(() -> {
+      WebScripts scripts = install("browser");
+      scripts.run("node", "browser.js", chromium, "" + port);
+      scripts.run("node", "mishaps.js", chromium, "" + port);
+    });
+  }
+
+  /**
+   * Serves the output of {@code exit-proofs} as static files, and lets one of anvil's test accounts
+   * take out all its ether there. It freezes the bridge if nobody has.
+   *
+   * @param gwei by how much the account's balance must rise, apart from gas
+   */
+  public static void exitInBrowser(Path site, String l1Url, int account, long gwei)
+      throws IOException, InterruptedException {
+    String chromium = chromium();
+    String directory = site.toAbsolutePath().toString();
+    install("exit")
+        .run("node", "exit-browser.js", chromium, directory, l1Url, "" + account, "" + gwei);
+  }
+
+  private static String chromium() {
     var chromium = Program.find("chromium").or(() -> Program.find("google-chrome"));
     assumeTrue(chromium.isPresent(), "the page is not tested; put chromium on the PATH");
-    assertDoesNotThrow(
-        () -> install("browser").run("node", "browser.js", "" + chromium.orElseThrow(), "" + port));
+    return chromium.orElseThrow().toString();
   }
 
   /** Prints the command's output, and requires that it succeeds. */
