@@ -70,7 +70,7 @@ function showStatus() {
     $("proven").textContent =
       isReachable && proof.isCurrent
         ? `✓ Proof verified at block ${format(proof.height)}`
-        : `Out of date: these are the balances of block ${format(proof.height)}`;
+        : `Out of date, as of block ${format(proof.height)}`;
   }
   const text =
     warning || (isReachable ? "" : "The page keeps trying. If the rollup has stopped for good:");

@@ -234,8 +234,8 @@ describe("the page", { concurrency: 2 }, () => {
       assert.doesNotMatch(await v.page.innerText("body"), /Proof verified|Withdraw/);
     });
 
-    // This moves L1's clock, so it comes last.
-    asUser("warns when settlement is late", async (v, client) => {
+    // This moves L1's clock and ends the rollup, so it comes last.
+    asUser("warns when settlement is late, and can then freeze the bridge", async (v, client) => {
       const { freezableAt } = await client.exitStatus();
       await v.shows("notice", "");
       const timestamp = BigInt(freezableAt.getTime() / 1000 - 86_400);
@@ -245,6 +245,13 @@ describe("the page", { concurrency: 2 }, () => {
       await v.page.getByRole("link").click();
       await v.shows("status", /^Settlement is late\./);
       assert.equal(await v.button("Freeze the bridge").count(), 0);
+
+      await anvil.setNextBlockTimestamp({ timestamp: timestamp + 2n * 86_400n });
+      await v.succeed("Freeze the bridge");
+      await v.shows("status", /^The bridge is frozen/);
+      await v.screenshot("frozen");
+      await v.page.goto(node);
+      await v.shows("notice", /^The bridge is frozen/);
     });
   });
 });

@@ -66,8 +66,13 @@ public record WebScripts(Path directory) {
       throws IOException, InterruptedException {
     String chromium = chromium();
     String directory = site.toAbsolutePath().toString();
-    install("exit")
-        .run("node", "exit-browser.js", chromium, directory, l1Url, "" + account, "" + gwei);
+    WebScripts scripts = install("exit");
+    if (Files.notExists(site.resolve("hotshot.js"))) {
+      // The template gets the client only when its project is built.
+      String file = "--outfile=" + directory + "/hotshot.js";
+      scripts.run("../node_modules/.bin/esbuild", "hotshot.js", "--bundle", "--format=esm", file);
+    }
+    scripts.run("node", "exit-browser.js", chromium, directory, l1Url, "" + account, "" + gwei);
   }
 
   private static String chromium() {
