@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.contracts;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,9 +9,13 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.ethereum.PaymentOptions;
 import io.hotshot4j.ethereum.internal.l1.L1Client;
+import io.hotshot4j.ethereum.internal.l1.MessageQueue;
 import io.hotshot4j.ethereum.internal.l1.Payer;
+import io.hotshot4j.ethereum.internal.l1.Sender;
 import io.hotshot4j.ethereum.internal.types.AbiWriter;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.ethereum.internal.types.Keccak;
@@ -22,10 +27,13 @@ import io.hotshot4j.l1.Claim;
 import io.hotshot4j.l1.Withdrawal;
 import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.rollup.L1Wallet;
-import io.hotshot4j.rollup.Rollup;
 import io.hotshot4j.settlement.Settlement;
+import io.hotshot4j.settlement.internal.l1.BridgeCreation;
+import io.hotshot4j.settlement.internal.l1.BridgeKind;
+import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -33,6 +41,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The wallet with failing providers and bad arguments. */
 class L1WalletTest {
@@ -43,12 +52,12 @@ class L1WalletTest {
 
   @Test
   @Tag("slow")
-  void eachMethodPaysOnceOrNamesTheHash() throws Exception {
+  void eachMethodPaysOnceOrNamesTheHash(@TempDir Path journal) throws Exception {
     NodeJs.assumeNpm();
     Genesis genesis = Settlement.genesis(List.of(Seat.of(Ed25519.insecureKeyPair(1))));
-    try (Anvil l1 = new Anvil(Tools.anvil(Program.tools()))) {
+    try (Anvil l1 = new Anvil(Tools.anvil(Program.tools()), Anvil.FINAL_AT_ONCE)) {
       l1.fund(Payer.of(PAYER).requireKey().address().toString());
-      String bridge = Rollup.deployment(genesis).withoutExit().deploy(l1.url(), PAYER);
+      String bridge = deployFirstVersion(l1, genesis);
       try (ProxyProvider down = new ProxyProvider(l1);
           L1Wallet wallet = L1Wallet.connect(List.of(down.url(), l1.url()), bridge, PAYER)) {
         down.set((_, _) -> ProxyProvider.error(-32005, "over quota"));
@@ -72,7 +81,30 @@ class L1WalletTest {
       assertTrue(
           PaysOnce.<Boolean>check(
               l1, client -> wallet.apply(client).claim(new Claim(withdrawal, 1, List.of()))));
+
+      // This bridge takes no ids, so only the journal remembers them.
+      l1.call("evm_setAutomine", true);
+      var options = PaymentOptions.defaults().withJournal(journal);
+      for (int run = 0; run < 2; run++) {
+        try (L1Wallet restarted = L1Wallet.connect(List.of(l1.url()), bridge, PAYER, options)) {
+          assertEquals(1, restarted.deposit(7, DATA, "order 1"));
+          assertFalse(restarted.exit().status().hasExit());
+        }
+      }
     }
+  }
+
+  /** Deploys the bridge's first version, which a test can open by writing to its storage. */
+  private static String deployFirstVersion(Anvil l1, Genesis genesis) throws Exception {
+    BridgeCreation contracts =
+        BridgeKind.state(Anvil.CHAIN_ID)
+            .v1()
+            .startingWith(Membership.of(genesis), 1, MessageQueue.WINDOW);
+    return Sender.wallet(new L1Client(List.of(l1.rpc()), Scheduler.SYSTEM), Payer.of(PAYER))
+        .pay(payment -> {
+          contracts.create(payment);
+          return contracts.bridge().toString();
+        });
   }
 
   @Test
