@@ -18,8 +18,6 @@ public final class L1AdviceNames {
       new SettingName("PAYMENT_GAS_PRICE", "PaymentOptions.withMaxGasPrice");
   public static final SettingName ROLLUP_BRIDGE =
       new SettingName("ROLLUP_BRIDGE", "Rollup.deployment");
-  public static final SettingName PAYMENT_JOURNAL =
-      new SettingName("PAYMENT_JOURNAL", "PaymentOptions.withJournal");
 
   private L1AdviceNames() {}
 }

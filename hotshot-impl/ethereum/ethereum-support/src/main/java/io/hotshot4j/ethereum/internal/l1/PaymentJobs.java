@@ -59,8 +59,7 @@ final class PaymentJobs {
       throws IOException, InterruptedException {
     if (!id.isEmpty() && settings.journal().isEmpty()) {
       throw new IllegalStateException(
-          "a payment id needs a journal, or a restarted program would pay again; use "
-              + L1AdviceNames.PAYMENT_JOURNAL);
+          "a payment id needs a journal, or a restarted program would pay again; add one to the payment options");
     }
     PaymentRunner payment = new PaymentRunner(this, sender, l1, id);
     try {

@@ -88,7 +88,6 @@ public record ProgramNames(
     all.put("GAS_PER_DAY", "--gas-per-day");
     all.put("MAX_GAS_PRICE", "--max-gas-price");
     all.put("PAYMENT_GAS_PRICE", "--max-gas-price");
-    all.put("PAYMENT_JOURNAL", "--journal");
     all.put("UNCERTIFIED_END", "--allow-uncertified-end");
     all.put("EVM_BRIDGE", "'evm-node deploy --bridge'");
     all.put("EVM_BRIDGE_EPOCH", "--bridge-epoch");
