@@ -73,6 +73,11 @@ final class Operators implements AutoCloseable {
 
   /** Runs a command that must succeed, and returns its output. */
   String command(String words, Object... more) {
+    return run(0, words, more).output();
+  }
+
+  /** Runs a command that must end with this status, and returns the ended process. */
+  Program run(int status, String words, Object... more) {
     List<String> arguments =
         Stream.concat(Stream.of(words.split(" ")), Stream.of(more).map(String::valueOf)).toList();
     List<String> command =
@@ -86,8 +91,8 @@ final class Operators implements AutoCloseable {
       while (program.isAlive()) {
         Eventually.pause(50);
       }
-      assertEquals(0, program.awaitEnd(), () -> arguments + ": " + program.log() + tails());
-      return program.output();
+      assertEquals(status, program.awaitEnd(), () -> arguments + ": " + program.log() + tails());
+      return program;
     }
   }
 
