@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 /** Parses and formats durations such as {@code 10s}, {@code 5m}, {@code 1ms} and {@code 1m30s}. */
 public final class Durations {
   private static final int LONGEST_TEXT = 40;
-  private static final Pattern PART = Pattern.compile("([0-9]{1,12})\\s*(us|ms|s|min|m|h)\\s*");
+  private static final int DAYS_PER_WEEK = 7;
+  private static final Pattern PART = Pattern.compile("([0-9]{1,12})\\s*(us|ms|s|min|m|h|d)\\s*");
 
   private Durations() {}
 
@@ -30,15 +31,21 @@ public final class Durations {
     }
     if (rest.isEmpty() || end != rest.length()) {
       throw new IllegalArgumentException(
-          "'" + text + "' is not a duration such as 10s, 5m or 1ms (units: us, ms, s, m, h)");
+          "'" + text + "' is not a duration such as 10s, 5m or 1ms (units: us, ms, s, m, h, d)");
     }
     return sum;
   }
 
-  /** The shortest form of a duration, such as {@code 1m30s}. */
+  /**
+   * The shortest form of a duration, such as {@code 1m30s}. Whole days from a week on are written
+   * as days.
+   */
   public static String format(Duration duration) {
     if (duration.isZero()) {
       return "0s";
+    }
+    if (duration.toDays() >= DAYS_PER_WEEK && duration.equals(Duration.ofDays(duration.toDays()))) {
+      return duration.toDays() + "d";
     }
     StringBuilder text = new StringBuilder();
     append(text, duration.toHours(), "h");
@@ -54,6 +61,7 @@ public final class Durations {
       case "us" -> Duration.ofNanos(1_000);
       case "ms" -> Duration.ofMillis(1);
       case "s" -> Duration.ofSeconds(1);
+      case "d" -> Duration.ofDays(1);
       case "h" -> Duration.ofHours(1);
       default -> Duration.ofMinutes(1);
     };

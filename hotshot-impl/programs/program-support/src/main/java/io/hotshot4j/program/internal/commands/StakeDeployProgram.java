@@ -110,13 +110,11 @@ final class StakeDeployProgram extends StakeCommand {
                 open ? "" : ", and can register after '" + names().stakes() + " admit'"));
   }
 
-  /** A duration, which may also be in days. */
+  /** A duration of up to a year. */
   static final class Days implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String value) {
-      return value.endsWith("d")
-          ? Duration.ofDays(Converters.number(value.substring(0, value.length() - 1), 1, 365))
-          : Converters.duration(value, Duration.ofSeconds(1), Duration.ofDays(365));
+      return Converters.duration(value, Duration.ofSeconds(1), Duration.ofDays(365));
     }
   }
 }

@@ -19,6 +19,8 @@ class DurationsTest {
     "1ms, PT0.001S",
     "250us, PT0.00025S",
     "2h, PT2H",
+    "14d, PT336H",
+    "7d 1s, PT168H1S",
     "0s, PT0S",
     "1m30s, PT1M30S",
     "1m 30s, PT1M30S",

@@ -78,12 +78,15 @@ class CommandsTest {
   private static final String SECRET = "5ec2e7".repeat(10) + "abcd";
   private static final StateMachine<String> MACHINE =
       (state, _, _) -> Outcome.done("call " + state.add("calls", 1));
-  private static final Definition BANK =
+  private static final Definition UNDECIDED =
       new Definition("bank", MACHINE, MachineTypes.NONE, Optional.empty());
+  private static final Definition BANK = UNDECIDED.withExit(Optional.empty());
 
   private final Path directory;
   private final Map<String, String> environment = new HashMap<>();
   private final int port = FreePorts.next();
+
+  private Definition program = BANK;
 
   private record Run(int status, String out, String err) {}
 
@@ -251,6 +254,15 @@ class CommandsTest {
       environment.put("ROLLUP_PAYER", "%064x".formatted(1));
       refused(1, "the genesis is for chain id 1.", "deploy --genesis ~/given.json");
     }
+  }
+
+  @Test
+  void aNewBridgeNeedsATableOfBalancesOrNoExit() throws IOException {
+    setUp("a");
+    environment.put("ROLLUP_PAYER", "%064x".formatted(1));
+    refused(2, "this rollup has no exit", "deploy --genesis ~/genesis.json --exit-delay 14d");
+    program = UNDECIDED;
+    refused(1, "add .balances(TABLE)", "deploy --genesis ~/genesis.json");
   }
 
   private OptionalLong l1Of(String genesis) {
@@ -623,7 +635,7 @@ class CommandsTest {
     StringWriter err = new StringWriter();
     int status =
         Commands.run(
-            BANK,
+            program,
             words(command),
             environment,
             it -> it.setOut(new PrintWriter(out)).setErr(new PrintWriter(err)));
