@@ -21,6 +21,7 @@ import io.hotshot4j.l1.L1Bridge;
 import io.hotshot4j.program.internal.cli.L1Arguments;
 import io.hotshot4j.settlement.L1Contracts;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
+import io.hotshot4j.settlement.internal.l1.BridgeKind;
 import io.hotshot4j.settlement.internal.l1.InboxContract;
 import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
@@ -154,6 +155,20 @@ class BridgeFundingTest extends WithWorld {
     assertPrints("It lacks 2.000000001 ether", deploy("--dry-run"));
     world.l1.put("eth_getCode " + BridgeCreation.PROXY, "0x");
     assertRefused("lacks the deterministic deployment proxy", deploy());
+  }
+
+  @Test
+  void aFundedBridgeOfTheFirstVersionIsCompletedAndNotReplaced() throws IOException {
+    world.followed = Optional.empty();
+    var old =
+        BridgeKind.EVM.v1().startingWith(Membership.of(genesis), 1, MessageQueue.WINDOW).bridge();
+    world.l1.put("eth_getBalance " + coming, "0x0");
+    world.l1.put("eth_getBalance " + old, World.ether("3"));
+    assertPrints("The bridge " + coming, deploy("--dry-run"));
+    world.l1.put("eth_getCode " + old, "0x00");
+    assertRefused("never use a genesis twice", deploy("--dry-run"));
+    world.l1.put(World.call("next()"), World.word(0));
+    assertPrints("The bridge " + old, deploy("--dry-run"));
   }
 
   @Test

@@ -157,7 +157,9 @@ public final class BridgeDeployment {
   private static Optional<BridgeCreation> funded(Rpc l1, BridgeCreation planned)
       throws IOException {
     for (BridgeCreation version : planned.versions()) {
-      if (l1.balance(version.bridge().toString()).signum() > 0) {
+      // Ether at the address of a first version that was never created is no reason to create it.
+      if (l1.balance(version.bridge().toString()).signum() > 0
+          && (!version.kind().isV1() || BridgeCreation.exists(l1, version.bridge()))) {
         return Optional.of(version);
       }
     }
