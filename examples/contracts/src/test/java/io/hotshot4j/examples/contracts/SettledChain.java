@@ -35,6 +35,11 @@ import java.util.TreeMap;
 
 /** The blocks of an EVM chain with one member, and its light client on anvil. */
 final class SettledChain implements Confirmations.Chain {
+  /**
+   * The time of its blocks, in 2096. A bridge would refuse deposits after a state from the past.
+   */
+  static final long MILLIS = 4_000_000_000_000L;
+
   static final Hash GENESIS = new CanonicalWriter(8).i64(1).sha256();
 
   private static final EthereumKey MEMBER = EthereumKey.of(Bytes.ofHex("11".repeat(32)));
@@ -86,7 +91,7 @@ final class SettledChain implements Confirmations.Chain {
             payload.encoded().length(),
             payload.transactions().size(),
             Hash.ZERO,
-            1_800_000_000_000L + height,
+            MILLIS + height,
             executed,
             part);
     Hash parent = height == 0 ? Hash.ZERO : blocks.getLast().commitment();

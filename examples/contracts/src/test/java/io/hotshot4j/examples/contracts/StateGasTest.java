@@ -120,7 +120,7 @@ class StateGasTest {
     Hash commitment = Hash.of(vector("commitment").toByteArray());
     FinalizedState state =
         new FinalizedState(
-            1, 1_000_000, GENESIS, commitment, 1_800_000_000_000L, 1, COMMITTEE.hash());
+            1, 1_000_000, GENESIS, commitment, SettledChain.MILLIS, 1, COMMITTEE.hash());
     StateCertificate certificate = new StateCertificate(GENESIS, state, COMMITTEE);
     certificate.add(MEMBER.sign(state.signingHash(GENESIS)));
     l1.transact(

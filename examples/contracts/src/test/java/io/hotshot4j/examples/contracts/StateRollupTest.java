@@ -339,7 +339,7 @@ class StateRollupTest {
   void deployPaysNothingIfTheBridgeNeedsTooMuchGas() throws Exception {
     String payer = funded(1);
     Genesis genesis = genesis(1);
-    for (String limit : List.of("0x200000", "0x2b0000")) {
+    for (String limit : List.of("0x200000", "0x420000")) {
       rpc.call("evm_setBlockGasLimit", limit);
       rpc.call("evm_mine");
       long before = rpc.call("eth_blockNumber").counter();
@@ -351,7 +351,7 @@ class StateRollupTest {
               .toString();
 
       assertTrue(message.matches(".*cannot create StateBridge: .* gas cap .*"), message);
-      assertEquals(limit.equals("0x2b0000"), message.contains("but blocks allow"), message);
+      assertEquals(limit.equals("0x420000"), message.contains("but blocks allow"), message);
       assertEquals(before, rpc.call("eth_blockNumber").counter());
     }
   }
