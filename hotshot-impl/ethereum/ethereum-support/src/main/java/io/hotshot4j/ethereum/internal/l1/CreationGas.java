@@ -47,7 +47,7 @@ public final class CreationGas {
             && text.matches("(?is)(?!.*(\\bfee|price|funds)).*(gas|without a reason).*")
         ? new IOException(
             ("cannot create %s: %s. The likely cause is too low a gas cap of the provider or the"
-                    + " chain; since Amsterdam, a creation needs up to 27 million gas")
+                    + " chain; since Amsterdam, a creation needs up to 34 million gas")
                 .formatted(contract, text),
             failure)
         : failure;
