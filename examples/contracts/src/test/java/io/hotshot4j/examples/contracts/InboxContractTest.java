@@ -255,6 +255,16 @@ class InboxContractTest {
     return new InboxContract(l1.rpc(), wallet().pay(payment -> payment.create(creation, ETHER)));
   }
 
+  /** Creates what is missing, and adds an ether if the bridge has this balance. */
+  private void deploy(BridgeCreation contracts, BigInteger balance) throws Exception {
+    wallet()
+        .pay(payment -> {
+          contracts.create(payment);
+          contracts.fund(payment, balance, ETHER);
+          return contracts;
+        });
+  }
+
   private BatchWriter writer(SettledChain chain, EthereumAddress inbox) {
     WriterSettings settings =
         new WriterSettings(
@@ -333,15 +343,11 @@ class InboxContractTest {
     BridgeCreation contracts =
         new BridgeCreation(BridgeKind.EVM, GENESIS, Epoch.FIRST, GENESIS, 1, InboxContract.WINDOW);
 
-    wallet()
-        .pay(payment -> {
-          for (int run = 0; run < 2; run++) {
-            contracts.create(payment);
-            contracts.fund(payment, ETHER.multiply(BigInteger.valueOf(run)), ETHER);
-          }
-          // Another run had read the same balance.
-          return assertThrows(IOException.class, () -> contracts.fund(payment, ETHER, ETHER));
-        });
+    for (BigInteger balance : List.of(BigInteger.ZERO, ETHER)) {
+      deploy(contracts, balance);
+    }
+    // Another run had read the same balance.
+    assertThrows(IOException.class, () -> deploy(contracts, ETHER));
 
     InboxContract bridge = new InboxContract(l1.rpc(), contracts.bridge());
     assertEquals(Optional.of(contracts.lightClient()), bridge.lightClient());

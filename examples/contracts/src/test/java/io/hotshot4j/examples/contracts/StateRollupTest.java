@@ -432,7 +432,8 @@ class StateRollupTest {
       assertTrue(message.contains(reason), message);
     });
     String contract = "0x" + "c0".repeat(20);
-    rpc.call("anvil_setCode", contract, "0x60006000fd"); // It has no getters.
+    // It takes ether, and reverts on any call data, so it has no getters.
+    rpc.call("anvil_setCode", contract, "0x36600557005b600080fd");
     for (String to : List.of(contract, "0x%040x".formatted(65_536))) {
       assertEquals(to, client.checkRecipient(to));
     }
