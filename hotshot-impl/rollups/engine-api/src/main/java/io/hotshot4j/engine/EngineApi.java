@@ -11,7 +11,9 @@ import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -36,6 +38,10 @@ final class EngineApi {
           "DEPOSIT_CONTRACT_ADDRESS",
           "HISTORY_STORAGE_ADDRESS",
           "WITHDRAWAL_REQUEST_PREDEPLOY_ADDRESS");
+
+  // The addresses of precompiled contracts that Prague and Osaka add.
+  private static final String BLS12_G1ADD = "0xb";
+  private static final String P256VERIFY = "0x100";
 
   private final JsonRpc rpc;
 
@@ -138,14 +144,16 @@ final class EngineApi {
     Json system = fork.field("systemContracts");
     // Clients differ in the names of precompiled contracts, so these are known by their addresses.
     boolean isUnknown = system.isObject() && !SYSTEM_CONTRACTS.containsAll(system.keys());
+    Set<String> addresses = new HashSet<>();
     for (Json address : contracts.values()) {
       isUnknown |= address.text().matches("(?i)0x(?!0*([0-9a-f]|10|11|100)$).*");
+      addresses.add(address.text().toLowerCase(Locale.ROOT).replaceFirst("^0x0*", "0x"));
     }
     return new Activation(
         fork.field("activationTime").integer(),
-        !contracts.field("P256VERIFY").isNull()
+        addresses.contains(P256VERIFY)
             ? Fork.OSAKA
-            : contracts.field("BLS12_G1ADD").isNull() ? Fork.CANCUN : Fork.PRAGUE,
+            : addresses.contains(BLS12_G1ADD) ? Fork.PRAGUE : Fork.CANCUN,
         isUnknown,
         Optional.ofNullable(fork.field("blobSchedule").plain()));
   }

@@ -39,10 +39,11 @@ class ForkCheckTest {
     json.put("activationTime", words.size() == 1 ? 0 : NOW + Long.parseLong(words.get(1)));
     ObjectNode contracts = json.putObject("precompiles").put("ECREC", "0x01");
     if (!words.get(0).equals("cancun")) {
-      contracts.put("BLS12_G1ADD", "0x0b");
+      contracts.put(words.contains("renamed") ? "G1_ADD" : "BLS12_G1ADD", "0x0b");
     }
     if (words.get(0).equals("osaka")) {
-      contracts.put("P256VERIFY", "0x0100");
+      contracts.put(
+          words.contains("renamed") ? "P256_VERIFY" : "P256VERIFY", "0x%040x".formatted(0x100));
     }
     ObjectNode system = json.putObject("systemContracts").put("BEACON_ROOTS_ADDRESS", "0x01");
     json.putObject("blobSchedule").put("max", words.contains("copy") ? "osaka" : fork);
@@ -67,6 +68,8 @@ class ForkCheckTest {
     "-1, -1, cancun, true",
     "-999, -1, prague, true",
     "-5, -1, prague -5, true",
+    "-5, -1, prague -5 renamed, true",
+    "-999, -500, prague;osaka -500 renamed, true",
     "-999, -500, prague;osaka -500, true",
     "-999, 500, prague;osaka 500, true",
     "-999, 500, prague;osaka 500;osaka 900, true",
