@@ -36,6 +36,9 @@ public final class Relay {
   private static final long POLL_MILLIS = 40;
   private static final long RESCAN_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+  /** The time between attempts to send the forced transactions whose call has failed. */
+  private static final long RESEND_NANOS = TimeUnit.SECONDS.toNanos(5);
+
   private static final long RECONCILE_NANOS = TimeUnit.SECONDS.toNanos(15);
   private static final long LOG_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -69,6 +72,7 @@ public final class Relay {
   private boolean failing;
   private long failedNanos;
   private long rescannedNanos;
+  private long resentNanos;
   private long loggedNanos;
   private long unlogged;
 
@@ -86,6 +90,7 @@ public final class Relay {
     this.waiting = new LongWaitLogger(nanoTime, LOG::info, LOG::warn);
     this.relayQueue = new RelayQueue(nanoTime, period);
     this.rescannedNanos = nanoTime.getAsLong() - RESCAN_NANOS;
+    this.resentNanos = nanoTime.getAsLong();
     this.loggedNanos = nanoTime.getAsLong() - LOG_NANOS;
   }
 
@@ -116,7 +121,10 @@ public final class Relay {
         };
     var _ =
         thread.scheduleWithFixedDelay(
-            () -> call(() -> poll(receiver, leads.getAsBoolean())),
+            () -> {
+              call(this::resendForced);
+              call(() -> poll(receiver, leads.getAsBoolean()));
+            },
             0,
             POLL_MILLIS,
             TimeUnit.MILLISECONDS);
@@ -211,7 +219,8 @@ public final class Relay {
 
   /**
    * Queues for the execution client a transaction that a user has submitted through L1. It may use
-   * reserved queue capacity that peers cannot fill. Does not block.
+   * reserved queue capacity that peers cannot fill, and is sent until the client answers. Does not
+   * block.
    */
   public void force(RawTransaction transaction) {
     relayQueue.force(transaction);
@@ -250,11 +259,23 @@ public final class Relay {
   }
 
   private void send(RawTransaction entry) {
-    call(() -> {
-      pool.add(entry.raw());
-      relayQueue.onInClient(entry.hash());
-    });
+    call(() -> deliver(entry));
     relayQueue.remove(entry.hash());
+  }
+
+  private void resendForced() throws JsonException {
+    long now = nanoTime.getAsLong();
+    if (now - resentNanos >= RESEND_NANOS) {
+      resentNanos = now;
+      for (RawTransaction entry : relayQueue.undelivered()) {
+        deliver(entry);
+      }
+    }
+  }
+
+  private void deliver(RawTransaction entry) throws JsonException {
+    pool.add(entry.raw());
+    relayQueue.onInClient(entry.hash());
   }
 
   private interface Call {

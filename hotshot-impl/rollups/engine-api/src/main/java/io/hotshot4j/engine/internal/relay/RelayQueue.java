@@ -30,8 +30,13 @@ final class RelayQueue {
   private final SequencedMap<Hash, Seen> seen = new LinkedHashMap<>();
   private final Map<Hash, Bytes> queued = new LinkedHashMap<>();
   private final Map<Hash, Bytes> preferred = new LinkedHashMap<>();
+
+  /** The forced transactions that the client has not received yet, whether or not still queued. */
+  private final Map<Hash, Bytes> forced = new LinkedHashMap<>();
+
   private CompletableFuture<Void> preferredSent = CompletableFuture.completedFuture(null);
   private long queuedBytes;
+  private long forcedBytes;
 
   /** When a transaction was first seen, and from when it may be sent to the client again. */
   private record Seen(long firstNanos, long retryNanos) {}
@@ -49,10 +54,23 @@ final class RelayQueue {
 
   /**
    * Queues a transaction like {@code add}, but may also use reserved capacity that peers cannot
-   * fill.
+   * fill. It also keeps the transaction until the client has it, because no node's pool would offer
+   * it again.
    */
-  void force(RawTransaction transaction) {
+  synchronized void force(RawTransaction transaction) {
     add(transaction, MAX_QUEUED_BYTES + FORCED_BYTES);
+    Bytes raw = transaction.raw();
+    if (!forced.containsKey(transaction.hash()) && forcedBytes + size(raw) <= FORCED_BYTES) {
+      forced.put(transaction.hash(), Bytes.wrap(raw.toByteArray()));
+      forcedBytes += size(raw);
+    }
+  }
+
+  /** Returns the forced transactions that the client has not received, the oldest first. */
+  synchronized List<RawTransaction> undelivered() {
+    return forced.entrySet().stream()
+        .map(each -> new RawTransaction(each.getKey(), each.getValue()))
+        .toList();
   }
 
   private synchronized void add(RawTransaction transaction, long capacity) {
@@ -127,6 +145,8 @@ final class RelayQueue {
   /** Records that the client has a transaction, or has just been sent it. */
   synchronized void onInClient(Hash hash) {
     remember(hash, nanoTime.getAsLong() + retryNanos);
+    Bytes raw = forced.remove(hash);
+    forcedBytes -= raw == null ? 0 : size(raw);
   }
 
   synchronized void forget(Hash hash) {

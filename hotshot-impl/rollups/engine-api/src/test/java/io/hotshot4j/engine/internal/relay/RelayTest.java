@@ -24,6 +24,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledFuture;
@@ -137,6 +138,34 @@ class RelayTest {
     assertEquals(2, relay.relayed());
     assertTrue(client.pool().contains(C));
     assertEquals(hasFilters ? 1 : 3, client.log("txpool_content").size());
+  }
+
+  @Test
+  void aForcedTransactionIsSentUntilTheClientAnswers() {
+    client.always(call -> call.is("eth_sendRawTransaction"), (_, _) -> Answer.http(502, ""));
+    relay.force(hashed(A));
+    relay.force(hashed(B)); // It falls into the pause after the first failure.
+    thread.runTasks();
+    client.send(C);
+    poll(12);
+    assertEquals(List.of(C), client.pool());
+    assertEquals(List.of(C), taken);
+
+    client.clearHooks();
+    poll(5);
+    assertEquals(Set.of(A, B, C), Set.copyOf(client.pool()));
+    int calls = client.log("eth_sendRawTransaction").size();
+    poll(20);
+    assertEquals(calls, client.log("eth_sendRawTransaction").size());
+  }
+
+  @Test
+  void aForcedTransactionThatTheClientRejectsIsNotSentAgain() {
+    client.always(call -> call.is("eth_sendRawTransaction"), error("nonce too low"));
+    relay.force(hashed(A));
+    thread.runTasks();
+    poll(20);
+    assertEquals(1, client.log("eth_sendRawTransaction").size());
   }
 
   @Test
