@@ -103,7 +103,12 @@ public abstract sealed class EngineApplication implements ManagedApplication
     EngineApi api = builder.client.api();
     Duration period = builder.blockPeriod;
     pace = new SlotSchedule(period.toMillis(), builder.idlePeriod.orElse(period).toMillis());
-    fees = new Fees(builder.genesis, builder.recipients, builder.feeAddress, builder.clock);
+    fees =
+        new Fees(
+            builder.genesis,
+            builder.recipients.orElse(FeeRecipients.BURN),
+            builder.feeAddress,
+            builder.clock);
     peers =
         new Peers(builder.forks, builder.approvesFeeAddresses, fees, builder.clock, newThread());
     BlockRules rules = new BlockRules(builder.forks, fees, pace.isSubsecond() ? 0 : 1);
@@ -166,7 +171,7 @@ public abstract sealed class EngineApplication implements ManagedApplication
     private Duration blockPeriod = Duration.ofSeconds(1);
     private Optional<Duration> buildTime = Optional.empty();
     private Optional<Duration> idlePeriod = Optional.empty();
-    private FeeRecipients recipients = (_, _) -> Bytes.wrap(new byte[Attributes.ADDRESS_LENGTH]);
+    private Optional<FeeRecipients> recipients = Optional.empty();
     private Optional<Bytes> feeAddress = Optional.empty();
     private boolean approvesFeeAddresses;
     private boolean finalizesOnSettlement;
@@ -226,11 +231,12 @@ public abstract sealed class EngineApplication implements ManagedApplication
     }
 
     /**
-     * Sets the function that names the fee recipient of each proposer's blocks. By default, fees go
-     * to the zero address.
+     * Sets the function that names the fee recipient of each proposer's blocks, which must be the
+     * same on all members. Without a {@link #feeAddress} it is required, and with one it defaults
+     * to {@link FeeRecipients#BURN}.
      */
     public Builder feeRecipients(FeeRecipients function) {
-      recipients = Objects.requireNonNull(function);
+      recipients = Optional.of(function);
       return this;
     }
 
@@ -297,6 +303,8 @@ public abstract sealed class EngineApplication implements ManagedApplication
      * Creates the application.
      *
      * @throws IllegalArgumentException if the build time or idle period does not fit the period
+     * @throws IllegalStateException if neither {@link #feeAddress} nor {@link #feeRecipients} is
+     *     set
      */
     public EngineApplication build() {
       if (buildTime.filter(time -> time.compareTo(blockPeriod) >= 0).isPresent()) {
@@ -308,6 +316,11 @@ public abstract sealed class EngineApplication implements ManagedApplication
         throw new IllegalArgumentException(
             "the idle period must be at least the block period of %d ms"
                 .formatted(blockPeriod.toMillis()));
+      }
+      if (feeAddress.isEmpty() && recipients.isEmpty()) {
+        throw new IllegalStateException(
+            "choose who receives the priority fees of this member's blocks: set feeAddress, or"
+                + " feeRecipients(FeeRecipients.BURN) to destroy them");
       }
       return hasSnapshots ? new PrunableApplication(this) : new BasicApplication(this);
     }

@@ -12,6 +12,9 @@ import io.hotshot4j.api.types.Proposer;
  */
 @FunctionalInterface
 public interface FeeRecipients {
+  /** Sends the fees to the zero address, where nobody can spend them. */
+  FeeRecipients BURN = (_, _) -> Bytes.wrap(new byte[Attributes.ADDRESS_LENGTH]);
+
   /**
    * Returns the 20 bytes of a proposer's address. The result must be the same on every member. If
    * this method throws, the member neither builds the block nor votes for it.

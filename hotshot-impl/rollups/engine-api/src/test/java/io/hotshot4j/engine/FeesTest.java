@@ -144,6 +144,16 @@ class FeesTest {
   }
 
   @Test
+  void noDefaultDestroysTheFees() {
+    DrivenMember member = members.start();
+    var builder =
+        EngineApplication.builder(member.connection, member.genesis, ForkSchedule.cancun());
+
+    Expect.assertFails(IllegalStateException.class, "set feeAddress", builder::build);
+    builder.feeAddress("0x" + "c0".repeat(20)).build().close();
+  }
+
+  @Test
   void aMistypedAddressIsRefused() {
     DrivenMember member = members.start();
     var builder =

@@ -331,6 +331,7 @@ class PeerSyncTest {
   void snapshotsAreOffByDefault() {
     try (EngineApplication plain =
         EngineApplication.builder(member.connection, member.genesis, ForkSchedule.cancun())
+            .feeRecipients(FeeRecipients.BURN)
             .build()) {
       assertFalse(plain instanceof SnapshotApplication);
       assertEquals(Optional.empty(), plain.oldestNeededBlock());

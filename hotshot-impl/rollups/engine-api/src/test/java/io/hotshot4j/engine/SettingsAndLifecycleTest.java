@@ -42,7 +42,8 @@ class SettingsAndLifecycleTest {
   }
 
   private static EngineApplication.Builder builder(DrivenMember member, Genesis genesis) {
-    return EngineApplication.builder(member.connection, genesis, ForkSchedule.cancun());
+    return EngineApplication.builder(member.connection, genesis, ForkSchedule.cancun())
+        .feeRecipients(FeeRecipients.BURN);
   }
 
   @Test

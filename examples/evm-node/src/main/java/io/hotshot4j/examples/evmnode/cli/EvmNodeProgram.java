@@ -163,7 +163,8 @@ public final class EvmNodeProgram extends NodeProgram {
         l1Inbox().isPresent() || !program().getParseResult().hasMatchedOption("--l1-provider"));
     EngineClient.Builder engine = client.builder();
     preparation.accept(settings);
-    EngineExecution executor = new EngineExecution(blocks.connect(engine), execution, l1);
+    EngineExecution executor =
+        new EngineExecution(blocks.connect(engine), blocks.eth(), execution, l1);
     if (settings.l1().isPresent()) {
       executor.addTo(settings.l1().get(), stakeTable(), blocks.funding());
       Optional.ofNullable(blocks.bridgeEpoch).ifPresent(settings.l1().get()::trustedEpoch);

@@ -1,15 +1,16 @@
 package io.hotshot4j.examples.evmnode.cli;
 
 import io.hotshot4j.api.types.Epoch;
-import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.engine.EngineApplication;
 import io.hotshot4j.engine.EngineClient;
 import io.hotshot4j.engine.EngineException;
+import io.hotshot4j.engine.FeeRecipients;
 import io.hotshot4j.engine.ForkSchedule;
 import io.hotshot4j.ethereum.internal.http.JsonRpc;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.examples.evmnode.bridge.BridgeArguments;
 import io.hotshot4j.examples.evmnode.bridge.Funding;
+import io.hotshot4j.examples.evmnode.node.EngineExecution;
 import io.hotshot4j.program.internal.cli.Converters;
 import io.hotshot4j.program.internal.cli.Durations;
 import io.hotshot4j.program.internal.cli.Programs;
@@ -18,7 +19,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.CommandSpec;
@@ -113,7 +113,7 @@ final class ExecutionArguments {
    *
    * @throws ParameterException if options contradict each other
    */
-  BiFunction<EngineClient, Genesis, EngineApplication.Builder> get() {
+  EngineExecution.Builders get() {
     if (buildTime != null && buildTime.compareTo(blockPeriod) >= 0) {
       throw wrong("--build-time %s must be shorter than --block-period %s", buildTime);
     }
@@ -123,23 +123,30 @@ final class ExecutionArguments {
     ForkSchedule forks =
         Programs.expecting(
             () -> ForkSchedule.read(Objects.requireNonNull(evmGenesis)), EngineException.class);
-    return (client, genesis) -> {
+    return (client, genesis, own) -> {
       EngineApplication.Builder builder =
           EngineApplication.builder(client, genesis, forks)
               .blockPeriod(blockPeriod)
               .idlePeriod(idlePeriod == null ? blockPeriod : idlePeriod)
               .approveFeeAddresses(approvesFeeAddresses);
       Optional.ofNullable(buildTime).ifPresent(builder::buildTime);
-      Optional.ofNullable(feeAddress).map(EthereumAddress::toString).ifPresent(builder::feeAddress);
+      // The member's entry may lack its address, and the fees would then go to address zero.
+      boolean allowsAddresses = FeeRecipients.allowFeeAddresses(genesis).equals(genesis);
+      Optional.ofNullable(feeAddress)
+          .or(() -> Optional.of(own).filter(_ -> allowsAddresses))
+          .ifPresent(address -> builder.feeAddress(address.toString()));
       return builder;
     };
   }
 
   /** Returns the check of a bridge's funding. */
   Funding funding() {
-    return new Funding(
-        Objects.requireNonNull(evmGenesis),
-        new JsonRpc(Objects.requireNonNull(ethUrl), Duration.ofSeconds(5)));
+    return new Funding(Objects.requireNonNull(evmGenesis), eth());
+  }
+
+  /** Returns a client of the execution client's JSON-RPC API. */
+  JsonRpc eth() {
+    return new JsonRpc(Objects.requireNonNull(ethUrl), Duration.ofSeconds(5));
   }
 
   /** Creates a client that also relays transactions. */

@@ -149,7 +149,7 @@ final class GenesisProgram extends Program {
       }
       if (single.application().isEmpty()) {
         tell(
-            "warning: %s has no 'ethereum' field, so that member needs --fee-address"
+            "warning: %s has no 'ethereum' field, so that member cannot sign states for L1"
                 .formatted(file));
       }
     }

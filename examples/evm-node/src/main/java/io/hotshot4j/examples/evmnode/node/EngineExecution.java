@@ -12,13 +12,16 @@ import io.hotshot4j.engine.EngineApplication;
 import io.hotshot4j.engine.EngineClient;
 import io.hotshot4j.engine.EngineStatus;
 import io.hotshot4j.engine.ExecutionBlock;
+import io.hotshot4j.ethereum.internal.http.Rpc;
 import io.hotshot4j.ethereum.internal.l1.L1Client;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
+import io.hotshot4j.ethereum.internal.types.MemberAddress;
 import io.hotshot4j.examples.evmnode.bridge.Funding;
 import io.hotshot4j.examples.evmnode.exits.ExitExchange;
 import io.hotshot4j.examples.evmnode.exits.ExitRoute;
 import io.hotshot4j.examples.evmnode.exits.Exits;
 import io.hotshot4j.examples.evmnode.http.BlockRoute;
+import io.hotshot4j.examples.evmnode.http.FeesRoute;
 import io.hotshot4j.examples.evmnode.settlement.SettlementArguments;
 import io.hotshot4j.examples.sequencer.http.NodeGateway;
 import io.hotshot4j.examples.sequencer.node.Execution;
@@ -45,7 +48,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -57,7 +59,8 @@ public final class EngineExecution implements Execution {
   private static final Logger LOG = LoggerFactory.getLogger(EngineExecution.class);
 
   private final EngineClient client;
-  private final BiFunction<EngineClient, Genesis, EngineApplication.Builder> builders;
+  private final Rpc eth;
+  private final Builders builders;
   private final SettlementArguments settlement;
 
   /** That of the latest run, which may have ended. */
@@ -69,12 +72,21 @@ public final class EngineExecution implements Execution {
   private volatile Supplier<List<URI>> seats = List::of;
   private volatile Optional<Exits> exits = Optional.empty();
 
-  /** Creates an execution, which takes over the client. */
+  /** Creates the builder of each run's application, with the operator's options. */
+  public interface Builders {
+    /** Returns a builder. {@code own} is the account that belongs to the node's key. */
+    EngineApplication.Builder create(EngineClient client, Genesis genesis, EthereumAddress own);
+  }
+
+  /**
+   * Creates an execution, which takes over the client.
+   *
+   * @param eth the client's JSON-RPC API
+   */
   public EngineExecution(
-      EngineClient client,
-      BiFunction<EngineClient, Genesis, EngineApplication.Builder> builders,
-      SettlementArguments settlement) {
+      EngineClient client, Rpc eth, Builders builders, SettlementArguments settlement) {
     this.client = client;
+    this.eth = eth;
     this.builders = builders;
     this.settlement = settlement;
   }
@@ -120,7 +132,7 @@ public final class EngineExecution implements Execution {
     table.ifPresent(it -> followSeats(run, it));
     EngineApplication.Builder builder =
         builders
-            .apply(client, run.genesis())
+            .create(client, run.genesis(), accountOf(run))
             .snapshots(true) // The engine sees them only if the node prunes.
             .finalizeOnSettlement(settlement.finalizes())
             .feeRecipients((epoch, proposer) -> feeRecipient(rosters, epoch, proposer));
@@ -128,6 +140,14 @@ public final class EngineExecution implements Execution {
     EngineApplication begun = builder.build();
     application = Optional.of(begun);
     return begun;
+  }
+
+  private static EthereumAddress accountOf(NodeRun run) {
+    try {
+      return MemberAddress.decode(run.memberData()).address();
+    } catch (DecodeException e) {
+      throw new IllegalStateException("the node has no Ethereum key", e);
+    }
   }
 
   private void followSeats(NodeRun run, TableSettings table) {
@@ -236,6 +256,7 @@ public final class EngineExecution implements Execution {
     new BlockRoute(chain, node, () -> status().map(EngineStatus::anchorNumber).orElse(0L))
         .register(routes, base);
     new ExitRoute(exits, chain).register(routes, base);
+    new FeesRoute(eth, () -> latest.map(EngineExecution::accountOf)).register(routes, base, node);
   }
 
   @Override

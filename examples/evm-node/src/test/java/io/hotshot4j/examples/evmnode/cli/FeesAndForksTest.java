@@ -5,16 +5,21 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.engine.FeeRecipients;
+import io.hotshot4j.engine.scripted.Answer;
+import io.hotshot4j.engine.scripted.Hook;
 import io.hotshot4j.examples.evmnode.cli.LocalChain.Node;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.storage.GenesisFile;
 import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.node.StringNode;
 
 /** What two members learn from each other's notices. */
 @Timeout(120)
@@ -40,6 +45,51 @@ class FeesAndForksTest {
       node.start("--fee-address=" + COLD);
 
       assertEquals(COLD, node.get("/v0/evm/block/1").path("fee_recipient").asString());
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void aKeyThatHoldsFeesIsNotReleased() throws Exception {
+    try (LocalChain chain = new LocalChain(directory, 1)) {
+      chain.node(0).start("--peer-observers=1");
+      Node former = chain.add(); // A former member is an observer.
+      former.start();
+      chain.await(
+          "the node may leave",
+          () -> former.get("/v0/members/status").at("/node/may_leave").asBoolean());
+      String account = "0x" + former.address().toHex();
+      String held = "no: its account " + account + " holds 42001 wei in fees";
+      assertKeyStatus(former, (call, _) -> Answer.result(call, new StringNode("0xa411")), held);
+      String asked = former.client.log("eth_getBalance").getLast().call().params().toString();
+      assertTrue(asked.toLowerCase(Locale.ROOT).contains(account), asked);
+      assertKeyStatus(former, (_, _) -> Answer.http(502, ""), "no: cannot check whether it holds");
+      // Moving 42,000 wei would cost half of them. This node has no L1, hence the answer.
+      assertKeyStatus(
+          former, (call, _) -> Answer.result(call, new StringNode("0xa410")), "unknown");
+    }
+  }
+
+  private static void assertKeyStatus(Node node, Hook balance, String expected) {
+    node.client.clearHooks();
+    node.client.always(call -> call.is("eth_getBalance"), balance);
+    String status =
+        Command.run("members", "status", "--url=http://127.0.0.1:" + node.port).output();
+    assertTrue(status.toLowerCase(Locale.ROOT).contains("may destroy key:  " + expected), status);
+  }
+
+  @Test
+  @Tag("slow")
+  void aMemberWhoseEntryHasNoAddressStillGetsItsFees() throws Exception {
+    try (LocalChain chain = new LocalChain(directory, 1)) {
+      Node node = chain.node(0);
+      GenesisFile.write(
+          chain.file("genesis.json"),
+          FeeRecipients.allowFeeAddresses(chain.genesis().withApplication(Bytes.EMPTY)));
+      node.start();
+
+      String paid = node.get("/v0/evm/block/1").path("fee_recipient").asString();
+      assertEquals(node.address(), Bytes.ofHex(paid));
     }
   }
 

@@ -26,6 +26,7 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.engine.EngineApplication;
 import io.hotshot4j.engine.EngineClient;
+import io.hotshot4j.engine.FeeRecipients;
 import io.hotshot4j.engine.ForkSchedule;
 import io.hotshot4j.engine.JwtSecret;
 import io.hotshot4j.engine.scripted.ScriptedClient;
@@ -149,6 +150,7 @@ final class Replica implements AutoCloseable {
     var builder =
         EngineApplication.builder(connection, chain.genesis(), ForkSchedule.cancun())
             .snapshots(true)
+            .feeRecipients(FeeRecipients.BURN)
             .buildTime(Duration.ZERO)
             .followL1(source, Ed25519.verifier());
     Method clock = builder.getClass().getDeclaredMethod("clock", InstantSource.class);

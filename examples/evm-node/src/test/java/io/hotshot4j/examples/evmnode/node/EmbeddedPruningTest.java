@@ -80,6 +80,7 @@ class EmbeddedPruningTest {
               .transport(run -> network.endpoint(run.id()))
               .application(_ ->
                   EngineApplication.builder(client, genesis, ForkSchedule.cancun().withPrague(0))
+                      .feeRecipients(FeeRecipients.BURN)
                       .followL1(L1Source.NONE, Ed25519.verifier())
                       .build())
               .with(Members.create());
@@ -118,6 +119,7 @@ class EmbeddedPruningTest {
         .options(it -> it.withSnapshotEvery(10).withRetainedBlocks(0))
         .application(_ ->
             EngineApplication.builder(client, genesis, ForkSchedule.cancun().withPrague(0))
+                .feeRecipients(FeeRecipients.BURN)
                 .snapshots(true)
                 .blockPeriod(Duration.ofMillis(20))
                 .idlePeriod(Duration.ofHours(1))

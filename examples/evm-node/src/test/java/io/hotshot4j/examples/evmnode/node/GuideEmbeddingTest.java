@@ -3,6 +3,7 @@ package io.hotshot4j.examples.evmnode.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Member;
@@ -55,6 +56,7 @@ class GuideEmbeddingTest {
       GenesisFile.write(genesisFile, FeeRecipients.allowFeeAddresses(genesis));
       // end:genesis
     }
+    String coldWallet = "0x" + "c0".repeat(20);
     // snippet:embed
     JwtSecret secret = JwtSecret.read(jwtFile);
     ForkSchedule forks = ForkSchedule.read(evmGenesisFile);
@@ -63,7 +65,10 @@ class GuideEmbeddingTest {
           Node.builder(home)
               .genesis(genesisFile)
               .transport(run -> network.endpoint(run.id()))
-              .application(run -> EngineApplication.builder(client, run.genesis(), forks).build())
+              .application(run ->
+                  EngineApplication.builder(client, run.genesis(), forks)
+                      .feeAddress(coldWallet)
+                      .build())
               .with(Members.create())
               .start()) {
         awaitShutdown(node);
@@ -71,6 +76,7 @@ class GuideEmbeddingTest {
     }
     // end:embed
     assertEquals(List.of(Transactions.transfer(0)), scripted.chain().get(1).transactions());
+    assertEquals(Bytes.ofHex(coldWallet), scripted.chain().get(1).feeRecipient());
   }
 
   @Test
@@ -91,7 +97,10 @@ class GuideEmbeddingTest {
                     FeeRecipients.allowFeeAddresses(
                         Genesis.of(committee).withInitialState(client.genesisHash())))
                 .transport(run -> MemoryNetwork.create().endpoint(run.id()))
-                .application(run -> EngineApplication.builder(client, run.genesis(), forks).build())
+                .application(run ->
+                    EngineApplication.builder(client, run.genesis(), forks)
+                        .feeRecipients(FeeRecipients.BURN)
+                        .build())
                 .with(members)
                 .start()) {
           Member richer = new Member(key.publicKey(), stake);

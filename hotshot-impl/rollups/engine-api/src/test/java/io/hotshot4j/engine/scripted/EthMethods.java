@@ -46,6 +46,7 @@ final class EthMethods {
       case "eth_uninstallFilter" ->
           BooleanNode.valueOf(pool.uninstall(params.path(0).asString("")));
       case "eth_getTransactionByHash" -> transaction(Json.hash(params.path(0)));
+      case "eth_gasPrice" -> new StringNode("0x1");
       case "net_peerCount" -> new StringNode(Json.hex(engine.peers));
       case "txpool_content" -> pool.content();
       default -> common(method, params);

@@ -19,6 +19,7 @@ import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -77,6 +78,15 @@ public final class MembersNode {
     } catch (ProgramException _) {
       return OptionalLong.empty(); // Only a node that reads L1 has this status.
     }
+  }
+
+  /**
+   * Returns the account of the node's key on an EVM chain, with its {@code address}, {@code wei}
+   * and whether that is {@code spendable}. Empty for any other kind of chain.
+   */
+  Optional<JsonNode> feeAccount() {
+    Http.Response answer = fetch(request("evm/fees"));
+    return answer.status() == 404 ? Optional.empty() : Optional.of(read(answer));
   }
 
   /** Returns whether the node says that it is ready. */
@@ -172,7 +182,10 @@ public final class MembersNode {
   }
 
   private JsonNode send(HttpRequest.Builder request) {
-    Http.Response answer = fetch(request);
+    return read(fetch(request));
+  }
+
+  private JsonNode read(Http.Response answer) {
     JsonNode body;
     try {
       body = JSON.readTree(answer.body());

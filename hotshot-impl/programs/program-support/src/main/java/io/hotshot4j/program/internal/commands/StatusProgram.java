@@ -2,6 +2,7 @@ package io.hotshot4j.program.internal.commands;
 
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.node.members.Roster;
+import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.members.ChangeText;
 import io.hotshot4j.program.internal.members.MembersStatus;
 import java.time.Duration;
@@ -42,7 +43,8 @@ import picocli.CommandLine.Mixin;
       "  wrong key      An Ethereum key does not match its member's entry.",
       "  may leave      Whether you can stop this node permanently, or why not.",
       "  may destroy key  For a former member: whether L1 has finalized the current",
-      "                 epoch. It is not in the JSON, but based on /v0/status/l1."
+      "                 epoch, and the key holds no fees of an EVM chain. It is not in",
+      "                 the JSON, but based on /v0/status/l1 and /v0/evm/fees."
     })
 final class StatusProgram extends StateProgram {
   private static final Duration CATCH_UP = Duration.ofSeconds(2);
@@ -93,7 +95,23 @@ final class StatusProgram extends StateProgram {
     Optional.ofNullable(self.keyProblem()).ifPresent(why -> line("wrong key", why));
     line("may leave", self.mayLeave() ? "yes" : "no: " + String.join("; ", self.neededFor()));
     if (!self.member()) {
-      line("may destroy key", mayDestroyKey(status, node.settledHeight()));
+      line(
+          "may destroy key",
+          heldFees(node).orElseGet(() -> mayDestroyKey(status, node.settledHeight())));
+    }
+  }
+
+  /** Returns the text that withholds a key because its account has coins, or may have some. */
+  private static Optional<String> heldFees(MembersNode node) {
+    try {
+      return node.feeAccount()
+          .filter(account -> account.path("spendable").asBoolean(true))
+          .map(account ->
+              "no: its account %s holds %s wei in fees. Export the account's key with 'evm-node fee-key', and move them"
+                  .formatted(
+                      account.path("address").asString("?"), account.path("wei").asString("?")));
+    } catch (ProgramException e) {
+      return Optional.of("no: cannot check whether it holds fees: " + e.getMessage());
     }
   }
 
