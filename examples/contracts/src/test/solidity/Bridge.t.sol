@@ -76,6 +76,19 @@ contract BridgeTest {
         bridge.deposit{value: 1 gwei}(user);
     }
 
+    function test_refusesDepositsButPaysWhileNoStateIsPostedWithinTheWindow() public {
+        _open();
+        Withdrawal memory made = _transfer(0, 1 gwei);
+        (,, uint64 timestampMillis,) = chain.client().newest();
+        VM.warp(timestampMillis / 1000 + 100);
+        bridge.deposit{value: 1 gwei}(user);
+        VM.warp(timestampMillis / 1000 + 101);
+        _refusesDeposit(user, 1 gwei, abi.encodeWithSelector(Bridge.NotSettling.selector));
+        _withdraw(made);
+        chain.delivering(address(bridge), 1);
+        bridge.deposit{value: 1 gwei}(user);
+    }
+
     function test_refusesDepositsThatCouldNotBeMintedOrSpent() public {
         _open();
         VM.deal(address(this), 1 << 200);

@@ -8,26 +8,9 @@ import {SettledBlock} from "../../main/solidity/SettledBlock.sol";
 import {StateBridge} from "../../main/solidity/StateBridge.sol";
 import {StateProofs} from "../../main/solidity/StateProofs.sol";
 import {Balances} from "./Balances.sol";
+import {Claimant} from "./Claimant.sol";
 import {Machine, Settled} from "./Machine.sol";
 import {VM} from "./Vm.sol";
-
-/// A recipient that refuses ether, or calls the bridge once while it is being paid.
-contract Claimant {
-    bool private refuses;
-    bytes private callback;
-    bytes public answer;
-
-    function set(bool refuses_, bytes calldata callback_) external {
-        (refuses, callback) = (refuses_, callback_);
-    }
-
-    receive() external payable {
-        require(!refuses);
-        bytes memory call = callback;
-        delete callback;
-        if (call.length > 0) (, answer) = msg.sender.call(call);
-    }
-}
 
 contract StateBridgeTest {
     bytes32 private constant GENESIS = keccak256("genesis");

@@ -9,6 +9,10 @@ interface Vm {
     function expectRevert(bytes calldata reason) external;
     function expectEmit() external;
     function prank(address sender) external;
+    function startPrank(address sender) external;
+    function startPrank(address sender, address origin) external;
+    function stopPrank() external;
+    function getBlockTimestamp() external view returns (uint256);
     function warp(uint256 time) external;
     function roll(uint256 number) external;
     function chainId(uint256 id) external;
@@ -17,6 +21,8 @@ interface Vm {
     function assume(bool condition) external pure;
     function store(address account, bytes32 slot, bytes32 value) external;
     function toString(bytes32 value) external pure returns (string memory);
+    function toString(address value) external pure returns (string memory);
+    function toLowercase(string calldata text) external pure returns (string memory);
     function toString(uint256 value) external pure returns (string memory);
     function assertEq(uint256 actual, uint256 expected, string calldata what) external pure;
     function assertEq(bytes32 actual, bytes32 expected, string calldata what) external pure;
