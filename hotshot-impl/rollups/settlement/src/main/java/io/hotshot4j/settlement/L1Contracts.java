@@ -33,6 +33,7 @@ import io.hotshot4j.settlement.internal.l1.BridgeKind;
 import io.hotshot4j.settlement.internal.l1.BridgeOpening;
 import io.hotshot4j.settlement.internal.l1.ContractCode;
 import io.hotshot4j.settlement.internal.l1.Deposits;
+import io.hotshot4j.settlement.internal.l1.EvmDeposits;
 import io.hotshot4j.settlement.internal.l1.HttpCertificates;
 import io.hotshot4j.settlement.internal.l1.InboxContract;
 import io.hotshot4j.settlement.internal.l1.LightClientContract;
@@ -69,6 +70,7 @@ public final class L1Contracts implements AutoCloseable {
   private final L1Client l1;
   private final Optional<Sender> sender;
   private final Map<String, SealedUrls> tables = new HashMap<>();
+  private final EvmDeposits deposits = new EvmDeposits();
 
   private L1Contracts(L1Client l1, Optional<Sender> sender) {
     this.l1 = l1;
@@ -311,9 +313,30 @@ public final class L1Contracts implements AutoCloseable {
   }
 
   /**
+   * Makes {@link #deposit} and {@link #whyClosed} require that one of these nodes is ready. L1
+   * alone shows a halted chain only after the bridge's window. Returns this object.
+   *
+   * @param nodes API URLs of the chain's nodes
+   */
+  public L1Contracts checkNodes(List<URI> nodes) {
+    deposits.ask(nodes);
+    return this;
+  }
+
+  /**
+   * Allows {@link #deposit} for an address that is a contract on L1. The coins are lost unless the
+   * EVM chain has, or will have, your contract at the same address. Returns this object.
+   */
+  public L1Contracts allowContractRecipient(String address) {
+    deposits.allow(EthereumAddress.parse(address));
+    return this;
+  }
+
+  /**
    * Returns why {@link #deposit} is not possible now, or empty if it is. Either the bridge has not
    * {@linkplain #isOpen opened}, or its time limit (window) has passed for confirming a message or,
-   * by L1's clock, since the chain's newest state on L1.
+   * by L1's clock, since the chain's newest state on L1, or no {@linkplain #checkNodes node} is
+   * ready.
    */
   public Optional<String> whyClosed(String bridge) throws IOException {
     InboxContract queue = requireBridge(bridge);
@@ -323,7 +346,7 @@ public final class L1Contracts implements AutoCloseable {
     return queue.isOverdue()
         ? Optional.of(
             "the bridge is closed: a message is overdue, so the chain has stopped or nobody confirms")
-        : Deposits.whyStale(queue);
+        : Deposits.whyStale(queue).or(deposits::whyHalted);
   }
 
   /**
@@ -332,7 +355,9 @@ public final class L1Contracts implements AutoCloseable {
    *
    * @param to the recipient on the EVM chain
    * @param wei a whole number of gwei
-   * @throws IOException also if the bridge is {@linkplain #whyClosed closed}
+   * @throws IOException also if the bridge is {@linkplain #whyClosed closed}, or if the recipient
+   *     is reserved, is one of the chain's contracts on L1, or is another {@linkplain
+   *     #allowContractRecipient contract} there
    */
   public Hash deposit(String bridge, String to, BigInteger wei)
       throws IOException, InterruptedException {
@@ -363,8 +388,10 @@ public final class L1Contracts implements AutoCloseable {
         .payFinally(
             id,
             payment -> {
-              Deposit deposit = new Deposit(requireBridge(bridge), call, wei, recipient.bytes());
-              Deposit.Made made = Deposits.send(payment, deposit, () -> {});
+              InboxContract queue = requireBridge(bridge);
+              Deposit deposit = new Deposit(queue, call, wei, recipient.bytes());
+              Deposit.Made made =
+                  Deposits.send(payment, deposit, () -> deposits.requireSafe(queue, recipient));
               return made.transaction().isPresent()
                   ? made.transaction().get()
                   : deposit.queue().transactionOf(made.index());

@@ -123,6 +123,10 @@ abstract class BridgeCommand extends Subcommand {
     return address.toString();
   }
 
+  final List<URI> nodeUrls() {
+    return urls;
+  }
+
   final Nodes nodes() {
     return nodes.get();
   }

@@ -38,6 +38,13 @@ public final class DepositProgram extends BridgeCommand {
       description = "The recipient on the EVM chain. [default: the account that pays]")
   private @Nullable EthereumAddress to;
 
+  @Option(
+      names = "--to-contract",
+      description =
+          "Deposit although --to is a contract on L1. The coins are lost unless the EVM chain has"
+              + " your contract at the same address.")
+  private boolean isToContract;
+
   @Override
   protected void run() throws IOException, InterruptedException {
     if (what.hash().isPresent() && to != null) {
@@ -49,7 +56,7 @@ public final class DepositProgram extends BridgeCommand {
           program(), "a deposit must be a whole number of gwei, from 1 to 2^63 - 1");
     }
     Progress progress = progress();
-    L1Contracts contracts = connect(what.hash().isEmpty());
+    L1Contracts contracts = connect(what.hash().isEmpty()).checkNodes(nodeUrls());
     requireBridge(contracts);
     Hash hash = what.hash().isPresent() ? adopt(what.hash().get()) : send(contracts, progress);
     follow(contracts, hash, progress);
@@ -59,6 +66,9 @@ public final class DepositProgram extends BridgeCommand {
       throws IOException, InterruptedException {
     String payer = contracts.payer();
     String recipient = Objects.toString(to, payer);
+    if (isToContract) {
+      contracts.allowContractRecipient(recipient);
+    }
     progress.await(
         "the bridge to open", "Nothing has been sent", () -> requireOpen(contracts, false));
     Optional<String> closed = contracts.whyClosed(bridge());

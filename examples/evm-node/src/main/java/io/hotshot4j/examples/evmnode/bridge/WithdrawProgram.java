@@ -2,6 +2,7 @@ package io.hotshot4j.examples.evmnode.bridge;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.ethereum.internal.l1.EtherRecipients;
 import io.hotshot4j.ethereum.internal.l1.L1Client;
 import io.hotshot4j.ethereum.internal.l1.Sender;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
@@ -150,6 +151,7 @@ public final class WithdrawProgram extends BridgeCommand {
     String from = wallet.address().toString();
     // An earlier transfer may have lowered both balances.
     if (!wallet.pay(id, payment -> payment.mayResume(exit, what.wei()))) {
+      requirePayable(client, wallet.address());
       requireFunds(client, from);
     }
     if (provider().balance(from).signum() == 0) {
@@ -171,6 +173,25 @@ public final class WithdrawProgram extends BridgeCommand {
           "on the EVM chain: %s. To claim a transfer that was sent, run: evm-node withdraw HASH"
               .formatted(FailureText.describe(e)),
           e);
+    }
+  }
+
+  /**
+   * Throws unless the bridge could pay this account's transfer. An account that delegates to code
+   * (EIP-7702) is safe, because this command signs an ordinary transaction with its key.
+   */
+  private void requirePayable(L1Client client, EthereumAddress from) throws IOException {
+    if (EtherRecipients.isContract(client, from)) {
+      throw new IOException(
+          ("%s is a contract on the EVM chain, and the bridge cannot prove a contract's transfer."
+                  + " Move the coins to an ordinary account, and withdraw from that; nothing has been sent")
+              .formatted(from));
+    }
+    if (EtherRecipients.refusesEther(provider(), EthereumAddress.parse(bridge()), from)) {
+      throw new IOException(
+          ("the code of %s on L1 refuses ether, so the bridge could not pay it. Remove its"
+                  + " delegation there, or withdraw from another account; nothing has been sent")
+              .formatted(from));
     }
   }
 

@@ -2,6 +2,7 @@ package io.hotshot4j.examples.evmnode.bridge;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Bytes;
@@ -13,6 +14,7 @@ import io.hotshot4j.ethereum.internal.types.SignedTransaction;
 import io.hotshot4j.examples.evmnode.cli.Command;
 import io.hotshot4j.examples.evmnode.cli.EvmNodeProgram;
 import io.hotshot4j.harness.GuideCommands;
+import io.hotshot4j.settlement.L1Contracts;
 import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -23,12 +25,16 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each check that keeps a deposit or a withdrawal from losing funds. */
 class BridgeCommandsTest extends WithWorld {
+  private static final String PAYER = "test ".repeat(11) + "junk";
+  private static final String PAYER_ADDRESS = "0xf39fd6e51aad88f6f4ce6ab8827279cfffb92266";
+  private static final String DELEGATION = "0xef0100" + "de".repeat(20);
 
   @Test
   void aWithdrawalNeedsNoOldStateButStillAFinalOpening() {
@@ -198,6 +204,63 @@ class BridgeCommandsTest extends WithWorld {
     assertEquals("delivered as message 2", run("deposit", HASH).output().strip());
     world.l1.put("eth_getTransactionReceipt", Map.of("blockNumber", "0x1", "logs", List.of()));
     assertRefused("has deposited nothing", run("deposit", HASH));
+  }
+
+  @Test
+  void nothingIsDepositedIntoAChainThatHasJustHalted() {
+    world.hasHalted = true;
+    assertRefused("no node is ready", run("deposit", "1"));
+    try (L1Contracts l1 = L1Contracts.connect(List.of(world.l1Server.url()), PAYER, _ -> {})) {
+      l1.checkNodes(List.of(world.node.url()));
+      Executable deposit = () -> l1.deposit(World.BRIDGE.toString(), OTHER.toString(), Ether.GWEI);
+      String refusal = assertThrows(IOException.class, deposit).toString();
+      assertTrue(refusal.contains("waiting for a quorum"), refusal);
+    }
+    assertEquals(List.of(), world.sent);
+    deposited(8, 2);
+    assertEquals("delivered as message 2", run("deposit", HASH).output().strip());
+  }
+
+  @Test
+  void nothingIsDepositedForARecipientThatNobodyControls() {
+    world.l1.put(World.call("lightClient()"), "0x" + "00".repeat(12) + OTHER.bytes().toHex());
+    for (Object to : List.of(ZERO, "0x%040x".formatted(0x100), World.BRIDGE, World.EXIT, OTHER)) {
+      assertRefused("nobody could spend", run("deposit", "1", "--to=" + to, "--to-contract"));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aDepositForAContractOnL1NeedsAChoiceUnlessItHasAKey(boolean isDelegated) {
+    world.l1.put("eth_getCode " + OTHER, "0x6000");
+    assertRefused("use --to-contract", run("deposit", "1", "--to=" + OTHER));
+    if (isDelegated) {
+      world.l1.put("eth_getCode " + OTHER, DELEGATION);
+    }
+    world.takeTransactionsOnL1();
+    String to = "--to=" + OTHER;
+    Command result =
+        isDelegated ? run("deposit", "1", to) : run("deposit", "1", to, "--to-contract");
+    assertEquals(1, world.sent.size(), result.err());
+  }
+
+  @Test
+  void noTransferIsSentFromAContractOrForAnAccountThatRefusesEther() {
+    world.client.put("eth_getCode " + PAYER_ADDRESS, "0x6000");
+    assertRefused("cannot prove a contract's transfer", run("withdraw", "1"));
+    world.client.remove("eth_getCode " + PAYER_ADDRESS);
+    world.l1.put("eth_getCode " + PAYER_ADDRESS, DELEGATION);
+    world.l1.put("eth_call \"to\":\"" + PAYER_ADDRESS, new World.Revert("None()"));
+    assertRefused("on L1 refuses ether", run("withdraw", "1"));
+  }
+
+  @Test
+  void aDelegatedAccountWithdrawsWithATransactionThatTheBridgeCanRead() {
+    world.client.put("eth_getCode " + PAYER_ADDRESS, DELEGATION);
+    world.l1.put("eth_getCode " + PAYER_ADDRESS, DELEGATION);
+    world.l1.put("eth_call \"to\":\"" + PAYER_ADDRESS, "0x");
+    run("withdraw", "1");
+    assertEquals(List.of("0x02"), world.sent.stream().map(raw -> raw.substring(0, 4)).toList());
   }
 
   @Test

@@ -52,6 +52,7 @@ final class World implements AutoCloseable {
   volatile Optional<EthereumAddress> followed = Optional.of(BRIDGE);
   volatile boolean endsEpoch;
   volatile boolean hasLostProof;
+  volatile boolean hasHalted;
 
   final Server l1Server = Server.provider(request -> answer(l1, request));
   final Server clientServer = Server.provider(request -> answer(client, request));
@@ -92,6 +93,23 @@ final class World implements AutoCloseable {
       chain.put("eth_getTransactionCount", "0x0");
       chain.put("eth_getBalance", ether("10"));
     }
+  }
+
+  /** Makes the finalized block the head, and answers the requests for fees. */
+  void takeTransactionsOnL1() {
+    l1.put("eth_blockNumber", "0x8");
+    l1.put("eth_maxPriorityFeePerGas", "0x1");
+    l1.put(
+        "eth_getBlockByNumber",
+        Map.of(
+            "hash",
+            L1_HASH.toString(),
+            "number",
+            "0x8",
+            "timestamp",
+            "0x9",
+            "baseFeePerGas",
+            "0x1"));
   }
 
   void contractsSee(long chainId, long number) {
@@ -174,6 +192,9 @@ final class World implements AutoCloseable {
   }
 
   private byte[] route(String path) {
+    if (path.equals("/readyz")) {
+      return (hasHalted ? Server.NOT_READY : Bytes.ofUtf8("{}")).toByteArray();
+    }
     if (path.equals("/v0/config/genesis")) {
       return Bytes.ofUtf8("{\"hash\": \"" + genesis.hash() + "\"}").toByteArray();
     }

@@ -191,7 +191,7 @@ class OptionsTest {
   void theLibraryAdvisesOnlyOptionsThatExist() {
     Set<String> known =
         new HashSet<>(EvmNodeProgram.commandLine(Map.of()).getCommandSpec().optionsMap().keySet());
-    for (String command : List.of("backup", "rejoin")) {
+    for (String command : List.of("backup", "rejoin", "deposit")) {
       known.addAll(List.of(Command.run(command, "--help").output().split("[\\s=]+")));
     }
     Set<String> ids = new HashSet<>(ProgramNames.SEQUENCER.allSettings().keySet());

@@ -25,6 +25,9 @@ public final class Server implements AutoCloseable {
   /** A node sends this body with the status 410. */
   public static final Bytes GONE = Bytes.ofUtf8("{\"message\": \"the proof is lost\"}");
 
+  /** A node sends this body with the status 503. */
+  public static final Bytes NOT_READY = Bytes.ofUtf8("{\"message\": \"waiting for a quorum\"}");
+
   private static final ObjectMapper JSON = new ObjectMapper();
 
   static {
@@ -73,7 +76,8 @@ public final class Server implements AutoCloseable {
               exchange.getRequestURI().getPath().substring(1 + API_KEY.length()),
               !String.valueOf(exchange.getRequestHeaders().getFirst("Accept"))
                   .contains("octet-stream"));
-      return new Http.Response(GONE.equals(Bytes.wrap(body)) ? 410 : 200, body);
+      return new Http.Response(
+          Map.of(GONE, 410, NOT_READY, 503).getOrDefault(Bytes.wrap(body), 200), body);
     });
   }
 

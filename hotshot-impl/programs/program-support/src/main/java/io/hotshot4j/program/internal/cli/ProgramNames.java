@@ -91,6 +91,7 @@ public record ProgramNames(
     all.put("UNCERTIFIED_END", "--allow-uncertified-end");
     all.put("EVM_BRIDGE", "'evm-node deploy --bridge'");
     all.put("EVM_BRIDGE_EPOCH", "--bridge-epoch");
+    all.put("EVM_CONTRACT_RECIPIENT", "--to-contract");
     all.put("EVM_TRUSTED_EPOCH", "--bridge-epoch");
     all.put("ROLLUP_GENESIS", command("genesis"));
     all.put("ROLLUP_BRIDGE", command("deploy"));
