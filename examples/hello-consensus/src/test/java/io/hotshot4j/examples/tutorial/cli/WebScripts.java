@@ -14,7 +14,9 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * A directory with the JavaScript client and the scripts that test it, below their npm packages.
@@ -73,6 +75,24 @@ public record WebScripts(Path directory) {
       scripts.run("../node_modules/.bin/esbuild", "hotshot.js", "--bundle", "--format=esm", file);
     }
     scripts.run("node", "exit-browser.js", chromium, directory, l1Url, "" + account, "" + gwei);
+  }
+
+  /** Runs one of the scripts in {@code src/test/js}. */
+  public static void runFile(String name, String... arguments)
+      throws IOException, InterruptedException {
+    install("file")
+        .run(Stream.concat(Stream.of("node", name), Stream.of(arguments)).toArray(String[]::new));
+  }
+
+  /** Runs a script of the manual beside the client, with these environment variables. */
+  public static void runText(String script, Map<String, String> variables)
+      throws IOException, InterruptedException {
+    WebScripts scripts = install("text");
+    Files.writeString(scripts.directory.resolve("script.js"), script);
+    Files.write(
+        scripts.directory.resolve("variables"),
+        variables.entrySet().stream().map(it -> it.getKey() + "=" + it.getValue()).toList());
+    scripts.run("node", "--env-file=variables", "script.js");
   }
 
   private static String chromium() {

@@ -16,9 +16,11 @@ import io.hotshot4j.ethereum.PaymentOptions;
 import io.hotshot4j.ethereum.internal.l1.Payer;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.examples.contracts.Tools;
+import io.hotshot4j.examples.tutorial.cli.WebScripts;
 import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.Program;
+import io.hotshot4j.harness.Recipe;
 import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.members.Seat;
@@ -62,9 +64,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Users get their ether back from a halted chain on anvil, in Java and with the command. */
+/**
+ * Users get their ether back from a halted chain on anvil, with each client and with the command.
+ */
 @Tag("slow")
-class JavaExitTest {
+class ClientExitTest {
   private static final Counters<Account> CASH = Counters.of("cash", Account.class);
   private static final String PAYER = "11".repeat(32);
   private static final String ALICE = "a1".repeat(32);
@@ -97,7 +101,7 @@ class JavaExitTest {
     }
   }
 
-  JavaExitTest() throws Exception {
+  ClientExitTest() throws Exception {
     assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 26 or later");
     l1 = own(new Anvil(Tools.anvil(Program.tools()), Anvil.FINAL_AT_ONCE));
     for (String secret : List.of(PAYER, ALICE, BOB, CAROL)) {
@@ -307,6 +311,27 @@ class JavaExitTest {
             it -> it.setOut(new PrintWriter(out)).setErr(new PrintWriter(err)));
     assertEquals(0, status, err::toString);
     return String.join("\n", out.toString().lines().toList());
+  }
+
+  @Test
+  void theJavaScriptClientGetsTheSame() throws Exception {
+    runAndHalt();
+    writeProofs("files/proofs", 0);
+    writeProofs("files/old", 10);
+    URI files = serve(directory.resolve("files"));
+    String token = "70ce".repeat(10);
+    l1.call("anvil_setCode", "0x" + token, REVERTS);
+    l1.call("anvil_setCode", address(BOB), "0xef0100" + token);
+    WebScripts.runFile("exit-client.js", "" + l1.url(), bridge, "" + files, "0x" + BOB, COLD);
+    assertEquals(1_500, gweiOf(COLD));
+
+    long before = gweiOf(bridge);
+    String script =
+        Recipe.file("rollups/exit.md", "js")
+            .with("https://exit.example.org", files + "proofs")
+            .text();
+    WebScripts.runText(script, Map.of("KEY", "0x" + ALICE, "BRIDGE", bridge, "L1", "" + l1.url()));
+    assertEquals(1_400, before - gweiOf(bridge));
   }
 
   @Test
