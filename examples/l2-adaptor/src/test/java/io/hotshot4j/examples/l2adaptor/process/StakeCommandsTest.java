@@ -44,7 +44,7 @@ class StakeCommandsTest {
     String member = StakeTable.addressOf(node.key());
     node.store(genesis);
     String[] home = {"--home", node.path().toString()};
-    try (Anvil l1 = Anvils.with()) {
+    try (Anvil l1 = Anvils.with(Anvil.FINAL_AT_ONCE)) {
       String deploy =
           "deploy --minimum 1 --floor 4 --claim-delay 2d --light-client "
               + LightClient.deploy(l1.url(), PAYER, genesis);
