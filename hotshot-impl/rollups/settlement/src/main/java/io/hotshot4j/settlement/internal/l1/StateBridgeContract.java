@@ -214,11 +214,6 @@ public final class StateBridgeContract extends MessageQueue {
         contract().read("roots(uint64)", new AbiWriter().number(count), 1).toByteArray());
   }
 
-  /** Returns whether a withdrawal has been claimed. */
-  public boolean isPaid(long index) throws IOException {
-    return number("paid(uint64)", new AbiWriter().number(index)) != 0;
-  }
-
   /** Returns the index of the deposit that a sender has made with an id, if there is one. */
   public OptionalLong depositOf(EthereumAddress sender, Hash id) throws IOException {
     long known = number("depositOf(address,bytes32)", new AbiWriter().address(sender).word(id));
@@ -264,16 +259,6 @@ public final class StateBridgeContract extends MessageQueue {
   /** Returns whether the bridge has been frozen. */
   public boolean isFrozen() throws IOException {
     return contract().number("isFrozen()") != 0;
-  }
-
-  /** Returns whether an undelivered deposit has been returned. */
-  public boolean isRefunded(long index) throws IOException {
-    return number("refunded(uint64)", new AbiWriter().number(index)) != 0;
-  }
-
-  /** Returns whether an owner's balance has been paid. */
-  public boolean hasEscaped(EthereumAddress owner) throws IOException {
-    return number("escaped(address)", new AbiWriter().address(owner)) != 0;
   }
 
   private long number(String function, AbiWriter arguments) throws IOException {

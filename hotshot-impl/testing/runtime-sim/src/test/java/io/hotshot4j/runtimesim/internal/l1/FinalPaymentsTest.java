@@ -23,6 +23,7 @@ import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -156,6 +157,21 @@ class FinalPaymentsTest {
     assertEquals(List.of(1L, 2L), deposits());
     assertEquals(List.of(1L, 2L), List.of(finish(first), finish(second)));
     assertEquals(3, wallet.deposit(1, DATA));
+  }
+
+  @Test
+  void depositsThatAReorganizationRemovesTogetherAreEachMadeOnce() throws Exception {
+    List<FutureTask<Long>> orders = new ArrayList<>();
+    for (String id : List.of("a", "b", "c")) {
+      orders.add(start(() -> deposit(id), BLOCKS));
+    }
+    model.reorganize(12, chain.time.random(), true);
+    assertEquals(List.of(), deposits());
+    List<Long> indices = new ArrayList<>();
+    for (FutureTask<Long> order : orders) {
+      indices.add(finish(order));
+    }
+    assertEquals(deposits(), indices.stream().sorted().toList());
   }
 
   @Test
