@@ -185,7 +185,7 @@ public final class RollupSimulation {
     return results;
   }
 
-  private static Wallet wallet(Workload.Account account) {
+  private static Wallet wallet(Workload.Wallet account) {
     return new Wallet(account.name(), account.key(), account.address());
   }
 
@@ -206,17 +206,17 @@ public final class RollupSimulation {
     }
 
     @Override
-    public Bytes deposit(Workload.Account account) {
+    public Bytes deposit(Workload.Wallet account) {
       return deposits.apply(wallet(account));
     }
 
     @Override
-    public Optional<Transaction> call(Workload.Account account, int number) {
+    public Optional<Transaction> call(Workload.Wallet account, int number) {
       return calls.map(it -> it.apply(wallet(account), number));
     }
 
     @Override
-    public Optional<Transaction> exit(Workload.Account account, StateView state) {
+    public Optional<Transaction> exit(Workload.Wallet account, StateView state) {
       return Objects.requireNonNull(withdrawals).apply(wallet(account), state);
     }
 

@@ -72,7 +72,8 @@ final class Execution {
     require(!function.isEmpty() && (wei().signum() == 0 || found.isPayable(function)));
     ModelContract contract = found.copy();
     ledger = ledger.with(self, contract);
-    return contract.run(function, new Abi(Abi.from(message.data(), 4)), this);
+    return contract.run(
+        function, new Abi(Abi.from(message.data(), message.selector().length())), this);
   }
 
   private Bytes createByProxy() {

@@ -130,6 +130,12 @@ public final class ModelL1 {
     latest().setBalance(owner, wei);
   }
 
+  /** Puts a contract wallet at an address, in all blocks. */
+  public synchronized void addWallet(EthereumAddress address, boolean takesEther) {
+    blocks.replaceAll((_, it) ->
+        new Mined(it.ledger().with(address, new ModelWallet(takesEther)), it.receipts()));
+  }
+
   /** Sets the base fee, which starts at 1 gwei. Transactions with a lower cap wait in the pool. */
   public synchronized void setBaseFee(long wei) {
     head();

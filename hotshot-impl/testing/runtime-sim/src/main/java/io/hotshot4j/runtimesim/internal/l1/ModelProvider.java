@@ -34,11 +34,17 @@ public final class ModelProvider implements Rpc {
     /** The connection breaks for most transactions, before or after the pool has got them. */
     LOSES_ANSWERS,
     /** It has the state of at most 16 blocks below the head, and less if finality is faster. */
-    NO_OLD_STATE
+    NO_OLD_STATE,
+    /** Like Besu, it shows an account as unused in a block whose state it has pruned. */
+    ZERO_FOR_OLD_STATE
   }
 
   private static final int MAX_LAG = 3;
   private static final int MAX_STATES = 16;
+
+  /** What {@link Fault#ZERO_FOR_OLD_STATE} answers, by method. */
+  private static final Map<String, String> UNUSED =
+      Map.of("eth_getTransactionCount", "0x0", "eth_getBalance", "0x0", "eth_getCode", "0x");
 
   private final ModelL1 l1;
   private final Scheduler time;
@@ -96,20 +102,30 @@ public final class ModelProvider implements Rpc {
   Json answer(int lag, String method, @Nullable Object... parameters) throws RpcException {
     synchronized (l1) {
       long head = Math.max(0, l1.head() - lag);
-      long states =
-          has(Fault.NO_OLD_STATE) ? Math.clamp(l1.finalityBlocks - 1, 1, MAX_STATES) : head;
       try {
         List<Json> given = Json.of("a parameter", Arrays.asList(parameters)).items();
-        return Json.of("the response", new BackEnd(l1, head, head - states).answer(method, given));
+        return Json.of(
+            "the response", new BackEnd(l1, head, oldestState(head)).answer(method, given));
       } catch (RpcErrorException e) {
         if (e.reason().equals(BackEnd.NO_STATE)) {
-          count(Fault.NO_OLD_STATE);
+          boolean isSilent = has(Fault.ZERO_FOR_OLD_STATE);
+          count(isSilent ? Fault.ZERO_FOR_OLD_STATE : Fault.NO_OLD_STATE);
+          if (isSilent && UNUSED.containsKey(method)) {
+            return Json.of("the response", UNUSED.get(method));
+          }
         }
         throw e;
       } catch (JsonException e) {
         throw BackEnd.error(-32_602, String.valueOf(e.getMessage()), null);
       }
     }
+  }
+
+  private long oldestState(long head) {
+    if (has(Fault.NO_OLD_STATE)) {
+      return head - Math.clamp(l1.finalityBlocks - 1, 1, MAX_STATES);
+    }
+    return has(Fault.ZERO_FOR_OLD_STATE) ? l1.finalizedAt(head) - MAX_LAG : 0;
   }
 
   private void mayLose(String method) throws RpcException {

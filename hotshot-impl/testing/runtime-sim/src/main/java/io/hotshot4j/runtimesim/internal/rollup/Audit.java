@@ -10,12 +10,10 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.StatementType;
 import io.hotshot4j.l1.L1Message;
-import io.hotshot4j.runtimesim.internal.l1.Ledger;
 import io.hotshot4j.settlement.EthereumStatus.Cause;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.sim.kit.Violation;
 import io.hotshot4j.state.internal.wire.L1EntryCodec;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -202,49 +200,7 @@ final class Audit {
     }
   }
 
-  long deposited(Predicate<Bytes> sender) {
-    return world.l1.latest().messages(world.bridge).stream()
-        .filter(it -> sender.test(it.sender()))
-        .mapToLong(L1Message::gwei)
-        .sum();
-  }
-
-  long paid(Ledger ledger, Predicate<Bytes> recipient) {
-    return ledger.payments(world.bridge).stream()
-        .filter(it -> recipient.test(it.to().bytes()))
-        .mapToLong(Ledger.Payment::gwei)
-        .sum();
-  }
-
-  /** Checks that a user has got no more than it is owed, or exactly that if it has left. */
-  void checkPaid(Workload.Account user, boolean hasLeft) {
-    List<Long> amounts =
-        world.l1.latest().messages(world.bridge).stream()
-            .filter(it -> it.sender().equals(user.address()))
-            .map(L1Message::gwei)
-            .toList();
-    Violation.unless(
-        Set.copyOf(amounts).size() == amounts.size(),
-        "deposited twice",
-        () -> "a retry of %s has made a second deposit: %s".formatted(user.name(), amounts));
-    long in = deposited(user.address()::equals);
-    long out = paid(world.l1.latest(), user.address()::equals);
-    Violation.unless(
-        world.workload.movesFunds() || out == in || out < in && !hasLeft,
-        out > in ? "paid twice" : "lost funds",
-        () -> "%s has deposited %s gwei, and was paid %s".formatted(user.name(), in, out));
-  }
-
-  /** Checks L1 against the machine's books and the library's, after all users have left. */
-  void checkBridge(long remainder, long bridged) {
-    long held =
-        world.l1.latest().balance(world.bridge).divide(BigInteger.TEN.pow(9)).longValueExact();
-    Violation.unless(
-        held == remainder && held == bridged,
-        "lost funds",
-        () ->
-            "the bridge holds %s gwei, the machine's remainder is %s, and bridgedGwei() is %s"
-                .formatted(held, remainder, bridged));
+  void checkSettledStates() {
     Violation.unless(
         foreignStates().findAny().isEmpty(),
         "second history",

@@ -45,9 +45,7 @@ final class Changes {
 
   /** Runs a script while no other changes the members. */
   void exclusively(World.Script script) throws IOException, InterruptedException {
-    while (isBusy) {
-      world.within(World.PATIENCE, () -> !isBusy);
-    }
+    world.awaitWithoutLimit(() -> !isBusy);
     isBusy = true;
     script.run();
     isBusy = false;

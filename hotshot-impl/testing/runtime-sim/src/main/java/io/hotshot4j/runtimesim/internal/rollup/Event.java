@@ -1,5 +1,8 @@
 package io.hotshot4j.runtimesim.internal.rollup;
 
+import java.util.EnumSet;
+import java.util.List;
+
 /** What can happen to a rollup. A run counts an event under its name once it has taken effect. */
 enum Event {
   /** Any number of processes are killed or paused. */
@@ -49,7 +52,30 @@ enum Event {
   /** L1 replaces blocks that are not final. */
   REORGANIZATION,
   /** All payers run out of ether. */
-  EMPTY_PAYER;
+  EMPTY_PAYER,
+  /** A client is killed during a deposit, and resumes it from its journal. */
+  RESTARTED_CLIENT,
+  /** L1 replaces the block of a deposit, and another takes its index. */
+  REORGANIZED_DEPOSIT,
+  /** The account's owner cancels a client's deposit. */
+  CANCELLED_DEPOSIT,
+  /** The owner speeds a deposit up, or uses its nonce for another. */
+  REPLACED_DEPOSIT,
+  /** The owner cancels a deposit and then makes it, before the client repeats the order. */
+  DEPOSIT_BY_HAND,
+  /** A client resumes a cancelled deposit at a provider that answers zero for pruned states. */
+  PRUNED_PROVIDER,
+  /** A user deposits for an account that nobody controls, and transfers to it. */
+  UNSPENDABLE_ACCOUNT,
+  /** A contract wallet uses the rollup. */
+  CONTRACT_WALLET,
+  /** A contract wallet that refuses ether uses the rollup. */
+  WALLET_THAT_REFUSES_ETHER;
+
+  /** Returns the events from this one to another. */
+  List<Event> through(Event last) {
+    return List.copyOf(EnumSet.range(this, last));
+  }
 
   boolean needsFaultyMember() {
     return this == SILENT_MEMBER || this == LYING_MEMBER || this == TWIN;

@@ -20,7 +20,7 @@ record Plan(long seed, List<Long> stakes, boolean isStaked, List<Event> events) 
     boolean isStaked = members >= 4 && members < 7 && dice.chance(0.2);
     int most = isStaked || dice.chance(0.7) ? 1 : 3;
     List<Long> stakes = Stream.generate(() -> dice.between(1, most)).limit(members).toList();
-    List<Event> possible = new ArrayList<>(List.of(Event.values()));
+    List<Event> possible = new ArrayList<>(Event.CRASH.through(Event.EMPTY_PAYER));
     possible.addAll(Collections.nCopies(2, Event.CHANGE));
     if (members < 4) {
       possible.removeIf(Event::needsFaultyMember);
@@ -39,7 +39,24 @@ record Plan(long seed, List<Long> stakes, boolean isStaked, List<Event> events) 
     for (long kinds = dice.between(2, 5); kinds > 0; kinds--) {
       events.addAll(Collections.nCopies(dice.chance(0.25) ? 2 : 1, dice.pick(possible)));
     }
-    return new Plan(seed, stakes, isStaked, events);
+    Plan plan = new Plan(seed, stakes, isStaked, events);
+    boolean hasCash = workload.cash().isPresent() && plan.keepsNewestRules();
+    for (Event event : Event.RESTARTED_CLIENT.through(Event.PRUNED_PROVIDER)) {
+      if (dice.chance(0.2)) {
+        events.add(event);
+      }
+    }
+    for (Event event : Event.UNSPENDABLE_ACCOUNT.through(Event.WALLET_THAT_REFUSES_ETHER)) {
+      if (dice.chance(0.3) && hasCash) {
+        events.add(event);
+      }
+    }
+    return plan;
+  }
+
+  /** Returns false if a restore can undo the switch to the rules that Ethereum accounts need. */
+  boolean keepsNewestRules() {
+    return !events.containsAll(List.of(Event.RULES_SWITCH, Event.ALL_DISKS_LOST));
   }
 
   /** Returns whether the members cast commit votes, if the protocol version has them. */

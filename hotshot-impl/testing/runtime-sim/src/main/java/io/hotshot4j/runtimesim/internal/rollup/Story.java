@@ -1,6 +1,7 @@
 package io.hotshot4j.runtimesim.internal.rollup;
 
 import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.runtimesim.internal.l1.Ledger;
 import io.hotshot4j.sim.kit.Violation;
 import io.hotshot4j.state.Consistency;
 import java.io.IOException;
@@ -23,6 +24,7 @@ final class Story {
   final Upgrades upgrades;
   private final Bounds bounds;
   private final List<User> users;
+  private final List<Holder> holders;
 
   /** Events that a test directs, beside those of the plan. */
   interface Scene {
@@ -38,6 +40,14 @@ final class Story {
     keys = new Keys(world, bounds, operator, changes);
     upgrades = new Upgrades(world, operator, changes);
     users = world.workload.wallets().stream().map(name -> new User(world, name)).toList();
+    holders = world.books.holders;
+    holders.addAll(users);
+    if (world.plan.events().contains(Event.CONTRACT_WALLET)) {
+      holders.add(new ContractWallet(world, "safe", true, users));
+    }
+    if (world.plan.events().contains(Event.WALLET_THAT_REFUSES_ETHER)) {
+      holders.add(new ContractWallet(world, "vault", false, users));
+    }
   }
 
   void play(Scene scene) throws InterruptedException {
@@ -45,15 +55,24 @@ final class Story {
     if (world.plan.events().contains(Event.BAD_MESSAGE)) {
       world.spawn(operator::failStuckMessages); // Otherwise it would hide a fault of the machine.
     }
+    world.spawn(this::watch);
     Future<?> end = world.spawn(() -> use(scene));
     while (!end.isDone()) {
       world.within(World.PATIENCE, () -> end.isDone() || world.audit.lacksSettledBlocks());
       if (!world.within(HALT, () -> !world.audit.lacksSettledBlocks())) {
         world.audit.checkHalted();
-        users.forEach(it -> world.audit.checkPaid(it.account, false));
         world.count("halts");
         return;
       }
+    }
+  }
+
+  /** Checks L1 whenever it has changed, until the run ends. */
+  private void watch() throws InterruptedException {
+    while (true) {
+      Ledger seen = world.l1.latest();
+      world.books.check();
+      world.awaitWithoutLimit(() -> !world.l1.latest().equals(seen));
     }
   }
 
@@ -93,13 +112,12 @@ final class Story {
           }));
     }
     List<Future<?>> acting = new ArrayList<>();
-    users.forEach(it -> acting.add(world.spawn(() -> it.act(() -> areDone(events)))));
-    while (!areDone(events)) {
-      world.within(World.PATIENCE, () -> areDone(events)); // Each has its own limits.
-    }
+    holders.forEach(it -> acting.add(world.spawn(() -> it.act(() -> areDone(events)))));
+    world.awaitWithoutLimit(() -> areDone(events));
     world.await("the last deposits", () -> areDone(acting));
+    world.awaitL1Block();
     world.log("the users leave");
-    users.forEach(it -> acting.add(world.spawn(it::leave)));
+    holders.forEach(it -> acting.add(world.spawn(it::leave)));
     Violation.unless(
         world.within(World.PATIENCE, () -> areDone(acting)),
         "frozen funds",
@@ -109,7 +127,8 @@ final class Story {
     world.await(
         "all nodes to be ready at height " + height,
         () -> world.inService().stream().allMatch(it -> it.isReady() && it.height() >= height));
-    users.forEach(it -> world.audit.checkPaid(it.account, true));
+    world.books.check();
+    holders.forEach(world.books::checkRepaid);
     long[] books =
         users
             .getFirst()
@@ -117,7 +136,8 @@ final class Story {
                 Consistency.LOCAL,
                 it -> new long[] {world.workload.remainder(it), it.bridgedGwei()})
             .orElseThrow();
-    world.audit.checkBridge(books[0], books[1]);
+    world.books.checkBridge(books[0], books[1]);
+    world.audit.checkSettledStates();
   }
 
   /** Moves some events to the end of an epoch, which random times would rarely hit. */
@@ -148,12 +168,12 @@ final class Story {
       case RULES_SWITCH -> upgrades::switchRules;
       case BAD_MESSAGE ->
           () -> {
-            user.unusual.add(world.workload.badDeposit().orElseThrow());
-            world.await("the bad deposit", user.unusual::isEmpty);
+            user.orders.unusual.add(world.workload.badDeposit().orElseThrow());
+            world.awaitWithoutLimit(user.orders.unusual::isEmpty);
           };
       case WITHDRAWAL_TO_BRIDGE ->
           () -> {
-            world.await("the rules that refuse it", upgrades::hasNewestRules);
+            world.await("the rules that refuse it", world::hasNewestRules);
             user.withdrawToBridge();
           };
       case ALL_DISKS_LOST ->
@@ -181,6 +201,22 @@ final class Story {
       case PROVIDER_FAULTS -> outages::disturbProviders;
       case REORGANIZATION -> outages::reorganize;
       case EMPTY_PAYER -> outages::emptyPayers;
+      case RESTARTED_CLIENT,
+          REORGANIZED_DEPOSIT,
+          CANCELLED_DEPOSIT,
+          REPLACED_DEPOSIT,
+          DEPOSIT_BY_HAND,
+          PRUNED_PROVIDER ->
+          () -> {
+            user.orders.mishaps.add(event);
+            world.awaitWithoutLimit(user.orders.mishaps::isEmpty);
+          };
+      case UNSPENDABLE_ACCOUNT ->
+          () -> {
+            world.await("the rules that refund it", world::hasNewestRules);
+            user.payNobody(world.workload.cash().orElseThrow());
+          };
+      case CONTRACT_WALLET, WALLET_THAT_REFUSES_ETHER -> () -> {}; // They act from the start.
     };
   }
 
@@ -201,7 +237,7 @@ final class Story {
         .reduce((_, newer) -> newer)
         .ifPresent(
             it -> lines.add("L1: height %s, epoch %s".formatted(it.height(), it.nextEpoch())));
-    users.stream().map(User::describe).forEach(lines::add);
+    holders.stream().map(Holder::describe).forEach(lines::add);
     return lines;
   }
 }

@@ -16,12 +16,8 @@ record Upgrades(World world, Operator operator, Changes changes) {
 
   void switchRules() throws InterruptedException {
     operator.atMembers(
-        "the newest state rules", it -> it.state().approveRules(NEWEST), this::hasNewestRules);
+        "the newest state rules", it -> it.state().approveRules(NEWEST), world::hasNewestRules);
     world.count(Event.RULES_SWITCH);
-  }
-
-  boolean hasNewestRules() {
-    return world.anyShows(it -> it.state().summary().rules() == NEWEST);
   }
 
   void outdateLeavers() throws IOException, InterruptedException {

@@ -37,11 +37,13 @@ import java.util.stream.IntStream;
 
 /** The machines and contracts of a run, and the means by which its scripts wait and choose. */
 final class World {
+  static final BigInteger GWEI = BigInteger.TEN.pow(9);
   static final BigInteger FUNDS = BigInteger.TEN.pow(22);
 
   /** No wait of an operator or user takes this long, unless the rollup is stuck. */
   static final Duration PATIENCE = Duration.ofMinutes(20);
 
+  private static final String PROGRESS = "progress";
   private static final int SPARES = 12;
   private static final Duration POLL = Duration.ofMillis(250);
 
@@ -55,6 +57,7 @@ final class World {
   final Genesis genesis;
   final EthereumAddress bridge;
   final Audit audit;
+  final Books books = new Books(this);
   final List<Site> sites = new ArrayList<>();
   final List<ModelProvider> providers = new ArrayList<>();
   final Optional<Duration> interval;
@@ -68,6 +71,9 @@ final class World {
 
   /** The version of the machine that the operator installs. */
   int release = 1;
+
+  /** Whether the holders of funds do nothing for now. */
+  boolean isIdle;
 
   private final Consumer<String> journal;
 
@@ -169,6 +175,10 @@ final class World {
     return inService().stream().anyMatch(it -> it.shows(condition));
   }
 
+  boolean hasNewestRules() {
+    return anyShows(it -> it.state().summary().rules() == GenesisRulesAndMachineVersion.NEWEST);
+  }
+
   boolean hasDelivered(long message) {
     return anyShows(
         it -> it.state().l1Status().position().filter(at -> at.next() > message).isPresent());
@@ -205,8 +215,30 @@ final class World {
   }
 
   void await(String what, BooleanSupplier condition) throws InterruptedException {
-    Violation.unless(
-        within(PATIENCE, condition), "progress", () -> "timed out waiting for " + what);
+    requireProgress(within(PATIENCE, condition), what);
+  }
+
+  /** Waits for scripts or steps that have their own limits. */
+  void awaitWithoutLimit(BooleanSupplier condition) throws InterruptedException {
+    while (!condition.getAsBoolean()) {
+      within(PATIENCE, condition);
+    }
+  }
+
+  /** Waits until L1 has mined what is in its pool. */
+  void awaitL1Block() throws InterruptedException {
+    long head = l1.head();
+    await("a block of L1", () -> l1.head() > head);
+  }
+
+  void requireProgress(boolean isInTime, String awaited) {
+    if (!isInTime) {
+      throw timeout(awaited);
+    }
+  }
+
+  Violation timeout(String awaited) {
+    return new Violation(PROGRESS, "timed out waiting for " + awaited);
   }
 
   /** Starts a script, and returns a future for its end. A failure ends the run. */

@@ -1,7 +1,6 @@
 package io.hotshot4j.runtimesim.internal.rollup;
 
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.state.machine.BlockInfo;
@@ -9,24 +8,50 @@ import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.machine.Store;
+import io.hotshot4j.state.typed.Account;
+import io.hotshot4j.state.typed.Codec;
+import io.hotshot4j.state.typed.Counters;
+import io.hotshot4j.state.typed.Positive;
+import io.hotshot4j.state.typed.TypedMachine;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * A bank without fees or transfers, so that L1 alone shows what each user is owed. Every version
- * keeps the accounts under other keys, and its migration moves one in each block.
+ * A bank without fees, so that L1 alone shows what each user is owed. A migration moves all
+ * accounts out of their table and back, one in each block.
  */
-class Bank implements Workload {
+class Bank implements Workload, Workload.Cash {
   private static final Bytes POISON = Bytes.ofUtf8("poison");
+  private static final Counters<Account> CASH = Counters.of("cash", Account.class);
+  private static final Counters<Account> MOVING = Counters.of("moving", Account.class);
 
-  record Machine(int machineVersion) implements StateMachine<Long> {
+  /** The blocks for which a migration leaves the table empty. */
+  private static final int WAITING_BLOCKS = 5;
+
+  sealed interface Call {}
+
+  record Withdraw(Bytes to, @Positive long gwei) implements Call {}
+
+  record Send(Account to, @Positive long gwei) implements Call {}
+
+  record Machine(int machineVersion) implements TypedMachine<Call, Long> {
+    @Override
+    public Class<Call> callType() {
+      return Call.class;
+    }
+
+    @Override
+    public boolean runsL1Calls(int machineVersion, boolean byDefault) {
+      return true;
+    }
+
     @Override
     public void onL1Message(Store state, L1Message message, BlockInfo block) {
       if (message.data().equals(POISON)) {
         throw new AssertionError("a fault of the machine");
       }
-      state.add(key(state, new PublicKey(message.data())), message.gwei());
-      if (message.gwei() % 7 == 0) {
+      CASH.add(state, Account.recipientOf(state, message), message.gwei());
+      if (isUnlucky(message.gwei())) {
         // Neither the credit nor this may survive beside the refund.
         state.withdraw(message.sender(), message.gwei());
         state.keep();
@@ -34,35 +59,57 @@ class Bank implements Workload {
       }
     }
 
-    /** Pays before it looks at the balance, so a refusal must undo the withdrawal. */
+    /** Pays before it looks at the balance, so a refusal must undo the payment. */
     @Override
-    public Outcome<Long> execute(Store state, Transaction call, BlockInfo block) {
-      String[] words = call.utf8().split(" ");
-      long gwei = Long.parseLong(words[0]);
-      long index = state.withdraw(Bytes.ofHex(words[1]), gwei);
-      return state.add(key(state, block.client()), -gwei) < 0
+    public Outcome<Long> execute(Store state, Call call, Account caller, BlockInfo block) {
+      long gwei =
+          switch (call) {
+            case Withdraw it -> {
+              state.withdraw(it.to, it.gwei);
+              yield it.gwei;
+            }
+            case Send it -> {
+              CASH.add(state, it.to, it.gwei);
+              yield it.gwei;
+            }
+          };
+      return CASH.value(state, caller) < gwei
           ? Outcome.never("overdrawn")
-          : Outcome.done(index);
+          : Outcome.done(CASH.take(state, caller, gwei));
     }
 
     @Override
     public boolean migrate(Store state, BlockInfo block) {
-      var next = state.scan((state.machineVersion() - 1) + "/").findFirst();
+      if (state.getLong("emptied") < state.machineVersion() && moveOne(state, CASH, MOVING)) {
+        return false;
+      }
+      state.putLong("emptied", state.machineVersion());
+      return state.add("waited " + state.machineVersion(), 1) > WAITING_BLOCKS
+          && !moveOne(state, MOVING, CASH);
+    }
+
+    private static <K> boolean moveOne(Store state, Counters<K> from, Counters<K> to) {
+      var next = from.scan(state).findFirst();
       next.ifPresent(it -> {
-        state.delete(it.getKey());
-        state.put(state.machineVersion() + it.getKey().utf8().substring(1), it.getValue());
+        from.delete(state, it.getKey());
+        to.put(state, it.getKey(), it.getValue());
       });
-      return next.isEmpty();
+      return next.isPresent();
     }
   }
 
-  private static String key(StateView state, PublicKey owner) {
-    return state.machineVersion() + "/" + owner;
+  private static boolean isUnlucky(long gwei) {
+    return gwei % 7 == 0;
   }
 
-  private static Optional<Transaction> withdrawal(Workload.Account account, long gwei) {
-    return Optional.of(Transaction.ofUtf8(gwei + " " + account.address().toHex()))
-        .filter(_ -> gwei > 0);
+  private static Transaction encode(Call call) {
+    return Transaction.of(Codec.of(Call.class).encode(call));
+  }
+
+  private static Optional<Transaction> withdrawal(Workload.Wallet account, long gwei) {
+    return Optional.of(gwei)
+        .filter(it -> it > 0)
+        .map(it -> encode(new Withdraw(account.address(), it)));
   }
 
   @Override
@@ -86,7 +133,7 @@ class Bank implements Workload {
   }
 
   @Override
-  public Bytes deposit(Workload.Account account) {
+  public Bytes deposit(Workload.Wallet account) {
     return account.key().encoded();
   }
 
@@ -96,13 +143,33 @@ class Bank implements Workload {
   }
 
   @Override
-  public Optional<Transaction> call(Workload.Account account, int number) {
+  public Optional<Cash> cash() {
+    return Optional.of(this);
+  }
+
+  @Override
+  public Counters<Account> table() {
+    return CASH;
+  }
+
+  @Override
+  public Transaction transfer(Bytes to, long gwei) {
+    return encode(new Send(new Account(to), gwei));
+  }
+
+  @Override
+  public boolean refuses(long gwei) {
+    return isUnlucky(gwei);
+  }
+
+  @Override
+  public Optional<Transaction> call(Workload.Wallet account, int number) {
     return withdrawal(account, number / 8);
   }
 
   @Override
-  public Optional<Transaction> exit(Workload.Account account, StateView state) {
-    return withdrawal(account, state.getLong(key(state, account.key())));
+  public Optional<Transaction> exit(Workload.Wallet account, StateView state) {
+    return withdrawal(account, CASH.value(state, Account.of(account.key())));
   }
 
   @Override

@@ -48,7 +48,8 @@ class MessageDelaysTest {
       Bank.Machine bank = new Bank.Machine(version);
       return new StateMachine<Long>() {
         @Override
-        public Outcome<Long> execute(Store state, Transaction call, BlockInfo block) {
+        public Outcome<Long> execute(Store state, Transaction call, BlockInfo block)
+            throws Exception {
           return call.bytes().equals(DATA) ? Outcome.done(0L) : bank.execute(state, call, block);
         }
 

@@ -62,7 +62,7 @@ class WholeRollupTest {
         story -> {
           World world = story.world;
           Path backup = story.disks.backUp(world.sites.get(0));
-          world.await("a payment", () -> world.audit.paid(world.l1.latest(), _ -> true) > 0);
+          world.await("a payment", () -> world.books.paid(world.l1.latest(), _ -> true) > 0);
           story.disks.restoreAll(backup);
         };
     assertEquals(1L, Scenes.play(members, new Bank(), scene).counts().get("halts"));
@@ -106,7 +106,7 @@ class WholeRollupTest {
     Bank keeping =
         new Bank() {
           @Override
-          public Optional<Transaction> exit(Workload.Account account, StateView state) {
+          public Optional<Transaction> exit(Workload.Wallet account, StateView state) {
             return Optional.empty();
           }
         };
