@@ -133,7 +133,7 @@ record BackEnd(ModelL1 l1, long head, long oldestState) {
     return new Message(
         call.has("from") ? address(call.field("from")) : EthereumAddress.ZERO,
         call.has("to") ? Optional.of(address(call.field("to"))) : Optional.empty(),
-        call.field("data").bytes(),
+        call.has("data") ? call.field("data").bytes() : Bytes.EMPTY,
         call.has("value") ? call.field("value").quantity() : BigInteger.ZERO);
   }
 

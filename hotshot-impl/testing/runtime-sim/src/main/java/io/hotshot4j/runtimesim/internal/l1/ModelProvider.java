@@ -1,10 +1,13 @@
 package io.hotshot4j.runtimesim.internal.l1;
 
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.ethereum.L1Connection;
 import io.hotshot4j.ethereum.internal.http.Rpc;
 import io.hotshot4j.ethereum.internal.http.RpcErrorException;
 import io.hotshot4j.ethereum.internal.http.RpcException;
 import io.hotshot4j.ethereum.internal.l1.L1Client;
+import io.hotshot4j.ethereum.internal.types.EthereumTransaction;
+import io.hotshot4j.ethereum.internal.types.SignedTransaction;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
 import io.hotshot4j.support.internal.time.Scheduler;
@@ -16,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +43,7 @@ public final class ModelProvider implements Rpc {
     ZERO_FOR_OLD_STATE
   }
 
+  private static final String SEND = "eth_sendRawTransaction";
   private static final int MAX_LAG = 3;
   private static final int MAX_STATES = 16;
 
@@ -52,6 +57,7 @@ public final class ModelProvider implements Rpc {
   private final RandomGenerator random;
   private final Map<Fault, Long> untilMillis = new EnumMap<>(Fault.class);
   private final Map<Fault, Long> strikes = new EnumMap<>(Fault.class);
+  private Optional<Predicate<EthereumTransaction>> withholds = Optional.empty();
   private long requests;
 
   ModelProvider(ModelL1 l1, Scheduler time, String name, long seed) {
@@ -69,6 +75,11 @@ public final class ModelProvider implements Rpc {
   /** Starts a fault, which ends by itself. */
   public synchronized void fail(Fault fault, Duration length) {
     untilMillis.put(fault, time.currentTimeMillis() + length.toMillis());
+  }
+
+  /** From now on accepts the transactions that meet a condition, but does not pass them on. */
+  public synchronized void withhold(Predicate<EthereumTransaction> condition) {
+    withholds = Optional.of(condition);
   }
 
   /** Returns the number of requests so far, including those that failed. */
@@ -93,6 +104,12 @@ public final class ModelProvider implements Rpc {
           .withStatus(429, Optional.of(Integer.toString(random.nextInt(3))));
     }
     mayLose(method);
+    if (method.equals(SEND) && withholds.isPresent()) {
+      SignedTransaction sent = Pool.decode(Bytes.ofHex(String.valueOf(parameters[0])));
+      if (withholds.get().test(sent.transaction())) {
+        return Json.of("the response", sent.hash().toString());
+      }
+    }
     Json answer = answer(hits(Fault.LAGGING) ? 1 + random.nextInt(MAX_LAG) : 0, method, parameters);
     mayLose(method);
     return answer;
@@ -129,7 +146,7 @@ public final class ModelProvider implements Rpc {
   }
 
   private void mayLose(String method) throws RpcException {
-    if (method.equals("eth_sendRawTransaction") && hits(Fault.LOSES_ANSWERS)) {
+    if (method.equals(SEND) && hits(Fault.LOSES_ANSWERS)) {
       throw new RpcException(server + ": connection reset", RpcException.Kind.LOST);
     }
   }

@@ -27,12 +27,7 @@ final class Pool {
   Hash add(Bytes raw, Ledger ledger) throws RpcErrorException {
     Hash hash = Keccak.hash(raw);
     refuseIf(find(hash).isPresent(), "already known");
-    SignedTransaction signed;
-    try {
-      signed = SignedTransaction.decode(raw);
-    } catch (DecodeException e) {
-      throw BackEnd.error(String.valueOf(e.getMessage()));
-    }
+    SignedTransaction signed = decode(raw);
     EthereumTransaction it = signed.transaction();
     EthereumAddress sender = signed.sender();
     refuseIf(it.chainId() != ModelL1.CHAIN_ID, "invalid sender");
@@ -53,6 +48,14 @@ final class Pool {
     entries.add(
         new Entry(hash, new Message(sender, it.to(), it.data(), it.value()), Optional.of(it)));
     return hash;
+  }
+
+  static SignedTransaction decode(Bytes raw) throws RpcErrorException {
+    try {
+      return SignedTransaction.decode(raw);
+    } catch (DecodeException e) {
+      throw BackEnd.error(String.valueOf(e.getMessage()));
+    }
   }
 
   private static boolean outbids(BigInteger fee, BigInteger old) {

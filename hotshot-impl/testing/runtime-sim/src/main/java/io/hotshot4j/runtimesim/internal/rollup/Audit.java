@@ -87,6 +87,7 @@ final class Audit {
   void onDecided(Site site, DecidedBlock decided) {
     Block block = decided.block();
     long height = block.height().value();
+    site.decidedHeight = Math.max(site.decidedHeight, height);
     DecidedBlock first = chain.putIfAbsent(height, decided);
     Violation.unless(
         has(height, block.commitment())

@@ -136,7 +136,7 @@ final class Books {
   }
 
   /** Returns what L1 has not paid a holder, once all recipients of transfers have been paid. */
-  long unpaid(Holder holder) {
+  private long unpaid(Holder holder) {
     Ledger l1 = world.l1.latest();
     Predicate<Gift> happened = it -> (Math.max(0, surplus(l1, it.to)) & it.gwei) != 0;
     return sumOf(happened.and(it -> it.to.equals(holder)))
@@ -144,7 +144,32 @@ final class Books {
         - surplus(l1, holder);
   }
 
-  long bridgeGwei() {
+  /** Checks that a frozen bridge has returned every deposit that its anchor has not delivered. */
+  void checkRefunded() {
+    Ledger l1 = world.l1.latest();
+    List<Long> due =
+        l1.messages(world.bridge).stream()
+            .skip(l1.next(world.bridge))
+            .map(L1Message::gwei)
+            .filter(it -> it > 0)
+            .toList();
+    List<Long> paid = l1.payments(world.bridge).stream().map(Ledger.Payment::gwei).toList();
+    Violation.unless(
+        paid.containsAll(due), "lost funds", () -> "not all of " + due + " are refunded");
+    due.forEach(_ -> world.count("refunds after a freeze"));
+  }
+
+  /**
+   * Checks that each Ethereum address has got exactly its funds out of a frozen bridge. What is
+   * left must be the balances of the Ed25519 keys, which have no exit.
+   */
+  void checkEscaped() {
+    holders.stream().filter(Holder::isEthereum).forEach(this::checkRepaid);
+    long left = holders.stream().mapToLong(this::unpaid).sum();
+    checkBridge(left, world.exit().orElseThrow().held());
+  }
+
+  private long bridgeGwei() {
     return world.l1.latest().balance(world.bridge).divide(World.GWEI).longValueExact();
   }
 

@@ -10,7 +10,6 @@ import io.hotshot4j.node.members.Proposal;
 import io.hotshot4j.rollup.Rollup;
 import io.hotshot4j.runtimesim.kit.SimScheduler;
 import io.hotshot4j.sim.kit.Dice;
-import io.hotshot4j.sim.kit.Violation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -152,7 +151,7 @@ final class Changes {
         Site more =
             world.spares().stream()
                 .findFirst()
-                .orElseThrow(() -> new Violation("progress", "too few seats count"));
+                .orElseThrow(() -> world.timeout("enough seats that count"));
         world.log("too few seats count, so " + more + " registers");
         next.put(more, 1L);
         operator.commission(more);
@@ -174,8 +173,7 @@ final class Changes {
     Set<String> refusals = new HashSet<>();
     long deadline = world.time.nanoTime() + World.PATIENCE.toNanos();
     do {
-      Violation.unless(
-          world.time.nanoTime() < deadline, "progress", () -> "the members do not become " + next);
+      world.requireProgress(world.time.nanoTime() < deadline, "the members " + next);
       Optional<Members> node = world.dice.pick(world.members()).node().map(Rollup::members);
       try {
         if (node.isPresent()) {

@@ -32,7 +32,7 @@ final class ContractWallet extends Holder {
         new Client(world, "keeper of " + name));
     this.takesEther = takesEther;
     this.friends = friends;
-    cash = world.workload.cash().orElseThrow();
+    cash = world.cash();
     world.fund(name);
     world.l1.addWallet(address, takesEther);
   }
@@ -40,11 +40,11 @@ final class ContractWallet extends Holder {
   @Override
   void act(BooleanSupplier isOver) throws InterruptedException {
     world.await("the rules under which it can spend", world::hasNewestRules);
-    deposit();
+    depositWithoutClient();
     world.count(takesEther ? Event.CONTRACT_WALLET : Event.WALLET_THAT_REFUSES_ETHER);
     while (awaitTurn(45, isOver)) {
       switch (dice.below(6)) {
-        case 0 -> deposit();
+        case 0 -> depositWithoutClient();
         case 1, 2 -> receive();
         case 3 -> call(world.workload.call(account, dice.below(Integer.MAX_VALUE)));
         case 4 -> withdraw();
@@ -54,7 +54,8 @@ final class ContractWallet extends Holder {
     world.time.sleep(LIFETIME); // A transfer that is in doubt may still run.
   }
 
-  private void deposit() {
+  @Override
+  void depositWithoutClient() {
     long gwei = world.books.newAmount();
     while (!takesEther && cash.refuses(gwei)) {
       gwei = world.books.newAmount(); // No contract could pay its refund while the chain runs.
@@ -62,7 +63,7 @@ final class ContractWallet extends Holder {
     int padding = dice.chance(0.5) ? 32 - EthereumAddress.LENGTH : 0;
     Bytes data = Bytes.ofHex("00".repeat(padding) + address.bytes().toHex());
     Order order = new Order(address, gwei, data, Optional.empty());
-    if (world.l1.transact(address, world.bridge, order.call(), order.wei()) && padding > 0) {
+    if (order.payWithoutClient(world) && padding > 0) {
       world.count("padded deposits");
     }
   }

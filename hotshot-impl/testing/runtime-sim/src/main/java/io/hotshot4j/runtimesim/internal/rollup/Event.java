@@ -70,11 +70,29 @@ enum Event {
   /** A contract wallet uses the rollup. */
   CONTRACT_WALLET,
   /** A contract wallet that refuses ether uses the rollup. */
-  WALLET_THAT_REFUSES_ETHER;
+  WALLET_THAT_REFUSES_ETHER,
+  /** Nobody uses the rollup for longer than the bridge's delay. */
+  IDLE,
+  /** L1 stands still, or no node reaches it, for almost half of the delay. */
+  L1_OUTAGE,
+  /** A migration takes almost half of the delay. */
+  SLOW_MIGRATION,
+  /** All nodes die for good, so that the holders escape. */
+  ABANDONMENT,
+  /** The chain runs on, but is never confirmed again, so that the holders escape. */
+  NO_SETTLEMENT;
 
   /** Returns the events from this one to another. */
   List<Event> through(Event last) {
     return List.copyOf(EnumSet.range(this, last));
+  }
+
+  boolean isLull() {
+    return IDLE.through(SLOW_MIGRATION).contains(this);
+  }
+
+  boolean isHalt() {
+    return this == ABANDONMENT || this == NO_SETTLEMENT;
   }
 
   boolean needsFaultyMember() {

@@ -58,6 +58,9 @@ abstract sealed class Holder permits User, ContractWallet {
   /** Acts at random until told to stop, and returns when none of its requests can run any more. */
   abstract void act(BooleanSupplier isOver) throws InterruptedException;
 
+  /** Deposits, and does not wait for the outcome. */
+  abstract void depositWithoutClient();
+
   /** Makes a call, and returns whether the next one may follow at once. */
   abstract boolean call(Transaction call) throws InterruptedException;
 

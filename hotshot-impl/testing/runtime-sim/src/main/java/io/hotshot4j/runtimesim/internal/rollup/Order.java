@@ -16,6 +16,11 @@ record Order(EthereumAddress sender, long gwei, Bytes data, Optional<String> id)
     return id.isPresent() ? wallet.deposit(gwei, data, id.get()) : wallet.deposit(gwei, data);
   }
 
+  /** Sends it for the next block, unless it would revert. */
+  boolean payWithoutClient(World world) {
+    return world.l1.transact(sender, world.bridge, call(), wei());
+  }
+
   /** Returns the call that makes it without a client. */
   Bytes call() {
     return StateBridgeContract.deposit(data);

@@ -46,7 +46,7 @@ final class Orders {
     return new Order(user.address, gwei, data, id);
   }
 
-  private Order usual() {
+  Order usual() {
     return next(world.workload.deposit(user.account));
   }
 
@@ -136,7 +136,6 @@ final class Orders {
     }
     world.sleep(0, 7);
     world.l1.reorganize(3, world.time.random(), dice.chance(0.5));
-    Order other = usual();
-    return world.l1.transact(other.sender(), world.bridge, other.call(), other.wei());
+    return usual().payWithoutClient(world);
   }
 }

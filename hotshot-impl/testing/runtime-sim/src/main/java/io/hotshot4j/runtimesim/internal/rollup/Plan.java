@@ -1,9 +1,11 @@
 package io.hotshot4j.runtimesim.internal.rollup;
 
 import io.hotshot4j.sim.kit.Dice;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -12,7 +14,10 @@ import java.util.stream.Stream;
  * @param stakes those of the founders
  * @param isStaked whether the members come from a stake table
  */
-record Plan(long seed, List<Long> stakes, boolean isStaked, List<Event> events) {
+record Plan(long seed, List<Long> stakes, boolean isStaked, Bridge bridge, List<Event> events) {
+  /** The product scales its intervals by the delay, so minutes can stand for days. */
+  static final Duration SHORT_DELAY = Duration.ofMinutes(20);
+
   /** Draws a few kinds of events, each of which may occur twice. */
   static Plan of(long seed, Workload workload) {
     Dice dice = Dice.of(~seed);
@@ -39,23 +44,47 @@ record Plan(long seed, List<Long> stakes, boolean isStaked, List<Event> events) 
     for (long kinds = dice.between(2, 5); kinds > 0; kinds--) {
       events.addAll(Collections.nCopies(dice.chance(0.25) ? 2 : 1, dice.pick(possible)));
     }
-    Plan plan = new Plan(seed, stakes, isStaked, events);
-    boolean hasCash = workload.cash().isPresent() && plan.keepsNewestRules();
-    for (Event event : Event.RESTARTED_CLIENT.through(Event.PRUNED_PROVIDER)) {
-      if (dice.chance(0.2)) {
-        events.add(event);
-      }
+    boolean hasCash = workload.cash().isPresent();
+    events.addAll(drawEach(dice, 0.2, Event.RESTARTED_CLIENT.through(Event.PRUNED_PROVIDER)));
+    if (hasCash && keepNewestRules(events)) {
+      events.addAll(
+          drawEach(dice, 0.35, Event.UNSPENDABLE_ACCOUNT.through(Event.WALLET_THAT_REFUSES_ETHER)));
     }
-    for (Event event : Event.UNSPENDABLE_ACCOUNT.through(Event.WALLET_THAT_REFUSES_ETHER)) {
-      if (dice.chance(0.3) && hasCash) {
-        events.add(event);
-      }
+    Bridge bridge =
+        dice.pick(Stream.of(Bridge.values()).filter(it -> hasCash || !it.hasExit()).toList());
+    if (hasCash && dice.chance(0.55)) {
+      bridge = Bridge.BRIDGE_WITH_SHORT_DELAY;
+      events.addAll(dice.chance(0.65) ? drawHalt(dice) : drawLulls(dice));
     }
-    return plan;
+    return new Plan(seed, stakes, isStaked, bridge, events);
+  }
+
+  private static List<Event> drawEach(Dice dice, double probability, List<Event> events) {
+    return events.stream().filter(_ -> dice.chance(probability)).toList();
+  }
+
+  /** Returns a halt, and perhaps an event during which it strikes. */
+  private static List<Event> drawHalt(Dice dice) {
+    List<Event> events = new ArrayList<>(drawEach(dice, 0.3, List.of(Event.UPGRADE, Event.CHANGE)));
+    events.add(dice.chance(0.4) ? Event.ABANDONMENT : Event.NO_SETTLEMENT);
+    return events;
+  }
+
+  private static List<Event> drawLulls(Dice dice) {
+    List<Event> lulls = drawEach(dice, 0.4, Event.IDLE.through(Event.SLOW_MIGRATION));
+    return lulls.isEmpty() ? drawLulls(dice) : lulls;
+  }
+
+  Optional<Event> halt() {
+    return events.stream().filter(Event::isHalt).findFirst();
   }
 
   /** Returns false if a restore can undo the switch to the rules that Ethereum accounts need. */
   boolean keepsNewestRules() {
+    return keepNewestRules(events);
+  }
+
+  private static boolean keepNewestRules(List<Event> events) {
     return !events.containsAll(List.of(Event.RULES_SWITCH, Event.ALL_DISKS_LOST));
   }
 

@@ -32,6 +32,8 @@ final class Site {
   private static final Duration CHANGE_PATIENCE = Duration.ofMinutes(2);
 
   final SimHost host;
+  final ModelProvider provider;
+  final boolean prunes;
   KeyPair ethereumKey;
   boolean isForced;
   boolean pays;
@@ -44,10 +46,11 @@ final class Site {
   /** Whether the operator has asked for its removal, and stops it as soon as it may. */
   boolean isLeaving;
 
+  /** The highest block that it has decided on its present disk. */
+  long decidedHeight;
+
   private final World world;
   private final String name;
-  private final ModelProvider provider;
-  private final boolean prunes;
   private final List<Consumer<NextStart>> calls = new ArrayList<>();
   private int callsMade;
   private Optional<Rollup<?>> node = Optional.empty();
@@ -156,6 +159,7 @@ final class Site {
   /** Destroys the disk, and with it the purpose of the calls that are not made yet. */
   void loseDisk() {
     calls.clear();
+    decidedHeight = 0;
     host.loseDisk();
   }
 
@@ -192,6 +196,9 @@ final class Site {
     extension.ifPresent(state::with);
     Rollup.Builder<?> rollup =
         Rollup.builder(state, world.bridge.toString(), boot.connect(List.of(provider)));
+    if (world.plan.bridge().hasExit()) {
+      rollup.balances(world.cash().table());
+    }
     world.interval.ifPresent(rollup::interval);
     world.stakeTable.ifPresent(rollup::stakeTable);
     if (pays) {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
 
 /** Founds a rollup, lets the plan's events happen while it is used, and has all users leave. */
 final class Story {
@@ -55,11 +56,14 @@ final class Story {
     if (world.plan.events().contains(Event.BAD_MESSAGE)) {
       world.spawn(operator::failStuckMessages); // Otherwise it would hide a fault of the machine.
     }
-    world.spawn(this::watch);
-    Future<?> end = world.spawn(() -> use(scene));
+    world.spawnLasting(this::watch);
+    Future<?> used = world.spawn(() -> use(scene));
+    Future<?> end =
+        world.plan.halt().<Future<?>>map(it -> world.spawnLasting(() -> halt(it))).orElse(used);
+    BooleanSupplier mustHalt = () -> !world.isHalting && world.audit.lacksSettledBlocks();
     while (!end.isDone()) {
-      world.within(World.PATIENCE, () -> end.isDone() || world.audit.lacksSettledBlocks());
-      if (!world.within(HALT, () -> !world.audit.lacksSettledBlocks())) {
+      world.awaitWithoutLimit(() -> end.isDone() || mustHalt.getAsBoolean());
+      if (!world.within(HALT, () -> !mustHalt.getAsBoolean())) {
         world.audit.checkHalted();
         world.count("halts");
         return;
@@ -69,11 +73,22 @@ final class Story {
 
   /** Checks L1 whenever it has changed, until the run ends. */
   private void watch() throws InterruptedException {
+    BooleanSupplier isInDanger = () -> !world.isHalting && world.isFreezable();
     while (true) {
       Ledger seen = world.l1.latest();
       world.books.check();
-      world.awaitWithoutLimit(() -> !world.l1.latest().equals(seen));
+      Violation.unless(
+          !isInDanger.getAsBoolean(),
+          "wrongful freeze",
+          () -> "anyone can freeze the bridge of a healthy chain: " + world.exit().orElseThrow());
+      world.awaitWithoutLimit(() -> !world.l1.latest().equals(seen) || isInDanger.getAsBoolean());
     }
+  }
+
+  private void halt(Event event) throws IOException, InterruptedException {
+    Halt halt = new Halt(world, bounds);
+    halt.strike(event);
+    new Escape(world, halt, disks).run();
   }
 
   private void found() throws InterruptedException {
@@ -97,23 +112,11 @@ final class Story {
   }
 
   private void use(Scene scene) throws InterruptedException {
-    List<Future<?>> events = new ArrayList<>();
-    events.add(world.spawn(() -> scene.play(this)));
-    long first = world.dice.between(0, 90);
-    long last = first + world.dice.pick(List.of(3, 30, 120));
-    for (Event event : world.plan.events()) {
-      events.add(
-          world.spawn(() -> {
-            world.sleep(first, last);
-            awaitAwkwardMoment(event);
-            world.log("begins: " + event);
-            script(event).run();
-            world.log("ends: " + event);
-          }));
-    }
+    Future<?> events = world.spawn(() -> happen(scene));
+    BooleanSupplier isOver = () -> events.isDone() && world.plan.halt().isEmpty();
     List<Future<?>> acting = new ArrayList<>();
-    holders.forEach(it -> acting.add(world.spawn(() -> it.act(() -> areDone(events)))));
-    world.awaitWithoutLimit(() -> areDone(events));
+    holders.forEach(it -> acting.add(world.spawn(() -> it.act(isOver))));
+    world.awaitWithoutLimit(isOver);
     world.await("the last deposits", () -> areDone(acting));
     world.awaitL1Block();
     world.log("the users leave");
@@ -140,6 +143,36 @@ final class Story {
     world.audit.checkSettledStates();
   }
 
+  /** Plays the scene and the plan's events at overlapping times, and then each lull. */
+  private void happen(Scene scene) throws IOException, InterruptedException {
+    List<Future<?>> events = new ArrayList<>();
+    events.add(world.spawn(() -> scene.play(this)));
+    long first = world.dice.between(0, 90);
+    long last = first + world.dice.pick(List.of(3, 30, 120));
+    for (Event event : world.plan.events()) {
+      if (!event.isLull() && !event.isHalt()) {
+        events.add(
+            world.spawn(() -> {
+              world.sleep(first, last);
+              awaitAwkwardMoment(event);
+              run(event);
+            }));
+      }
+    }
+    world.awaitWithoutLimit(() -> areDone(events));
+    for (Event event : world.shuffled(world.plan.events())) {
+      if (event.isLull()) {
+        run(event);
+      }
+    }
+  }
+
+  private void run(Event event) throws IOException, InterruptedException {
+    world.log("begins: " + event);
+    script(event).run();
+    world.log("ends: " + event);
+  }
+
   /** Moves some events to the end of an epoch, which random times would rarely hit. */
   private void awaitAwkwardMoment(Event event) throws InterruptedException {
     if (event != Event.CHANGE
@@ -159,6 +192,7 @@ final class Story {
 
   private World.Script script(Event event) {
     Outages outages = new Outages(world);
+    Lulls lulls = new Lulls(world, upgrades);
     User user = world.dice.pick(users);
     return switch (event) {
       case CRASH, POWER_LOSS -> () -> outages.crash(event);
@@ -214,9 +248,13 @@ final class Story {
       case UNSPENDABLE_ACCOUNT ->
           () -> {
             world.await("the rules that refund it", world::hasNewestRules);
-            user.payNobody(world.workload.cash().orElseThrow());
+            user.payNobody(world.cash());
           };
       case CONTRACT_WALLET, WALLET_THAT_REFUSES_ETHER -> () -> {}; // They act from the start.
+      case IDLE -> lulls::idle;
+      case L1_OUTAGE -> lulls::cutOffL1;
+      case SLOW_MIGRATION -> lulls::migrateSlowly;
+      case ABANDONMENT, NO_SETTLEMENT -> throw new AssertionError("a halt outlasts all scripts");
     };
   }
 
@@ -237,6 +275,7 @@ final class Story {
         .reduce((_, newer) -> newer)
         .ifPresent(
             it -> lines.add("L1: height %s, epoch %s".formatted(it.height(), it.nextEpoch())));
+    world.exit().ifPresent(it -> lines.add("The bridge: " + it));
     holders.stream().map(Holder::describe).forEach(lines::add);
     return lines;
   }

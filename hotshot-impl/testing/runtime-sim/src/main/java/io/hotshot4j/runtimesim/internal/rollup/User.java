@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
+import io.hotshot4j.sim.kit.Violation;
 import io.hotshot4j.state.Consistency;
 import io.hotshot4j.state.LocalCluster;
 import io.hotshot4j.state.request.Request;
@@ -65,6 +66,11 @@ final class User extends Holder {
     }
   }
 
+  @Override
+  void depositWithoutClient() {
+    orders.usual().payWithoutClient(world);
+  }
+
   /** Tries to withdraw its funds to the bridge, from which nobody could get them again. */
   void withdrawToBridge() throws InterruptedException {
     var mistaken = new Workload.Wallet(account.name(), account.key(), world.bridge.bytes());
@@ -92,7 +98,7 @@ final class User extends Holder {
                 Bytes.ofHex(address.bytes().toHex() + "00".repeat(12))));
     world.log(this + " pays the account " + nobody.toHex());
     Order order = new Order(address, world.books.newAmount(), nobody, Optional.empty());
-    if (world.l1.transact(address, world.bridge, order.call(), order.wei())) {
+    if (order.payWithoutClient(world)) {
       world.count(Event.UNSPENDABLE_ACCOUNT);
     }
     for (int attempts = 0; attempts < 3; attempts++) {
@@ -119,13 +125,26 @@ final class User extends Holder {
             : Request.sign(
                 world.genesis, LocalCluster.wallet(account.name()), requests.size(), expiry, call);
     requests.add(request);
+    boolean wasLate = isLate();
     boolean isDone = execute(request).isPresent();
+    Violation.unless(
+        !(isDone && wasLate && isLate()),
+        "late call",
+        () -> "a node takes a call of %s after half of the delay".formatted(this));
+    if (wasLate && !isDone) {
+      world.count("calls refused before a freeze");
+    }
     if (isDone) {
       world.count("calls");
     } else {
       inDoubtUntilMillis = expiry.toEpochMilli();
     }
     return isDone;
+  }
+
+  /** Returns whether half of the delay has passed, and the nodes have had a minute to notice. */
+  private boolean isLate() {
+    return world.isFreezableIn(Plan.SHORT_DELAY.dividedBy(2).minusMinutes(1));
   }
 
   /** Sends its last request again, and an earlier claim. */

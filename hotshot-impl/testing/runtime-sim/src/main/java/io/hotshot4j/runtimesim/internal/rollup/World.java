@@ -11,6 +11,7 @@ import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.rollup.Rollup;
 import io.hotshot4j.runtimesim.internal.host.SimHosts;
+import io.hotshot4j.runtimesim.internal.l1.Ledger;
 import io.hotshot4j.runtimesim.internal.l1.ModelL1;
 import io.hotshot4j.runtimesim.internal.l1.ModelProvider;
 import io.hotshot4j.runtimesim.kit.SimScheduler;
@@ -34,6 +35,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The machines and contracts of a run, and the means by which its scripts wait and choose. */
 final class World {
@@ -42,6 +44,9 @@ final class World {
 
   /** No wait of an operator or user takes this long, unless the rollup is stuck. */
   static final Duration PATIENCE = Duration.ofMinutes(20);
+
+  /** The time between two looks for something that may be over soon. */
+  static final Duration HASTE = Duration.ofMillis(20);
 
   private static final String PROGRESS = "progress";
   private static final int SPARES = 12;
@@ -75,6 +80,10 @@ final class World {
   /** Whether the holders of funds do nothing for now. */
   boolean isIdle;
 
+  /** Whether settlement has ended for good, so that scripts may wait in vain. */
+  boolean isHalting;
+
+  private final SimScheduler scripts;
   private final Consumer<String> journal;
 
   /** A script, which may block. */
@@ -92,6 +101,7 @@ final class World {
       throws IOException, InterruptedException {
     this.universe = universe;
     this.time = time;
+    scripts = time.process("the scripts");
     this.dice = dice;
     this.plan = plan;
     this.workload = workload;
@@ -123,12 +133,7 @@ final class World {
         plan.events().contains(Event.RULES_SWITCH)
             ? new GenesisRulesAndMachineVersion(2, 1).applyTo(latest)
             : latest;
-    bridge =
-        EthereumAddress.parse(
-            Rollup.deployment(genesis)
-                .withoutExit()
-                .step(dice.pick(List.of(2, 4, 4)))
-                .deploy(reliableProvider(), fund("deployer")));
+    bridge = plan.bridge().deploy(this);
     audit = new Audit(this);
   }
 
@@ -158,6 +163,30 @@ final class World {
     return EthereumAddress.parse(StakeTable.accountOf(secret(name)));
   }
 
+  Workload.Cash cash() {
+    return workload.cash().orElseThrow();
+  }
+
+  /** Returns the exit of the bridge in L1's latest block, if it has one. */
+  Optional<Ledger.Exit> exit() {
+    return l1.latest().exit(bridge).filter(_ -> plan.bridge().hasExit());
+  }
+
+  /** Returns whether a block of L1 with the present time could freeze the bridge. */
+  boolean isFreezable() {
+    return isFreezableIn(Duration.ZERO);
+  }
+
+  boolean isFreezableIn(Duration wait) {
+    long then = time.currentTimeMillis() / 1000 + wait.toSeconds();
+    return exit().filter(it -> Long.compareUnsigned(then, it.freezableAt()) > 0).isPresent();
+  }
+
+  /** Returns the sites, and the twin. */
+  List<Site> allSites() {
+    return Stream.concat(sites.stream(), Stream.of(twin)).toList();
+  }
+
   /** Returns the correct nodes that the operator keeps running, whether or not they are up. */
   List<Site> inService() {
     return sites.stream().filter(it -> it.isInService() && it.liar.isEmpty()).toList();
@@ -177,6 +206,10 @@ final class World {
 
   boolean hasNewestRules() {
     return anyShows(it -> it.state().summary().rules() == GenesisRulesAndMachineVersion.NEWEST);
+  }
+
+  boolean isMigrating() {
+    return anyShows(it -> it.state().summary().isMigrating());
   }
 
   boolean hasDelivered(long message) {
@@ -243,15 +276,33 @@ final class World {
 
   /** Starts a script, and returns a future for its end. A failure ends the run. */
   Future<?> spawn(Script script) {
+    return spawn(scripts, script);
+  }
+
+  /** Like {@link #spawn(Script)}, for a script that survives {@link #endScripts}. */
+  Future<?> spawnLasting(Script script) {
+    return spawn(time, script);
+  }
+
+  /** Ends all scripts wherever they wait. */
+  void endScripts() {
+    CompletableFuture<Boolean> gone = new CompletableFuture<>();
+    scripts.kill(() -> gone.complete(true));
+    time.join(gone);
+  }
+
+  private Future<?> spawn(SimScheduler process, Script script) {
     CompletableFuture<Void> end = new CompletableFuture<>();
-    time.after(
+    process.after(
         Duration.ZERO,
         () -> {
           try {
             script.run();
             end.complete(null);
           } catch (Violation e) {
-            universe.found(e);
+            if (!(isHalting && process.equals(scripts) && e.checker().equals(PROGRESS))) {
+              universe.found(e);
+            }
           } catch (IOException | InterruptedException e) {
             universe.found("script", e.toString(), e);
           }

@@ -13,9 +13,14 @@ public final class Scenes {
   private Scenes() {}
 
   static RollupRun play(int members, Workload workload, Story.Scene scene, Event... events) {
+    return play(members, Bridge.BRIDGE_WITH_EXIT, workload, scene, events);
+  }
+
+  static RollupRun play(
+      int members, Bridge bridge, Workload workload, Story.Scene scene, Event... events) {
     String replay =
         "Replay it with HOTSHOT4J_SEED=" + System.getenv().getOrDefault("HOTSHOT4J_SEED", "");
-    Plan plan = new Plan(SEED, Collections.nCopies(members, 1L), false, List.of(events));
+    Plan plan = new Plan(SEED, Collections.nCopies(members, 1L), false, bridge, List.of(events));
     RollupRun run = RollupRun.play(plan, scene, workload, _ -> {}, replay);
     System.out.println(run);
     return run;

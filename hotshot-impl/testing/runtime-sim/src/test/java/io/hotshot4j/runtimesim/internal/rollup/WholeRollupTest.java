@@ -102,6 +102,28 @@ class WholeRollupTest {
 
   @Test
   @Tag("slow")
+  void anIdleChainNeverBecomesFreezable() {
+    RollupRun run = Scenes.play(1, Bridge.BRIDGE_WITH_SHORT_DELAY, new Bank(), _ -> {}, Event.IDLE);
+    assertEquals(1L, run.counts().get("IDLE"));
+  }
+
+  @Test
+  @Tag("slow")
+  void contractWalletsEscapeFromAChainThatCannotSettle() {
+    RollupRun run =
+        Scenes.play(
+            1,
+            Bridge.BRIDGE_WITH_SHORT_DELAY,
+            new Bank(),
+            _ -> {},
+            Event.CONTRACT_WALLET,
+            Event.WALLET_THAT_REFUSES_ETHER,
+            Event.NO_SETTLEMENT);
+    assertEquals(1L, run.counts().get("freezes"));
+  }
+
+  @Test
+  @Tag("slow")
   void aMachineThatKeepsFundsFailsWithAReport() {
     Bank keeping =
         new Bank() {
