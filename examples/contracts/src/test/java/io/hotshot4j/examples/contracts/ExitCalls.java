@@ -93,18 +93,18 @@ final class ExitCalls {
     EthereumAddress owner = any.oneOf(owners);
     EthereumAddress user = any.oneOf(any.users);
     Bytes call =
-        switch (any.below(8)) {
+        switch (any.below(7)) {
           case 0 -> index.call("refund(uint64)");
           case 1, 2 -> index.address(recipient()).call("refundTo(uint64,address)");
           case 3, 4, 5 -> escape("escape", owner, state, any.mostly(owner, user));
-          case 6 -> escape("escapeTo", recipient(), state, any.mostly(user, owner));
-          default -> AbiWriter.selector("freeze()");
+          default -> escape("escapeTo", recipient(), state, any.mostly(user, owner));
         };
     if (any.send(user, bridge, call, any.mostly(BigInteger.ZERO, RandomCalls.GWEI))) {
       chains.compareBalance(owner);
       chains.compareBalance(bridge.address());
     }
     view(count);
+    any.view(bridge, "freeze()", new AbiWriter());
   }
 
   private Bytes escape(
