@@ -268,8 +268,10 @@ final class BridgeCalls {
             .map(calls ->
                 call.address(calls.recipient()).call("claimTo(bytes,uint64,bytes,address)"))
             .orElseGet(() -> call.call("claim(bytes,uint64,bytes)"));
-    if (any.send(bridge, data)) {
-      chains.compareBalance(new EthereumAddress(it.to()));
+    EthereumAddress payee = new EthereumAddress(it.to());
+    EthereumAddress from = any.users.contains(payee) ? payee : any.oneOf(any.users);
+    if (any.send(from, bridge, data, any.mostly(BigInteger.ZERO, RandomCalls.GWEI))) {
+      chains.compareBalance(payee);
     }
   }
 
