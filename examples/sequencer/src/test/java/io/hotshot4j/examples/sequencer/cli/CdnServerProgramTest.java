@@ -112,7 +112,7 @@ class CdnServerProgramTest {
         "--start-delay | soon | such as 10s",
         "--start-delay | 2h | between 0s and 1h",
         "--min-propose-time | -1s | such as 10s",
-        "--max-propose-time | 1d | such as 10s",
+        "--max-propose-time | 1w | such as 10s",
         "--min-transactions | 0 | from 1",
         "--next-view-timeout | 0s | between 1ms and 1h",
         "--timeout-ratio | 1.1 | such as 11:10",

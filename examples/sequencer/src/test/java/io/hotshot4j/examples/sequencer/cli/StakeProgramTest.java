@@ -69,7 +69,7 @@ class StakeProgramTest {
       run(1, "the minimum must be from 1", deploy + " --minimum 0");
       run(1, "the floor must be from 1", deploy.replace("floor 4", "floor 0") + " --minimum 1");
       run(1, "whole seconds", deploy + " --minimum 1 --period 1500ms");
-      run(2, "from 1 to 365", deploy + " --minimum 1 --claim-delay 366d");
+      run(2, "not between 1s and 365d", deploy + " --minimum 1 --claim-delay 366d");
       run(
           1,
           "zero address",
