@@ -202,6 +202,9 @@ public final class L1Contracts implements AutoCloseable {
    *     bridge of an earlier one has funds
    * @param step as for {@link #deployInbox}
    * @param window how long a message may be unconfirmed before deposits are refused, 1 s to 30 days
+   * @param funding as for {@link #deployBridge}; an earlier version of the bridge that already
+   *     holds all of it is used instead of a new one
+   * @param warnings is told of an earlier version that holds ether
    */
   public L1Bridge planBridge(
       List<Membership> epochs,
@@ -209,13 +212,15 @@ public final class L1Contracts implements AutoCloseable {
       List<URI> nodes,
       Optional<Epoch> first,
       long step,
-      Duration window)
+      Duration window,
+      BigInteger funding,
+      Consumer<String> warnings)
       throws IOException {
     MessageQueue.requireStep(step);
     MessageQueue.requireWindow(window);
     ParentChain.requireNamedBy(l1, epochs.getFirst().genesis());
     BridgeCreation contracts =
-        BridgeDeployment.plan(l1, epochs, height, nodes, first, step, window);
+        BridgeDeployment.plan(l1, epochs, height, nodes, first, step, window, funding, warnings);
     EthereumAddress bridge = contracts.bridge();
     EthereumAddress exit = InboxContract.exitOf(l1.call("eth_chainId").counter(), bridge);
     return new L1Bridge(

@@ -166,7 +166,7 @@ public final class BridgeArguments {
             client,
             genesis.initialState(),
             Json.quantity(decided(client, genesis, nodes, l1.scheduler())));
-    Plan plan = plan(l1, genesis, nodes, supply.funding());
+    Plan plan = plan(l1, genesis, nodes, supply.funding(), out);
 
     Checks.requireNoCode(client, new EthereumAddress(plan.bridge().exit()));
 
@@ -185,7 +185,8 @@ public final class BridgeArguments {
     return plan;
   }
 
-  private Plan plan(L1Client l1, Genesis genesis, List<URI> nodes, BigInteger funding)
+  private Plan plan(
+      L1Client l1, Genesis genesis, List<URI> nodes, BigInteger funding, Consumer<String> out)
       throws IOException {
     try (HotShotClient hotshot = nodes.isEmpty() ? null : HotShotClient.of(genesis, nodes)) {
       List<Membership> epochs =
@@ -194,7 +195,8 @@ public final class BridgeArguments {
       long blocks = step == null ? ParentChain.defaultStep(l1) : step;
       L1Contracts contracts = L1Contracts.connect(l1);
       L1Bridge bridge =
-          contracts.planBridge(epochs, height, nodes, Optional.ofNullable(epoch), blocks, window);
+          contracts.planBridge(
+              epochs, height, nodes, Optional.ofNullable(epoch), blocks, window, funding, out);
       int first = epoch == null ? epochs.size() : (int) epoch.value();
       BigInteger held = l1.balance(new EthereumAddress(bridge.address()).toString());
       BigInteger missing = funding.subtract(held).max(BigInteger.ZERO);

@@ -158,7 +158,7 @@ class BridgeFundingTest extends WithWorld {
   }
 
   @Test
-  void aFundedBridgeOfTheFirstVersionIsCompletedAndNotReplaced() throws IOException {
+  void aBridgeOfTheFirstVersionIsUsedOnlyIfItHoldsTheWholeFunding() throws IOException {
     world.followed = Optional.empty();
     var old =
         BridgeKind.EVM.v1().startingWith(Membership.of(genesis), 1, MessageQueue.WINDOW).bridge();
@@ -168,7 +168,19 @@ class BridgeFundingTest extends WithWorld {
     world.l1.put("eth_getCode " + old, "0x00");
     assertRefused("never use a genesis twice", deploy("--dry-run"));
     world.l1.put(World.call("next()"), World.word(0));
-    assertPrints("The bridge " + old, deploy("--dry-run"));
+    Command partial = deploy("--dry-run");
+    assertPrints("The bridge " + coming + " will lock", partial);
+    assertPrints(old + ", holds 3 ether, which stays locked", partial);
+
+    world.l1.put("eth_getBalance " + old, World.ether("5.000000001"));
+    world.l1.put("eth_getBalance " + coming, "0x1");
+    assertPrints("The bridge " + old + " will lock", deploy("--dry-run"));
+    world.l1.put("eth_getBalance " + coming, World.ether("5.000000001"));
+    assertPrints("The bridge " + coming + " will lock", deploy("--dry-run"));
+
+    world.l1.put("eth_getBalance " + coming, "0x0");
+    world.client.put("eth_getBalance " + ZERO, World.ether("7"));
+    assertPrints("The bridge " + coming + " will lock 0.000000001 ether", deploy("--dry-run"));
   }
 
   @Test
@@ -179,7 +191,14 @@ class BridgeFundingTest extends WithWorld {
     try (L1Contracts l1 = L1Contracts.connect(client, "11".repeat(32), _ -> {})) {
       L1Bridge plan =
           l1.planBridge(
-              List.of(first), () -> 0, List.of(), Optional.empty(), 1, MessageQueue.WINDOW);
+              List.of(first),
+              () -> 0,
+              List.of(),
+              Optional.empty(),
+              1,
+              MessageQueue.WINDOW,
+              Ether.GWEI,
+              _ -> {});
       world.l1.put("eth_getCode", "0x00");
 
       String refusal =
@@ -255,7 +274,15 @@ class BridgeFundingTest extends WithWorld {
     try (L1Contracts l1 = L1Contracts.connect(List.of(world.l1Server.url()))) {
       List<URI> nodes = List.of(world.node.url());
       return new EthereumAddress(
-          l1.planBridge(world.twoEpochs(), () -> 7, nodes, first, 1, MessageQueue.WINDOW)
+          l1.planBridge(
+                  world.twoEpochs(),
+                  () -> 7,
+                  nodes,
+                  first,
+                  1,
+                  MessageQueue.WINDOW,
+                  Ether.GWEI,
+                  _ -> {})
               .address());
     }
   }

@@ -129,7 +129,9 @@ class SettlementAlertsTest {
               List.of(),
               Optional.of(first.epoch()),
               1,
-              Duration.ofSeconds(10));
+              Duration.ofSeconds(10),
+              BigInteger.TEN.pow(18),
+              _ -> {});
       contracts.deployBridge(plan, first, BigInteger.TEN.pow(18));
       return plan;
     }

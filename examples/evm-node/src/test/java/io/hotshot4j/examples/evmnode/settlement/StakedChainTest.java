@@ -96,7 +96,14 @@ class StakedChainTest {
       L1Contracts contracts = contracts(l1);
       L1Bridge plan =
           contracts.planBridge(
-              List.of(first), () -> 0, List.of(), Optional.empty(), 1, MessageQueue.WINDOW);
+              List.of(first),
+              () -> 0,
+              List.of(),
+              Optional.empty(),
+              1,
+              MessageQueue.WINDOW,
+              BigInteger.ZERO,
+              _ -> {});
       contracts.deployBridge(plan, first, BigInteger.ZERO);
       EthereumAddress bridge = new EthereumAddress(plan.address());
       String table =

@@ -11,12 +11,14 @@ import io.hotshot4j.ethereum.internal.types.Keccak;
 import io.hotshot4j.l1.L1Bridge;
 import io.hotshot4j.support.internal.text.SettingName;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -33,6 +35,9 @@ public final class BridgeDeployment {
    */
   private static final int FUNDING_BYTES = 400;
 
+  /** The whole funding of a chain without coins: the 1 gwei of the bridge's first message. */
+  private static final BigInteger FIRST_MESSAGE_WEI = BigInteger.TEN.pow(9);
+
   private BridgeDeployment() {}
 
   /**
@@ -46,7 +51,9 @@ public final class BridgeDeployment {
       List<URI> nodes,
       Optional<Epoch> chosen,
       long step,
-      Duration window)
+      Duration window,
+      BigInteger funding,
+      Consumer<String> warnings)
       throws IOException {
     long first = chosen.map(Epoch::value).orElse((long) epochs.size());
     if (first > epochs.size()) {
@@ -71,7 +78,7 @@ public final class BridgeDeployment {
     for (BridgeCreation version : newest.versions()) {
       requireUnopened(l1, version.bridge());
     }
-    BridgeCreation contracts = funded(l1, newest).orElse(newest);
+    BridgeCreation contracts = chooseVersion(l1, newest, funding, warnings);
     EthereumAddress lightClient = contracts.lightClient();
     if (BridgeCreation.exists(l1, lightClient)) {
       Optional<LightClientContract.Newest> state =
@@ -151,9 +158,36 @@ public final class BridgeDeployment {
   }
 
   /**
-   * Returns the newest version of a bridge that has funds. A deployment continues with it, because
-   * its ether would otherwise stay locked.
+   * Returns the newest version of the bridge, unless only an earlier one holds the whole funding.
+   * Anyone can create an earlier version and send it ether, so less than that proves no intent of
+   * the operator, whose funding is a single transaction. Warns of ether that is left behind.
    */
+  private static BridgeCreation chooseVersion(
+      Rpc l1, BridgeCreation newest, BigInteger funding, Consumer<String> warnings)
+      throws IOException {
+    boolean isFunded = l1.balance(newest.bridge().toString()).compareTo(funding) >= 0;
+    for (BridgeCreation earlier : newest.versions().stream().skip(1).toList()) {
+      BigInteger held = l1.balance(earlier.bridge().toString());
+      if (held.signum() == 0 || !BridgeCreation.exists(l1, earlier.bridge())) {
+        continue;
+      }
+      if (!isFunded && funding.compareTo(FIRST_MESSAGE_WEI) > 0 && held.compareTo(funding) >= 0) {
+        warnings.accept(
+            ("The bridge %s is an earlier version, which accepts deposits even if the chain has"
+                    + " stopped. It is used because it already holds the whole funding.")
+                .formatted(earlier.bridge()));
+        return earlier;
+      }
+      warnings.accept(
+          ("An earlier version of the bridge, %s, holds %s ether, which stays locked there. It is"
+                  + " not used, and does not count towards the funding.")
+              .formatted(
+                  earlier.bridge(), new BigDecimal(held, 18).stripTrailingZeros().toPlainString()));
+    }
+    return newest;
+  }
+
+  /** Returns the newest version of a bridge that has any funds. */
   private static Optional<BridgeCreation> funded(Rpc l1, BridgeCreation planned)
       throws IOException {
     for (BridgeCreation version : planned.versions()) {
