@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Payload;
@@ -34,10 +35,12 @@ import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -50,6 +53,7 @@ class BridgeWriterTest {
   private Rollup<Long> rollup;
   private StateBridgeCalls writer;
   private JsonRpc provider;
+  private Duration clockAhead = Duration.ZERO;
   private final Http http = new Http("test", JsonRpc.MAX_RESPONSE_BYTES);
 
   private record Confirm(long height, long slot) {}
@@ -81,7 +85,7 @@ class BridgeWriterTest {
         rollup.ethereum.find(StateKind.class).orElseThrow().contract(),
         proofs,
         new StateUpdates(
-            Scheduler.SYSTEM,
+            Scheduler.of(() -> Instant.now().plus(clockAhead)),
             () -> run.requireRunning().chain(),
             run::certificates,
             Optional.empty()));
@@ -146,6 +150,58 @@ class BridgeWriterTest {
     bridge.anchorTime -= Duration.ofHours(5).toSeconds();
     assertEquals(Optional.of(new Confirm(height, 0)), confirm());
     assertEquals(Optional.of(Duration.ofHours(6)), writer.maxInterval());
+  }
+
+  @Test
+  @Tag("slow")
+  void confirmsAnEvictedStateThatCameAheadOfItsOwnOnceARenewalIsOverdue() throws Exception {
+    bridge.isOpen = true;
+    bridge.anchorTime -= Duration.ofMinutes(90).toSeconds();
+    overtakeAndEvict();
+    assertEquals(Optional.empty(), confirm());
+    bridge.anchorTime -= Duration.ofMinutes(31).toSeconds();
+    long overtaking = overtakeAndEvict();
+    assertEquals(Optional.of(new Confirm(overtaking, 1)), confirm());
+
+    bridge.anchorTime = bridge.l1.finalized().timeSeconds();
+    update(writer);
+    BridgeAccess node = rollup.ethereum.find(BridgeAccess.class).orElseThrow();
+    assertEquals(Optional.empty(), node.keptProofs(new BlockHeight(overtaking)));
+  }
+
+  /** Posts a state ahead of the writer's, pushes it out of the history, and returns its height. */
+  private long overtakeAndEvict() throws Exception {
+    execute(OneMember.OTHER);
+    update(writer).orElseThrow();
+    long height = post(newWriter(), OneMember.OTHER);
+    execute(OneMember.OTHER);
+    return height;
+  }
+
+  @Test
+  @Tag("slow")
+  void makesABlockForARenewalWhileL1FinalizesNone() throws Exception {
+    bridge.isOpen = true;
+    long height = post(writer, OneMember.OTHER);
+    bridge.anchorHeight = height + 100;
+    bridge.l1.backdate(Duration.ofHours(-7));
+    bridge.l1.mine();
+    update(writer);
+    assertFalse(hasRequestAbove(height));
+    clockAhead = Duration.ofHours(5);
+    update(writer);
+    assertFalse(hasRequestAbove(height));
+    clockAhead = Duration.ofHours(7);
+    Optional<Bytes> update = update(writer);
+    assertTrue(hasRequestAbove(height));
+    assertTrue(bridge.accept(update.orElseThrow()) > height);
+  }
+
+  private boolean hasRequestAbove(long height) {
+    Settlement settlement = rollup.ethereum.find(Settlement.class).orElseThrow();
+    OwnChain chain = settlement.find(SignatureExchange.class).orElseThrow().chain();
+    return LongStream.rangeClosed(height + 1, chain.decidedHeight().getAsLong())
+        .anyMatch(at -> !chain.payloads().apply(at).orElseThrow().transactions().isEmpty());
   }
 
   @Test

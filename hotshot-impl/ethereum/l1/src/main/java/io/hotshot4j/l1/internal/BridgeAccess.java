@@ -52,6 +52,19 @@ public interface BridgeAccess {
    */
   CompletableFuture<Account> proveLatest();
 
+  /** Like {@link #proveLatest}, but first has the chain decide a new block. */
+  CompletableFuture<Account> proveNewBlock();
+
+  /**
+   * Starts or stops keeping the proofs of each block as it is applied, in a bounded cache that is
+   * independent of the state's history. Stopping empties the cache. Repeat the call regularly,
+   * because a restart of the node's engine stops it too.
+   */
+  void keepProofs(boolean isWanted);
+
+  /** Returns the proofs at a height, if {@link #keepProofs} has kept them. */
+  Optional<Account> keptProofs(BlockHeight height);
+
   /**
    * Returns the L1 position and withdrawal count at a height, with proofs. Fails with {@code
    * NOT_RETAINED} if this node cannot prove that state.

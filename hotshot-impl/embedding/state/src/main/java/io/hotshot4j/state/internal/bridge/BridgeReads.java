@@ -21,7 +21,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** Reads the L1 bridge's account and withdrawals, with their proofs, from a node's state. */
-public record BridgeReads(ConsistentReads.Source node) implements BridgeAccess {
+public final class BridgeReads implements BridgeAccess {
+  private final ConsistentReads.Source node;
+  private volatile Optional<BridgeProofCache> kept = Optional.empty();
+
+  /** Creates an instance that reads from a node, also after its engine has restarted. */
+  public BridgeReads(ConsistentReads.Source node) {
+    this.node = node;
+  }
+
   @Override
   public boolean isIdle(Payload payload) throws DecodeException {
     return L1EntryCodec.isIdle(payload);
@@ -48,7 +56,25 @@ public record BridgeReads(ConsistentReads.Source node) implements BridgeAccess {
     return node.reads().withBlock(Optional.of(height), BridgeReads::prove);
   }
 
-  private static Account prove(Block block, Trie state) {
+  @Override
+  public CompletableFuture<Account> proveNewBlock() {
+    return node.reads().withNewBlock(BridgeReads::prove);
+  }
+
+  @Override
+  public synchronized void keepProofs(boolean isWanted) {
+    if (isWanted != kept.isPresent()) {
+      kept = isWanted ? Optional.of(new BridgeProofCache()) : Optional.empty();
+    }
+    node.reads().onCommit(version -> kept.ifPresent(cache -> cache.add(version)));
+  }
+
+  @Override
+  public Optional<Account> keptProofs(BlockHeight height) {
+    return kept.flatMap(cache -> cache.at(height));
+  }
+
+  static Account prove(Block block, Trie state) {
     return new Account(
         block,
         L1ProgressTable.position(state),

@@ -9,6 +9,7 @@ import io.hotshot4j.state.internal.exec.ExecutionVersions;
 import io.hotshot4j.state.internal.exec.ReadOnlyStateView;
 import io.hotshot4j.state.internal.exec.UnsupportedVersionFailure;
 import io.hotshot4j.state.internal.store.BackendException;
+import io.hotshot4j.state.internal.store.StateVersion;
 import io.hotshot4j.state.internal.store.VersionedStore;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.machine.StateView;
@@ -22,6 +23,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -110,6 +112,18 @@ public final class ConsistentReads {
     return height.isPresent()
         ? exactly(height.get(), work)
         : read(() -> reach(BlockHeight.GENESIS), work);
+  }
+
+  /** Like {@link #withBlock} for the latest block, after a barrier has been applied. */
+  public <T> CompletableFuture<T> withNewBlock(BiFunction<Block, Trie, T> proof) {
+    return read(
+        frontend::barrier,
+        () -> prove(Optional.empty(), it -> proof.apply(it.block(), it.state())));
+  }
+
+  /** Sets the listener of {@link VersionedStore#onCommit}. */
+  public void onCommit(Consumer<StateVersion> listener) {
+    node.application().decided().versions().onCommit(listener);
   }
 
   /** Reads the library's own keys, which no migration changes, in the latest state. */

@@ -74,6 +74,7 @@ public final class VersionedStore {
 
   private volatile BackendBatchSettings batching = BackendBatchSettings.NONE;
   private volatile Runnable onWork = this::writeFlush;
+  private volatile Consumer<StateVersion> onCommit = _ -> {};
 
   /** Keeps a version, and the records of all later ones, until it is closed. Any thread. */
   public final class Pin implements AutoCloseable {
@@ -343,6 +344,15 @@ public final class VersionedStore {
     if (isDue || isFirst) {
       onWork.run();
     }
+    onCommit.accept(current);
+  }
+
+  /**
+   * Sets the listener that gets each new version on the writer's thread, where it can read the
+   * entries before the next commit. It must not throw. Any thread.
+   */
+  public void onCommit(Consumer<StateVersion> listener) {
+    onCommit = listener;
   }
 
   private void drop(List<SubtreeRef> replaced, UnflushedChanges changes) {

@@ -38,6 +38,20 @@ record AnchorRenewal(Duration period, long anchorSeconds, long l1Seconds) {
     return gain >= Math.max(1, period.toSeconds());
   }
 
+  /** Returns whether a renewal has been due for a whole period, by L1's time. */
+  boolean isOverdue() {
+    return l1Seconds - anchorSeconds >= 2 * period.toSeconds();
+  }
+
+  /**
+   * Returns whether the chain's latest block is a period old, so that a renewal needs a new one.
+   * L1's clock and the node's must agree on that: if L1's is ahead, a new block would not help.
+   */
+  boolean needsBlock(long latestMillis, long nowMillis) {
+    long age = Math.min(nowMillis / 1000, l1Seconds) - latestMillis / 1000;
+    return age >= Math.max(1, period.toSeconds());
+  }
+
   /** Returns a copy for a later moment, at which L1's time is unknown. */
   AnchorRenewal later() {
     return new AnchorRenewal(period, anchorSeconds, Long.MAX_VALUE);

@@ -132,12 +132,13 @@ public final class StateBridgeCalls implements Destination, ConfirmCalls {
   @Override
   public Optional<Batch> next(Contract lightClient) throws IOException, InterruptedException {
     unproved = Optional.empty();
-    latest = node.proveLatest();
-    // Without proofs, as during a migration, the light client still gets states and ends of epochs.
-    Optional<BridgeAccess.Account> proved = ifProved(latest);
-    OptionalLong height = proved.stream().mapToLong(it -> heightOf(it)).findFirst();
     Confirmed confirmed = readConfirmed();
     recorded = Optional.of(confirmed);
+    // Somebody may post a higher state ahead of this node's, and push it out of the history.
+    node.keepProofs(confirmed.activeRenewal().filter(AnchorRenewal::isOverdue).isPresent());
+    // Without proofs, as during a migration, the light client still gets states and ends of epochs.
+    Optional<BridgeAccess.Account> proved = proveLatest(confirmed);
+    OptionalLong height = proved.stream().mapToLong(it -> heightOf(it)).findFirst();
     if (confirmed.isFrozen()) {
       unconfirmed = Optional.empty();
       return Optional.empty();
@@ -149,6 +150,27 @@ public final class StateBridgeCalls implements Destination, ConfirmCalls {
       offered = proved;
     }
     return call;
+  }
+
+  /**
+   * Proves the latest state, in a new block if it is too old for a renewal. An idle chain decides
+   * no block by itself while L1 finalizes none.
+   */
+  private Optional<BridgeAccess.Account> proveLatest(Confirmed confirmed)
+      throws IOException, InterruptedException {
+    latest = node.proveLatest();
+    Optional<BridgeAccess.Account> proved = ifProved(latest);
+    if (proved.isEmpty()) {
+      return proved;
+    }
+    long millis = proved.get().block().header().timestampMillis();
+    long now = updates.scheduler().currentTimeMillis();
+    if (confirmed.activeRenewal().filter(it -> it.needsBlock(millis, now)).isEmpty()) {
+      return proved;
+    }
+    Optional<BridgeAccess.Account> newer = ifProved(node.proveNewBlock());
+    newer.ifPresent(it -> latest = CompletableFuture.completedFuture(it));
+    return newer.or(() -> proved);
   }
 
   @Override
@@ -199,7 +221,8 @@ public final class StateBridgeCalls implements Destination, ConfirmCalls {
     Optional<BridgeAccess.Account> atNewest =
         Stream.concat(offered.stream(), proved.stream())
             .filter(it -> heightOf(it) == height)
-            .findFirst();
+            .findFirst()
+            .or(() -> node.keptProofs(new BlockHeight(height)));
     if (atNewest.isEmpty() && height <= updates.chain().decidedHeight().getAsLong()) {
       atNewest = ifProved(node.proveAt(new BlockHeight(height)));
     }
@@ -286,6 +309,11 @@ public final class StateBridgeCalls implements Destination, ConfirmCalls {
       boolean isLate,
       boolean isFrozen,
       Optional<AnchorRenewal> renewal) {
+    /** Returns the renewal if the bridge could be frozen for lack of one. */
+    Optional<AnchorRenewal> activeRenewal() {
+      return renewal.filter(_ -> isOpen && !isFrozen);
+    }
+
     /** Returns a copy for a later moment, at which L1 has not been read again. */
     Confirmed later() {
       return new Confirmed(

@@ -102,6 +102,7 @@ final class ScriptedChain implements BridgeAccess, Certificates, AutoCloseable {
   private final List<Payload> payloads = new ArrayList<>();
   private final List<BatchWriter> writers = new ArrayList<>();
   private final RepeatingTaskThread idleBlocks;
+  private long keptFrom = Long.MAX_VALUE;
   private Membership epoch = Membership.of(GENESIS);
 
   ScriptedChain(Kind kind, long seed, Duration window) throws IOException {
@@ -323,6 +324,23 @@ final class ScriptedChain implements BridgeAccess, Certificates, AutoCloseable {
         ? CompletableFuture.completedFuture(states.get((int) at.value()))
         : CompletableFuture.failedFuture(
             new RequestException(RequestException.Reason.NOT_RETAINED, false, "gone"));
+  }
+
+  @Override
+  public CompletableFuture<BridgeAccess.Account> proveNewBlock() {
+    return proveAt(new BlockHeight(transact()));
+  }
+
+  @Override
+  public void keepProofs(boolean isWanted) {
+    keptFrom = isWanted ? Math.min(keptFrom, height() + 1) : Long.MAX_VALUE;
+  }
+
+  @Override
+  public Optional<BridgeAccess.Account> keptProofs(BlockHeight at) {
+    return Optional.of(at.value())
+        .filter(it -> it >= keptFrom && it <= height())
+        .map(it -> states.get(it.intValue()));
   }
 
   @Override
