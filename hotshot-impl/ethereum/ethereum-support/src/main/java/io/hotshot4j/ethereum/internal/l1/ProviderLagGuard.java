@@ -98,7 +98,13 @@ final class ProviderLagGuard {
         parameters.set(latest, Json.quantity(head(provider, retryTime)));
         answer = provider.call(retryTime, method, parameters.toArray());
       }
-      while (--attempts > 0 && (answer.isNull() || "0x".equals(answer.plain()))) {
+      // A server that is one block behind lacks the head for a whole slot. It reports that with an
+      // error for most methods, which Endpoint retries as long, but with null for this one.
+      boolean awaitsHead =
+          isAtHead && method.equals(BLOCK) && !retryTime.equals(L1Client.BRIEF_RETRIES);
+      long deadline = time.nanoTime() + SLOT.toNanos();
+      while ((answer.isNull() || "0x".equals(answer.plain()))
+          && (--attempts > 0 || (awaitsHead && time.nanoTime() - deadline < 0))) {
         provider.backOff(pauses);
         // A missing contract may be newer than the head that this client knows.
         answer = provider.call(retryTime, method, answer.isNull() ? parameters.toArray() : given);
