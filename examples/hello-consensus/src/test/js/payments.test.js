@@ -139,6 +139,15 @@ for (const [name, [replacement, later]] of Object.entries({
   });
 }
 
+test("an equal deposit is named with the risk that an unanswered one pays again", async (t) => {
+  const l1 = new World(t);
+  l1.faults = { eth_sendTransaction: () => NEVER };
+  const client = await l1.connect();
+  const { pending } = await client.deposit(7n).catch((error) => error);
+  l1.include({ ...BY_CODE, from: STRANGER });
+  await assert.rejects(client.resume(pending), /equal deposit.*may still be mined and pay again/);
+});
+
 test("an equal deposit that is not final yet keeps a cancellation from being reported", async (t) => {
   const l1 = new World(t);
   const { outcome } = await l1.deposit();

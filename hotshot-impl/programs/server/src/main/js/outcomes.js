@@ -135,7 +135,12 @@ export class Outcomes {
           sent.order === undefined
             ? "check whether it is this one"
             : "a repeat takes it as this order's; if it is another, pay with a new id";
-        const message = `another transaction has made an equal deposit from this account, number ${index}: ${advice}`;
+        // With a known nonce, the queue is searched only once that nonce is used.
+        const risk =
+          sent.nonce === undefined || sent.hasOpenAttempt
+            ? ". The original may still be mined and pay again; cancel it in the wallet"
+            : "";
+        const message = `another transaction has made an equal deposit from this account, number ${index}: ${advice}${risk}`;
         this.#journal.update(sent, { named: `${index}` });
         throw new RollupError("timeout", message, { inDoubt: true, transaction, pending: sent.id });
       }

@@ -19,6 +19,7 @@ import io.hotshot4j.ethereum.internal.l1.MessageQueue;
 import io.hotshot4j.ethereum.internal.l1.ParentChain;
 import io.hotshot4j.ethereum.internal.l1.Payer;
 import io.hotshot4j.ethereum.internal.l1.PaymentRunner;
+import io.hotshot4j.ethereum.internal.l1.Receipts;
 import io.hotshot4j.ethereum.internal.l1.Reverts;
 import io.hotshot4j.ethereum.internal.l1.Sender;
 import io.hotshot4j.ethereum.internal.types.AbiWriter;
@@ -441,6 +442,12 @@ public final class L1Contracts implements AutoCloseable {
       throw new IOException(
           "the transaction is in block %d, and L1 has finalized block %d"
               .formatted(number, reached));
+    }
+    if (!Receipts.isCanonical(l1, receipt)) {
+      throw new IOException(
+          ("the provider's receipt is of a block %d that a reorganization has removed; if that"
+                  + " lasts, use another provider")
+              .formatted(number));
     }
     L1Header block = L1Header.read(l1, number);
     L1Block mined = new L1Block(number, block.hash(), block.timeSeconds());

@@ -54,8 +54,8 @@ final class World implements AutoCloseable {
   volatile boolean hasLostProof;
   volatile boolean hasHalted;
 
-  final Server l1Server = Server.provider(request -> answer(l1, request));
-  final Server clientServer = Server.provider(request -> answer(client, request));
+  final Server l1Server = Server.provider(request -> answer(l1, L1_HASH.toString(), request));
+  final Server clientServer = Server.provider(request -> answer(client, TIP, request));
   final Server node = Server.node((path, isJson) -> isJson ? route(path) : binaryRoute(path));
 
   private final Genesis genesis;
@@ -130,7 +130,7 @@ final class World implements AutoCloseable {
     return "0x" + Ether.parse(amount).toString(16);
   }
 
-  private Object answer(Map<String, Object> results, JsonNode request) {
+  private Object answer(Map<String, Object> results, String blockHash, JsonNode request) {
     String method = request.path("method").asString("");
     if (method.equals("eth_sendRawTransaction")) {
       String raw = request.path("params").path(0).asString("");
@@ -149,6 +149,8 @@ final class World implements AutoCloseable {
               "0x5208",
               "blockNumber",
               "0x7",
+              "blockHash",
+              blockHash,
               "transactionIndex",
               "0x0"));
     }

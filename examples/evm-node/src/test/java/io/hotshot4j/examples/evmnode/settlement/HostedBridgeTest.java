@@ -157,6 +157,7 @@ class HostedBridgeTest {
                 .put("status", "0x1")
                 .put("gasUsed", Json.quantity(21_000))
                 .put("blockNumber", Json.quantity(block.number()))
+                .put("blockHash", block.hash().toString())
                 .put("transactionIndex", "0x0"));
       }
     }

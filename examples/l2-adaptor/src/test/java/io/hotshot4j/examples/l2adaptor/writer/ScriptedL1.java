@@ -32,6 +32,7 @@ final class ScriptedL1 implements AutoCloseable {
   static final long ESTIMATE = 100_000;
   static final long GAS_USED = 90_000;
 
+  private static final String BLOCK_HASH = "0x" + "b1".repeat(32);
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /** The result of the program that tests the EVM before a deployment. */
@@ -142,7 +143,15 @@ final class ScriptedL1 implements AutoCloseable {
       case "eth_maxPriorityFeePerGas" -> hex(tip);
       case "eth_gasPrice" -> hex(baseFee + tip);
       case "eth_getBlockByNumber" ->
-          Map.of("number", hex(1), "transactions", List.of(), "baseFeePerGas", hex(baseFee));
+          Map.of(
+              "number",
+              hex(1),
+              "hash",
+              BLOCK_HASH,
+              "transactions",
+              List.of(),
+              "baseFeePerGas",
+              hex(baseFee));
       case "eth_call" ->
           !parameters.path(0).has("to")
               ? PROBED
@@ -200,6 +209,8 @@ final class ScriptedL1 implements AutoCloseable {
         hash,
         "blockNumber",
         hex(1),
+        "blockHash",
+        BLOCK_HASH,
         "contractAddress",
         ROLLUP.toString(),
         "gasUsed",

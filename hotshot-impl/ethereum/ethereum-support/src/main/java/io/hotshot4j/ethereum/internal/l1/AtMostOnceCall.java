@@ -210,19 +210,39 @@ final class AtMostOnceCall {
       }
       if (isFinal(equal.get().block(), "the account has made an equal deposit")) {
         long index = equal.get().index();
+        String risk = secondPayment(sender, l1, attempt).map(it -> ". Note that " + it).orElse("");
         journal.assign(call, Optional.of(attempt), new Deposit.Made(index, Optional.empty()));
         inDoubt = Optional.empty();
         throw new IOException(
             ("instead of the %s, the account has made an equal deposit, message %d; check whether"
-                    + " you meant that one. A repeat takes it as this payment and sends nothing%s")
+                    + " you meant that one. A repeat takes it as this payment and sends nothing%s%s")
                 .formatted(
                     attempt,
                     index,
                     id.isEmpty()
                         ? "; after that, you can pay again"
-                        : ". If it is another, pay with a new id"));
+                        : ". If it is another, pay with a new id",
+                    risk));
       }
     }
+  }
+
+  /**
+   * Returns a warning if an attempt can pay, or has paid, although another transaction's deposit
+   * counts as its payment. A sponsor's transaction leaves the attempt's nonce unused.
+   */
+  static Optional<String> secondPayment(Sender sender, L1Client l1, NonceTransactions attempt)
+      throws IOException {
+    if (!sender.isUsed(attempt.nonce)) {
+      return Optional.of(
+          ("the %s can still be mined, and would pay again. To prevent that, use its nonce for"
+                  + " another transaction")
+              .formatted(attempt));
+    }
+    Optional<Json> receipt = attempt.receipt(l1);
+    return receipt.isPresent() && receipt.get().field("status").counter() == 1
+        ? Optional.of("the %s has been mined too".formatted(attempt))
+        : Optional.empty();
   }
 
   /** Throws if the caller must learn of the transaction that has taken the nonce for good. */

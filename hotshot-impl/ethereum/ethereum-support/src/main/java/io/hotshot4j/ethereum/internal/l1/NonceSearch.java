@@ -175,7 +175,7 @@ record NonceSearch(L1Client l1, long chainId, EthereumAddress account, long nonc
   private boolean mayHaveCalled(Json mined, Authorizations seen, long block) throws IOException {
     String hash = mined.field("hash").hash().toString();
     Json receipt = l1.call("eth_getTransactionReceipt", hash);
-    if (receipt.isNull()) {
+    if (!Receipts.isCanonical(l1, receipt)) {
       throw new RpcException("%s has no receipt for %s yet".formatted(l1.server(), hash));
     }
     if (receipt.field("status").counter() == 0) {

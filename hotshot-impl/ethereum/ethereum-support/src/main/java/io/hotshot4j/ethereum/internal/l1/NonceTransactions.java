@@ -304,10 +304,21 @@ final class NonceTransactions {
     return Optional.empty();
   }
 
-  /** Returns a transaction's receipt, if the provider shows it as mined. */
+  /** Like {@link #receipt(Rpc)}, but a reorganization may have removed the receipt's block. */
+  Optional<Json> uncheckedReceipt(Rpc l1) throws IOException {
+    for (Offer offer : sent) {
+      Optional<Json> receipt = lookUp(l1, "eth_getTransactionReceipt", offer.hash());
+      if (receipt.isPresent() && receipt.get().field("blockNumber").isText()) {
+        return receipt;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns a transaction's receipt, if the provider shows it as mined in its chain. */
   static Optional<Json> receipt(Rpc l1, Hash hash) throws IOException {
     Optional<Json> receipt = lookUp(l1, "eth_getTransactionReceipt", hash);
-    return receipt.isPresent() && receipt.get().field("blockNumber").isText()
+    return receipt.isPresent() && Receipts.isCanonical(l1, receipt.get())
         ? receipt
         : Optional.empty();
   }

@@ -129,6 +129,13 @@ public final class PaymentRunner {
     Optional<NonceTransactions> earlier = earlier(call);
     if (earlier.isPresent() && earlier.get().message().isPresent()) {
       Deposit.Made made = earlier.get().message().get();
+      if (!isOwn(earlier.get())) {
+        tellResuming(earlier.get());
+        if (made.transaction().isEmpty()) {
+          AtMostOnceCall.secondPayment(sender, l1, earlier.get())
+              .ifPresent(it -> sender.tell("warning: " + it));
+        }
+      }
       take(earlier.get(), made.transaction());
       return made;
     }
@@ -265,8 +272,7 @@ public final class PaymentRunner {
       own.remove(earlier.get().firstHash());
       jobs.taken().remove(earlier.get().firstHash());
     } else if (earlier.isPresent()) {
-      sender.tell(
-          "resuming the earlier payment, the %s, instead of paying twice".formatted(earlier.get()));
+      tellResuming(earlier.get());
     }
     Json receipt = transfer.run(earlier);
     Hash hash = receipt.field("transactionHash").hash();
@@ -278,6 +284,10 @@ public final class PaymentRunner {
     take(transfer.inDoubt().orElseThrow(), Optional.of(hash));
     dependOn(receipt.field("blockNumber").counter());
     return receipt;
+  }
+
+  private void tellResuming(NonceTransactions earlier) {
+    sender.tell("resuming the earlier payment, the %s, instead of paying twice".formatted(earlier));
   }
 
   private void take(NonceTransactions attempt, Optional<Hash> mined) {

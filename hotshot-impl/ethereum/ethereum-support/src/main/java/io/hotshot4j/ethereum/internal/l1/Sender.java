@@ -498,7 +498,8 @@ public final class Sender {
   /** Finds out which transaction has used the nonce. */
   private Optional<Outcome> outcome(NonceTransactions attempt, Search search, boolean isOver)
       throws IOException {
-    Optional<Json> receipt = attempt.receipt(l1);
+    // A writer concludes nothing final from a receipt, so it saves the request for its block.
+    Optional<Json> receipt = ownsAccount ? attempt.uncheckedReceipt(l1) : attempt.receipt(l1);
     if (receipt.isPresent()) {
       budget.mined(attempt.nonce, Math.min(receipt.get().field("gasUsed").counter(), attempt.gas));
       jobs.journal().seen(attempt.nonce);

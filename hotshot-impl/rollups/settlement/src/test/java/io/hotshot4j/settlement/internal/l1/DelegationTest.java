@@ -97,7 +97,11 @@ class DelegationTest {
         return Json.of("code", contracts.contains(given.get(0)) ? "0x60" : "0x");
       }
       if (method.equals("eth_getTransactionReceipt") && given.get(0).equals("" + RIVAL.hash())) {
-        return Json.of("receipt", Map.of("status", status, "logs", List.of()));
+        Map<String, Object> receipt = new HashMap<>(Map.of("status", status, "logs", List.of()));
+        if (l1.call(method, parameters).plain() instanceof Map<?, ?> mined) {
+          mined.forEach((name, value) -> receipt.putIfAbsent("" + name, value));
+        }
+        return Json.of("receipt", receipt);
       }
       if (method.equals("eth_getBlockByNumber") && given.get(0).equals("finalized") && !finalizes) {
         return l1.call(method, "0x1", false);

@@ -187,6 +187,8 @@ final class OneAccountChain implements Rpc {
             hash,
             "blockNumber",
             Json.quantity(counts.indexOf(index + 1)),
+            "blockHash",
+            "0x%064x".formatted(counts.indexOf(index + 1)),
             "gasUsed",
             Json.quantity(90_000),
             "status",

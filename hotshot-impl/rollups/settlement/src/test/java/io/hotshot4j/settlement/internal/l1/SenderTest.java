@@ -112,7 +112,7 @@ class SenderTest {
     l1.afterSend = () -> assertNamesHash(notices);
     pay(5);
     assertEquals(1, Collections.frequency(l1.methods, "eth_getTransactionReceipt"));
-    assertTrue(l1.methods.size() <= 21, l1.methods::toString);
+    assertTrue(l1.methods.size() <= 22, l1.methods::toString);
   }
 
   @Test

@@ -7,8 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.ethereum.PaymentOptions;
+import io.hotshot4j.ethereum.internal.http.Rpc;
+import io.hotshot4j.ethereum.internal.http.RpcException;
+import io.hotshot4j.ethereum.internal.l1.Deposit;
 import io.hotshot4j.ethereum.internal.l1.L1Client;
+import io.hotshot4j.ethereum.internal.l1.MessageQueue;
 import io.hotshot4j.ethereum.internal.l1.Payer;
+import io.hotshot4j.ethereum.internal.l1.Sender;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
 import io.hotshot4j.ethereum.internal.types.EthereumTransaction;
@@ -17,19 +22,24 @@ import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.rollup.L1Wallet;
 import io.hotshot4j.runtimesim.internal.l1.ScriptedChain.Kind;
 import io.hotshot4j.settlement.internal.l1.StateBridgeContract;
+import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -133,8 +143,7 @@ class FinalPaymentsTest {
   }
 
   private void assertFails(String text, String id) {
-    String message = assertThrows(IOException.class, () -> deposit(id)).toString();
-    assertTrue(message.contains(text), message);
+    assertMentions(text, assertThrows(IOException.class, () -> deposit(id)).toString());
   }
 
   @ParameterizedTest
@@ -234,6 +243,83 @@ class FinalPaymentsTest {
     assertFails("an equal deposit, message 1", "a");
     assertEquals(1, deposit("a"));
     assertEquals(List.of(1L), deposits());
+  }
+
+  @Test
+  void aDepositThatCanStillPayAgainIsNamedEachTime() throws Exception {
+    crashWithLostDeposit("");
+    model.transact(KEY.address(), chain.l1.bridge, DEPOSIT, ModelContract.GWEI);
+    chain.time.sleep(BLOCKS);
+    assertFails("can still be mined, and would pay again", "");
+    assertMentions("can still be mined, and would pay again", noticesOfRepeat());
+  }
+
+  @Test
+  void anOldDepositThatIsReturnedInsteadOfANewOneIsAnnounced() throws Exception {
+    crashWithLostDeposit("");
+    cancel();
+    byHand(1, chain.l1.bridge, DEPOSIT, ModelContract.GWEI);
+    chain.time.sleep(BLOCKS);
+    assertFails("an equal deposit, message 1", "");
+    String notices = noticesOfRepeat();
+    assertMentions("resuming the earlier payment", notices);
+    assertFalse(notices.contains("pay again"), notices);
+  }
+
+  /** Repeats the deposit without an id, which must turn out to be message 1. */
+  private String noticesOfRepeat() throws IOException, InterruptedException {
+    List<String> notices = new ArrayList<>();
+    L1Client l1 = new L1Client(List.of(chain.l1), chain.time);
+    var queue = new MessageQueue(l1, chain.l1.bridge);
+    var deposit = new Deposit(queue, DEPOSIT, ModelContract.GWEI, DATA);
+    Deposit.Made made =
+        Sender.wallet(
+                l1, Payer.of(USER), notices::add, PaymentOptions.defaults().withJournal(journal))
+            .payFinally("", payment -> payment.deposit(deposit, () -> {}));
+    assertEquals(1, made.index());
+    return notices.toString();
+  }
+
+  private static void assertMentions(String text, String message) {
+    assertTrue(message.contains(text), message);
+  }
+
+  @Test
+  void aCachedReceiptOfARemovedBlockIsNotThePayment() throws Exception {
+    L1Client gateway = new L1Client(List.of(new ReceiptCache(chain.l1)), chain.time);
+    L1Wallet wallet = L1Wallet.connect(gateway, "" + chain.l1.bridge, USER);
+    FutureTask<Long> deposit = start(() -> wallet.deposit(1, DATA), BLOCKS);
+    assertEquals(List.of(1L), deposits());
+    model.reorganize(4, chain.time.random(), true);
+    cancel();
+    String failure = assertThrows(ExecutionException.class, () -> finish(deposit)).toString();
+    assertMentions("does not make this payment", failure);
+    assertEquals(List.of(), deposits());
+  }
+
+  /** A gateway that never forgets a receipt. */
+  private record ReceiptCache(Rpc provider, Map<String, Json> receipts) implements Rpc {
+    ReceiptCache(Rpc provider) {
+      this(provider, new HashMap<>());
+    }
+
+    @Override
+    public Json call(String method, @Nullable Object... parameters) throws RpcException {
+      Json answer = provider.call(method, parameters);
+      if (!method.equals("eth_getTransactionReceipt")) {
+        return answer;
+      }
+      String hash = String.valueOf(parameters[0]);
+      if (answer.isObject()) {
+        receipts.putIfAbsent(hash, answer);
+      }
+      return receipts.getOrDefault(hash, answer);
+    }
+
+    @Override
+    public URI server() {
+      return provider.server();
+    }
   }
 
   @Test
