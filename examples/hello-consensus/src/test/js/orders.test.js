@@ -86,6 +86,13 @@ for (const [bridge, delay] of Object.entries({ "without ids": null, "with ids": 
     await assert.rejects(repeat(l1), { inDoubt: true, pending });
   });
 
+  on("a repeat that sends nothing does not deny the earlier attempt", async (l1) => {
+    const { outcome } = await l1.deposit(undefined, ORDER);
+    await outcome;
+    l1.faults = { eth_getTransactionByHash: fails, eth_call: fails };
+    await assert.rejects(repeat(l1), /not known yet|earlier attempt with this id may still pay/);
+  });
+
   on("a rejected or cancelled order is paid by its repeat, despite equal ones", async (l1) => {
     l1.faults = { eth_sendTransaction: rejects };
     await assert.rejects(repeat(l1), { code: "rejected", inDoubt: false });

@@ -72,6 +72,7 @@ export class Payments {
       const last = isOpen && this.#attemptOf(payment);
       if (last && !last.delivery && last.end !== "failed") {
         this.journal.add({ ...last, end: undefined });
+        if (!error.inDoubt) error.message += "; an earlier attempt with this id may still pay";
         Object.assign(error, { inDoubt: true, pending: last.id });
       }
       throw error;

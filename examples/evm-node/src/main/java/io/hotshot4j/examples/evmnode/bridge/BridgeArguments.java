@@ -240,7 +240,7 @@ public final class BridgeArguments {
     }
     // A client learns of a decided block just after its node.
     return new Progress(_ -> {}, CLIENT_LAG, time)
-        .await("the client", "Nothing has been sent", () -> Checks.require(client, tip))
+        .await("the client", "This run has sent nothing", () -> Checks.require(client, tip))
         .number();
   }
 }

@@ -35,6 +35,10 @@ import picocli.CommandLine.Option;
 
 /** The options and checks that {@code deposit} and {@code withdraw} share. */
 abstract class BridgeCommand extends Subcommand {
+  /** Ends a failure that comes before the journal is read, which may have an earlier payment. */
+  static final String NOT_SENT =
+      "This run has sent nothing. If an earlier run has, repeat the command to resume that payment";
+
   @Option(
       names = "--bridge",
       required = true,

@@ -69,12 +69,11 @@ public final class DepositProgram extends BridgeCommand {
     if (isToContract) {
       contracts.allowContractRecipient(recipient);
     }
-    progress.await(
-        "the bridge to open", "Nothing has been sent", () -> requireOpen(contracts, false));
+    progress.await("the bridge to open", NOT_SENT, () -> requireOpen(contracts, false));
     Optional<String> closed = contracts.whyClosed(bridge());
     String id = paymentId();
     if (closed.isPresent() && !mayResume(id)) {
-      throw new IOException(closed.get() + ". Nothing has been sent");
+      throw new IOException(closed.get() + ". This run has sent nothing");
     }
     tell("Depositing %s from %s for %s.".formatted(Ether.format(what.wei()), payer, recipient));
     Hash hash =

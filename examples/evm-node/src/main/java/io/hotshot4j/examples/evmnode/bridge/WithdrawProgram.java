@@ -141,10 +141,9 @@ public final class WithdrawProgram extends BridgeCommand {
   private Hash send(L1Contracts contracts, L1Client client, EthereumAddress exit, Progress progress)
       throws IOException, InterruptedException {
     // If a reorganization removed the confirmation, the next could name a block above the transfer.
-    progress.await(
-        "the bridge to open", "Nothing has been sent", () -> requireOpen(contracts, true));
+    progress.await("the bridge to open", NOT_SENT, () -> requireOpen(contracts, true));
     NodeApi.Tip tip = nodes().ask(NodeApi::tip);
-    progress.await("the client", "Nothing has been sent", () -> Checks.require(client, tip));
+    progress.await("the client", NOT_SENT, () -> Checks.require(client, tip));
     Checks.requireNoCode(client, exit);
     Sender wallet = wallet(client, this::onNotice);
     String id = paymentId();
@@ -184,13 +183,13 @@ public final class WithdrawProgram extends BridgeCommand {
     if (EtherRecipients.isContract(client, from)) {
       throw new IOException(
           ("%s is a contract on the EVM chain, and the bridge cannot prove a contract's transfer."
-                  + " Move the coins to an ordinary account, and withdraw from that; nothing has been sent")
+                  + " Move the coins to an ordinary account, and withdraw from that; this run has sent nothing")
               .formatted(from));
     }
     if (EtherRecipients.refusesEther(provider(), EthereumAddress.parse(bridge()), from)) {
       throw new IOException(
           ("the code of %s on L1 refuses ether, so the bridge could not pay it. Remove its"
-                  + " delegation there, or withdraw from another account; nothing has been sent")
+                  + " delegation there, or withdraw from another account; this run has sent nothing")
               .formatted(from));
     }
   }
@@ -199,7 +198,7 @@ public final class WithdrawProgram extends BridgeCommand {
     BigInteger locked = provider().balance(bridge());
     if (locked.compareTo(what.wei()) < 0) {
       throw new IOException(
-          "the bridge has only %s; nothing has been sent".formatted(Ether.format(locked)));
+          "the bridge has only %s; this run has sent nothing".formatted(Ether.format(locked)));
     }
     BigInteger coins = client.balance(from);
     if (coins.compareTo(what.wei()) <= 0) {

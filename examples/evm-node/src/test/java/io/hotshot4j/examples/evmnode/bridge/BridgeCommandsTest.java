@@ -90,6 +90,25 @@ class BridgeCommandsTest extends WithWorld {
     assertTrue(another.err().contains("choose a lower amount"), another.err());
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"deposit", "withdraw"})
+  void aRepeatThatFailsEarlyDoesNotDenyTheEarlierPayment(String command) {
+    String journal = "--journal=" + directory.resolve("journal");
+    world.takeTransactionsOnL1();
+    run(command, "1", journal);
+    assertEquals(1, world.sent.size());
+    world.followed = Optional.empty();
+    String failure = run(command, "1", journal).err();
+    assertFalse(failure.contains("Nothing has been sent"), failure);
+    assertTrue(failure.contains("If an earlier run has, repeat the command"), failure);
+  }
+
+  @Test
+  void aDepositIsNotReportedWithTheReceiptOfARemovedBlock() {
+    deposited(8, 2, HASH);
+    assertRefused("a reorganization has removed", run("deposit", HASH));
+  }
+
   @Test
   void aWithdrawalThatIsFinishedByItsHashCanBeMadeAgain() {
     String journal = "--journal=" + directory.resolve("journal");
@@ -323,6 +342,10 @@ class BridgeCommandsTest extends WithWorld {
   }
 
   private void deposited(long block, long index) {
+    deposited(block, index, World.L1_HASH.toString());
+  }
+
+  private void deposited(long block, long index, String blockHash) {
     Hash sent = Keccak.hash(Bytes.ofUtf8("Sent(uint64,address,uint64,uint64)"));
     List<String> topics = List.of(sent.toString(), World.word(index));
     world.l1.put(
@@ -330,6 +353,8 @@ class BridgeCommandsTest extends WithWorld {
         Map.of(
             "blockNumber",
             Json.quantity(block),
+            "blockHash",
+            blockHash,
             "logs",
             List.of(Map.of("address", World.BRIDGE.toString(), "topics", topics))));
   }

@@ -115,7 +115,7 @@ final class ForceProgram extends Subcommand {
               .isNew()) {
         throw new ProgramException(
             ("namespace %s has no rollup yet, and this transaction would start one on rules 1, so"
-                    + " nothing was sent. Run 'l2-adaptor deploy' first, correct --namespace, or pass --allow-rules-1")
+                    + " this run has sent nothing. Run 'l2-adaptor deploy' first, correct --namespace, or pass --allow-rules-1")
                 .formatted(Long.toUnsignedString(target)));
       }
       tell("Sending transaction %s to the inbox...".formatted(forced.hash()));

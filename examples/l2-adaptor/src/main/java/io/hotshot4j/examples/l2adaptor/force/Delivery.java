@@ -48,7 +48,7 @@ public final class Delivery implements AutoCloseable {
     }
     if (position.isEmpty()) {
       throw new IOException(
-          "the network does not follow an inbox yet, so nothing was sent. Its members need"
+          "the network does not follow an inbox yet, so this run has sent nothing. Its members need"
               + " --l1-inbox, and L1 must have finalized the inbox; see /v0/status/l1 on a member");
     }
     EthereumAddress followed = new EthereumAddress(position.get().inbox());
