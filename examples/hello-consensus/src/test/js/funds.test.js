@@ -102,8 +102,9 @@ test("no ether is sent if the rollup halts while the user signs, or for raw data
 test("no ether is sent for an account that cannot spend it", async (t) => {
   const l1 = Object.assign(new World(t), { contracts: { [TOKEN]: null } });
   const { deposit } = await l1.connect();
-  for (const data of [uint(0, 20), uint(BigInt(ACCOUNT), 32), TOKEN])
+  for (const data of [uint(0, 20), uint(BigInt(ACCOUNT), 32)])
     await assert.rejects(deposit(1n, undefined, data), /would be lost/);
+  await assert.rejects(deposit(1n, undefined, TOKEN), /only through calls from L1.*raw: true/);
   assert.deepEqual(l1.sent, []);
 });
 

@@ -54,13 +54,17 @@ export async function checkRecipient(bridge, address) {
 }
 
 /**
- * Throws if a deposit's data is an address that could not spend the deposit.
+ * Throws if a deposit's data is an address that could not sign a call to spend the deposit.
  * @param {Bridge} bridge @param {Hex} data
  */
 export async function checkBeneficiary(bridge, data) {
   if (size(data) !== 20 && !isPadded(data)) return;
   refuse(objectionTo(data, bridge.address));
-  refuse((await bridge.isContract(data)) ? "a contract, which cannot sign calls" : null);
+  check(
+    !(await bridge.isContract(data)),
+    "this account is a contract, which cannot sign, and can spend only through calls from L1. " +
+      "If the chain runs those and the contract makes them, deposit with { raw: true }",
+  );
 }
 
 /** @param {Context} context @param {() => Bridge} bridge @returns {Client["checkAccount"]} */

@@ -316,7 +316,8 @@ public final class RollupClient implements AutoCloseable {
       checkAccount("0x" + data.toHex());
       if (required(wallet, "bridge").recipients().isContract(new EthereumAddress(data))) {
         throw new IllegalArgumentException(
-            "funds for this account would be lost: it is a contract, which cannot sign calls");
+            "this account is a contract, which cannot sign, and can spend only through calls from"
+                + " L1. If the chain runs those and the contract makes them, deposit with L1Wallet");
       }
     }
   }
@@ -350,8 +351,8 @@ public final class RollupClient implements AutoCloseable {
    * whose rules for retries apply. Once L1 has finalized the deposit, returns the index of its
    * message, for {@link RollupReader#deposit}.
    *
-   * @throws IllegalArgumentException if the data is an address that could not spend the deposit.
-   *     {@link L1Wallet} sends any data
+   * @throws IllegalArgumentException if the data is an address that could not spend the deposit, or
+   *     a contract, which can only with calls from L1. {@link L1Wallet} sends any data
    */
   public long deposit(long gwei, Bytes data) throws IOException, InterruptedException {
     return checkedDeposit(gwei, data, "");
