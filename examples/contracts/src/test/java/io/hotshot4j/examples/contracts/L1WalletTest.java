@@ -54,7 +54,7 @@ class L1WalletTest {
   @Tag("slow")
   void eachMethodPaysOnceOrNamesTheHash(@TempDir Path journal) throws Exception {
     NodeJs.assumeNpm();
-    Genesis genesis = Settlement.genesis(List.of(Seat.of(Ed25519.insecureKeyPair(1))));
+    Genesis genesis = Settlement.genesisWithoutL1(List.of(Seat.of(Ed25519.insecureKeyPair(1))));
     try (Anvil l1 = new Anvil(Tools.anvil(Program.tools()), Anvil.FINAL_AT_ONCE)) {
       l1.fund(Payer.of(PAYER).requireKey().address().toString());
       String bridge = deployFirstVersion(l1, genesis);

@@ -74,7 +74,7 @@ class StakeTableTest {
   private static final StakeTerms OPEN = StakeTerms.open(10, 40);
   private static final List<KeyPair> KEYS =
       IntStream.range(0, 4).mapToObj(Ed25519::insecureKeyPair).toList();
-  private static final Genesis GENESIS = Settlement.genesis(seats(0, 1));
+  private static final Genesis GENESIS = Settlement.genesisWithoutL1(seats(0, 1));
 
   private final Anvil l1 = Anvil.manual(Tools.anvil(Program.tools()), Anvil.FINAL_AT_ONCE);
   private final List<AutoCloseable> opened = new ArrayList<>(List.of(l1));
@@ -218,7 +218,7 @@ class StakeTableTest {
     assertTrue(doubt(deploy(OPEN)).contains("true members of epoch 1"));
     String known = doubt(connect(builder -> builder.genesis(GENESIS)));
     assertTrue(known.contains("was created") && !known.contains("; nor"), known);
-    Genesis other = Settlement.genesis(seats(1, 1));
+    Genesis other = Settlement.genesisWithoutL1(seats(1, 1));
     refused("belongs to the network", () -> connect(builder -> builder.genesis(other)));
     List<URI> differing = List.of(node(seats(1, 1)));
     refused("other members", () -> connect(it -> it.nodes(differing)).verifyLightClient());

@@ -119,26 +119,25 @@ public final class Settlement implements NodeExtension {
   }
 
   /**
-   * Returns a genesis with these members. Its application data holds their Ethereum addresses, so
-   * do not replace that data. For a network that will have a bridge, use {@link #genesis(List,
-   * long)}.
+   * Returns a genesis with these members, for a network that may settle only on one L1. Deploying
+   * its contracts or starting a node with the provider of another fails, so that a rehearsal's
+   * states can never be posted to the real contracts. Its application data holds the members'
+   * Ethereum addresses, so do not replace that data.
    *
+   * @param l1ChainId as {@code eth_chainId} returns it: 1 for Ethereum's main network
    * @throws IllegalArgumentException if an address lacks a valid proof, or if the members with
    *     addresses are not a quorum
    */
-  public static Genesis genesis(List<Seat> members) {
-    return Committees.genesis(new Roster(members));
+  public static Genesis genesis(List<Seat> members, long l1ChainId) {
+    return GenesisL1.naming(genesisWithoutL1(members), l1ChainId);
   }
 
   /**
-   * Like {@link #genesis(List)}, for a network that may settle only on one L1. Deploying its
-   * contracts or starting a node with the provider of another fails, so that a rehearsal's states
-   * can never be posted to the real contracts.
-   *
-   * @param l1ChainId as {@code eth_chainId} returns it: 1 for Ethereum's main network
+   * Like {@link #genesis}, but names no L1, so the states that members sign are valid on every one.
+   * Use it only for a network that will have no bridge, or that already runs with such a genesis.
    */
-  public static Genesis genesis(List<Seat> members, long l1ChainId) {
-    return GenesisL1.naming(genesis(members), l1ChainId);
+  public static Genesis genesisWithoutL1(List<Seat> members) {
+    return Committees.genesis(new Roster(members));
   }
 
   /**

@@ -48,12 +48,12 @@ class LightClientTest {
   void aQuorumNeedsProvenAddresses() {
     List<Seat> seats = new ArrayList<>(SampleChain.KEYS.stream().map(Seat::of).toList());
     Seat first = seats.set(0, Seat.of(seats.get(0).member()));
-    assertEquals(seats, Roster.of(Settlement.genesis(seats)).seats());
+    assertEquals(seats, Roster.of(Settlement.genesisWithoutL1(seats)).seats());
     Member second = seats.get(1).member();
     seats.set(1, new Seat(second, first.ethereum()));
-    refused("does not match the key", () -> Settlement.genesis(seats));
+    refused("does not match the key", () -> Settlement.genesisWithoutL1(seats));
     seats.set(1, Seat.of(second));
-    refused("not a quorum", () -> Settlement.genesis(seats));
+    refused("not a quorum", () -> Settlement.genesisWithoutL1(seats));
     refused("lacks the Ethereum", () -> LightClient.deploy(UNUSED, "", SampleChain.GENESIS));
   }
 }

@@ -72,7 +72,7 @@ final class StakedNetwork {
       }
     }
     genesis =
-        Settlement.genesis(keys.stream().limit(FOUNDERS).map(Seat::of).toList())
+        Settlement.genesisWithoutL1(keys.stream().limit(FOUNDERS).map(Seat::of).toList())
             .withAvailability(Availability.committee(FOUNDERS));
     Files.writeString(directory.resolve("genesis.json"), GenesisFile.format(genesis));
     lightClient = contracts.deployLightClient(Membership.of(genesis), List.of());

@@ -47,7 +47,7 @@ class HostedAdaptorTest {
         Anvil l2 = Anvils.rollup(Wallet.CHAIN);
         MeshNode node = new MeshNode(directory.resolve("node"), false)) {
       l1.anvil().fund(StakeTable.accountOf(USER));
-      Genesis genesis = Settlement.genesis(List.of(Seat.of(node.key)));
+      Genesis genesis = Settlement.genesisWithoutL1(List.of(Seat.of(node.key)));
       Path file = Files.writeString(directory.resolve("genesis.json"), GenesisFile.format(genesis));
       node.found(file, List.of(node));
       l1.await("the sequencer is ready", node.api::isReady);

@@ -41,7 +41,7 @@ class OutageAtStartTest {
     URI url = URI.create("http://127.0.0.1:" + port);
     try (Anvil l2 = Anvils.rollup(Wallet.CHAIN);
         MeshNode node = new MeshNode(directory.resolve("node"), false)) {
-      Genesis genesis = Settlement.genesis(List.of(Seat.of(node.key)));
+      Genesis genesis = Settlement.genesisWithoutL1(List.of(Seat.of(node.key)));
       Path file = Files.writeString(directory.resolve("genesis.json"), GenesisFile.format(genesis));
       try (Program adaptor = adaptor(port, genesis.hash(), node, l2);
           Program misled = adaptor(FreePorts.next(), Hash.ZERO, node, l2)) {

@@ -152,7 +152,8 @@ class ReplacedFoundersTest {
     l1 = parts.add(Anvils.with("--slots-in-an-epoch", "1", "--block-time", "1", "--mixed-mining"));
     l2 = parts.add(Anvils.rollup(Wallet.CHAIN));
     l1.call("anvil_setBalance", StakeTable.accountOf(STAKER), "0x" + "f".repeat(20));
-    Genesis network = Settlement.genesis(founders.stream().map(it -> Seat.of(it.key)).toList());
+    Genesis network =
+        Settlement.genesisWithoutL1(founders.stream().map(it -> Seat.of(it.key)).toList());
     genesis = directory.resolve("genesis.json");
     Files.writeString(genesis, GenesisFile.format(network));
     for (MeshNode node : founders) {

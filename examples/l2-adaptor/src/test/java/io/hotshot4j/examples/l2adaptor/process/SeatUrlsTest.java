@@ -47,7 +47,7 @@ class SeatUrlsTest {
     URI base = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/");
     KeyPair leaver = Ed25519.insecureKeyPair(0);
     KeyPair mover = Ed25519.insecureKeyPair(1);
-    Genesis genesis = Settlement.genesis(List.of(Seat.of(leaver)));
+    Genesis genesis = Settlement.genesisWithoutL1(List.of(Seat.of(leaver)));
     try (Anvil l1 = Anvils.with(Anvil.FINAL_AT_ONCE)) {
       String client = LightClient.deploy(l1.url(), Wallet.MNEMONIC, genesis);
       String address = StakeTable.deploy(l1.url(), Wallet.MNEMONIC, client, StakeTerms.open(1, 1));

@@ -44,7 +44,7 @@ class StakePaymentsTest {
   @Test
   void eachCommandPaysOnceOrNamesTheHash(@TempDir Path directory) throws Exception {
     assumeTrue(Programs.present(), Programs.MISSING);
-    Genesis genesis = Settlement.genesis(List.of(Seat.of(Ed25519.insecureKeyPair(1))));
+    Genesis genesis = Settlement.genesisWithoutL1(List.of(Seat.of(Ed25519.insecureKeyPair(1))));
     NodeHome node = NodeHome.of(directory.resolve("node"));
     node.key();
     node.store(genesis);

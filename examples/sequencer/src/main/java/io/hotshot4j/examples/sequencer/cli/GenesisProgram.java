@@ -59,7 +59,7 @@ final class GenesisProgram extends NewGenesisProgram {
           "--da-committee is %s, but must be at most the number of members, %s"
               .formatted(daCommittee, seats.size()));
     }
-    return Settlement.genesis(seats)
+    return Settlement.genesisWithoutL1(seats)
         .withChainId(chainId)
         .withMaxTransactions(maxTransactions)
         .withMaxBlockBytes(maxBlockBytes)

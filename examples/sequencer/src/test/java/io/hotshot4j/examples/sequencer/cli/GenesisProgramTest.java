@@ -58,7 +58,7 @@ class GenesisProgramTest {
     Run first = genesis("~/a.json ~/b.json");
     Genesis genesis = GenesisFile.read(file);
     assertEquals(genesis.hash().toString(), first.out().strip());
-    assertEquals(Settlement.genesis(seats).withChainId(genesis.chainId()), genesis);
+    assertEquals(Settlement.genesisWithoutL1(seats).withChainId(genesis.chainId()), genesis);
     assertEquals(SigningDomain.NEWEST_VERSION, genesis.protocolVersion());
 
     assertTrue(genesis("~/a.json ~/b.json").err().contains("already exists"));
@@ -72,7 +72,7 @@ class GenesisProgramTest {
     genesis(
         "--chain-id 7 --max-transactions 5 --max-block-size 8M --da-committee 1 ~/a.json ~/b.json");
     assertEquals(
-        Settlement.genesis(seats)
+        Settlement.genesisWithoutL1(seats)
             .withChainId(7)
             .withMaxTransactions(5)
             .withMaxBlockBytes(8 << 20)

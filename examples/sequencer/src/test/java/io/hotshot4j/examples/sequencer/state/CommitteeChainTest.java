@@ -52,7 +52,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The chain tools verify the evidence and the settlement tree of a network with a DA committee. */
 class CommitteeChainTest {
   private static final Genesis GENESIS =
-      Settlement.genesis(SampleChain.KEYS.stream().map(Seat::of).toList())
+      Settlement.genesisWithoutL1(SampleChain.KEYS.stream().map(Seat::of).toList())
           .withAvailability(Availability.committee(1))
           .withProtocolVersion(3);
   private static final Transaction TRANSACTION = SampleChain.transaction(1, "text");

@@ -99,7 +99,7 @@ public final class BlockBytes {
     keys = IntStream.range(0, members).mapToObj(Ed25519::insecureKeyPair).toList();
     peers = keys.stream().map(it -> it.publicKey().toPeerId()).toList();
     genesis =
-        Settlement.genesis(
+        Settlement.genesisWithoutL1(
                 keys.stream()
                     .map(it -> Settlement.seat(new Member(it.publicKey(), 1), it))
                     .toList())

@@ -112,7 +112,7 @@ final class World {
     l1.setBalance(EthereumAddress.parse(StakeTable.accountOf(PAYER)), BigInteger.TEN.pow(22));
     provider = l1.provider("provider", dice.number());
     genesis =
-        Settlement.genesis(
+        Settlement.genesisWithoutL1(
                 IntStream.range(0, founders).mapToObj(i -> seat(i, shape.stakes().get(i))).toList())
             .withAvailability(Availability.committee(shape.daCommittee()))
             .withProtocolVersion(version);

@@ -30,7 +30,7 @@ class RootCheckTest implements Peers {
   private final VirtualTime time = new VirtualTime(1);
   private final RootCheck check = new RootCheck(time, key(0).address(), this);
   private final Block block =
-      new SampleChain(Settlement.genesis(SampleChain.KEYS.stream().map(Seat::of).toList()))
+      new SampleChain(Settlement.genesisWithoutL1(SampleChain.KEYS.stream().map(Seat::of).toList()))
           .next()
           .block();
   private String answers = "";

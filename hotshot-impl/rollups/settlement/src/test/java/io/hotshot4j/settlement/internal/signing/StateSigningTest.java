@@ -44,7 +44,8 @@ class StateSigningTest implements Peers {
   private static final long DAMAGED = 7;
 
   private final SampleChain sample =
-      new SampleChain(Settlement.genesis(SampleChain.KEYS.stream().map(Seat::of).toList()));
+      new SampleChain(
+          Settlement.genesisWithoutL1(SampleChain.KEYS.stream().map(Seat::of).toList()));
   private final Block decided = sample.next().block();
   private final EthereumCommittee committee = EthereumCommittee.of(sample.genesis()).orElseThrow();
   private final Signers signers = new Signers(1, committee.hash());

@@ -42,7 +42,7 @@ final class TreeNetwork {
   final List<Site> sites = new ArrayList<>();
 
   TreeNetwork(int version) throws DecodeException {
-    Genesis genesis = Settlement.genesis(SampleChain.KEYS.stream().map(Seat::of).toList());
+    Genesis genesis = Settlement.genesisWithoutL1(SampleChain.KEYS.stream().map(Seat::of).toList());
     sample =
         new SampleChain(
             genesis.withAvailability(Availability.committee(1)).withProtocolVersion(version));

@@ -48,7 +48,7 @@ class LeavingTest {
       IntStream.range(0, 6).mapToObj(Ed25519::insecureKeyPair).toList();
   private static final Genesis GENESIS =
       GenesisRulesAndMachineVersion.newest(1)
-          .applyTo(Settlement.genesis(KEYS.stream().limit(4).map(Seat::of).toList()));
+          .applyTo(Settlement.genesisWithoutL1(KEYS.stream().limit(4).map(Seat::of).toList()));
 
   private record Counter(int machineVersion) implements StateMachine<Long> {
     @Override

@@ -67,7 +67,8 @@ import java.util.function.BooleanSupplier;
 /** The blocks that a test makes up for one member, and real writers that settle them on L1. */
 final class ScriptedChain implements BridgeAccess, Certificates, AutoCloseable {
   static final Duration MINUTE = Duration.ofMinutes(1);
-  static final Genesis GENESIS = Settlement.genesis(List.of(Seat.of(Ed25519.insecureKeyPair(0))));
+  static final Genesis GENESIS =
+      Settlement.genesisWithoutL1(List.of(Seat.of(Ed25519.insecureKeyPair(0))));
 
   /** The only withdrawal that can be claimed, because the root never changes. */
   static final Withdrawal WITHDRAWAL =
