@@ -407,8 +407,9 @@ public final class NodeBuilder {
    * get the older one too. Only a snapshot from {@link HotShotNode#takeSnapshot} is offered to
    * peers before that. With other snapshots, the node prunes only while the latest is old enough.
    *
-   * @param oldest returns the height, which must not fall, or 0 while it is unknown. It is called
-   *     on any thread, and must not block. The lowest height of repeated calls applies
+   * @param oldest returns the height, which must not fall, or 0 while it is unknown, or {@code
+   *     View.MAX_VALUE} if no state is needed. It is called on any thread, and must not block. The
+   *     lowest height of repeated calls applies
    */
   public NodeBuilder retainStatesFrom(Supplier<BlockHeight> oldest) {
     Objects.requireNonNull(oldest, "oldest");

@@ -113,4 +113,46 @@ class RetainedStatesTest {
     assertEquals(1, stored(node));
     assertEquals(List.of(1L), node.files());
   }
+
+  @Test
+  void aPassingReadErrorDoesNotReplaceTheStoredSnapshot() throws IOException {
+    var piece = new SnapshotRequest(node.snapshotUpTo(3).offer().hash(), 0);
+    time.advance(SECOND);
+    node.failing = List.of("read");
+    node.answer(piece);
+    node.failing = List.of();
+    node.snapshotUpTo(6);
+    time.advance(60 * SECOND);
+    assertKeepsTheFirst();
+  }
+
+  @Test
+  void aPassingErrorOfALoadDoesNotReplaceTheStoredSnapshot() throws IOException {
+    node.snapshotUpTo(3).failing = List.of("length");
+    node.snapshots.load();
+    node.snapshotUpTo(5);
+    time.advance(60 * SECOND);
+    node.failing = List.of();
+    time.advance(60 * SECOND);
+    node.snapshotUpTo(6);
+    assertKeepsTheFirst();
+  }
+
+  private void assertKeepsTheFirst() throws IOException {
+    assertEquals(List.of(1L, 2L), node.files());
+    assertEquals(1, node.snapshots.neededFrom(), "it is checked again without a peer's request");
+    assertEquals(1, node.offer().block().height().value());
+    assertEquals(1, stored(node));
+  }
+
+  @Test
+  void aStoredSnapshotThatProvesTruncatedIsReplaced() throws IOException {
+    var piece = new SnapshotRequest(node.snapshotUpTo(3).offer().hash(), 0);
+    time.advance(SECOND);
+    node.store().write(node.store().names().getFirst(), 50, Bytes.EMPTY);
+    node.answer(piece);
+    time.advance(60 * SECOND);
+    assertEquals(List.of(2L), node.files());
+    assertEquals(2, stored(node));
+  }
 }

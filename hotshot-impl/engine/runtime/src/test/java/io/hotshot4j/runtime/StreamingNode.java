@@ -51,6 +51,9 @@ final class StreamingNode {
   /** The size of the disk that holds the files of chunks. */
   long diskBytes = Long.MAX_VALUE;
 
+  /** The methods of the store of files that fail for now. */
+  List<String> failing = List.of();
+
   /** The least free space that a write has left. */
   long minFree = Long.MAX_VALUE;
 
@@ -111,6 +114,9 @@ final class StreamingNode {
         (_, method, arguments) -> {
           if (method.getName().equals("freeBytes")) {
             return freeBytes();
+          }
+          if (failing.contains(method.getName())) {
+            throw new IOException("Too many open files");
           }
           try {
             return method.invoke(store(), arguments);

@@ -272,9 +272,11 @@ final class CompositionRoot {
       SnapshotManager snapshots = base.startup.snapshots();
       // Peers and replays that restore a node's snapshot need the blocks above it, whatever state
       // is durable.
-      boolean needsSnapshot = snapshots.isScheduled() || own.oldestRetainedState().isPresent();
       Consumer<BlockHeight> followDurable =
-          at -> durable.update(needsSnapshot ? 0 : snapshots.retainedFrom(at));
+          at -> {
+            boolean needsSnapshot = snapshots.isScheduled() || snapshots.retainsStates();
+            durable.update(needsSnapshot ? 0 : snapshots.retainedFrom(at));
+          };
       applied =
           new AppliedHeightNotifier(
               node, application, stalls, change, votes, followDurable, height, log.lastDecided());

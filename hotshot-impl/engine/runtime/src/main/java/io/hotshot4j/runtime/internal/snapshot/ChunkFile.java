@@ -72,14 +72,23 @@ final class ChunkFile {
    */
   Bytes read() throws IOException {
     try {
-      int length = chunkLength(store.read(name.toString(), position, PREFIX_BYTES));
-      Bytes chunk = store.read(name.toString(), position + PREFIX_BYTES, length);
+      int length = chunkLength(readAt(position, PREFIX_BYTES));
+      Bytes chunk = readAt(position + PREFIX_BYTES, length);
       verify(chunk);
       return chunk;
     } catch (DecodeException e) {
-      throw new IOException(
+      throw new DamagedSnapshotException(
           "the snapshot %s is damaged at offset %d: %s".formatted(name, position, e.getMessage()),
           e);
+    }
+  }
+
+  private Bytes readAt(long from, int length) throws IOException {
+    try {
+      return store.read(name.toString(), from, length);
+    } catch (IOException e) {
+      boolean isShort = store.length(name.toString()) < from + length;
+      throw isShort ? new DamagedSnapshotException(e.getMessage(), e) : e;
     }
   }
 

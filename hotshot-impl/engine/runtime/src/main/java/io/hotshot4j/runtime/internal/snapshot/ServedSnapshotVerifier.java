@@ -6,7 +6,9 @@ import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +29,8 @@ final class ServedSnapshotVerifier {
   private final SnapshotChunkFileStore files;
   private final StreamedSnapshotServer offers;
   private final LongSupplier nanoTime;
-  private final BiConsumer<SnapshotFileName, IOException> onDamaged;
+  private final BiConsumer<SnapshotFileName, IOException> onFailed;
+  private final Consumer<SnapshotFileName> onVerified;
   private final ArrayDeque<SnapshotFileName> unchecked = new ArrayDeque<>();
   private volatile boolean requested;
   private @Nullable ChunkFile file;
@@ -38,11 +41,13 @@ final class ServedSnapshotVerifier {
       SnapshotChunkFileStore files,
       StreamedSnapshotServer offers,
       LongSupplier nanoTime,
-      BiConsumer<SnapshotFileName, IOException> onDamaged) {
+      BiConsumer<SnapshotFileName, IOException> onFailed,
+      Consumer<SnapshotFileName> onVerified) {
     this.files = files;
     this.offers = offers;
     this.nanoTime = nanoTime;
-    this.onDamaged = onDamaged;
+    this.onFailed = onFailed;
+    this.onVerified = onVerified;
   }
 
   /** Requests a check, and returns true if no request was already pending. Thread-safe. */
@@ -87,14 +92,14 @@ final class ServedSnapshotVerifier {
       file = reading;
       reading.read();
       if (reading.isComplete()) {
-        offers.onVerified(name);
+        onVerified.accept(name);
       }
       return !reading.isComplete();
     } catch (IOException | RuntimeException e) {
       // Failure policy: a snapshot that cannot be verified is replaced, and the node continues.
       // A file that is no longer offered may simply have been deleted.
-      if (offered().contains(name)) {
-        onDamaged.accept(name, e instanceof IOException known ? known : new IOException(e));
+      if (offered().contains(name) || offers.withdrawnFile().equals(Optional.of(name))) {
+        onFailed.accept(name, e instanceof IOException known ? known : new IOException(e));
       }
       return false;
     }

@@ -13,6 +13,7 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.core.verify.PayloadCheck;
@@ -75,8 +76,8 @@ public abstract sealed class SnapshotManager
   /** Whether the stored snapshot cannot be offered, so that the next one is due at once. */
   private volatile boolean lost;
 
-  /** Whether an attempt to replace a lost snapshot has begun, and none has been stored since. */
-  private volatile boolean isReplacingLost;
+  /** Whether the stored snapshot is known to be useless, and has not merely failed to be read. */
+  private volatile boolean isDamaged;
 
   /** The lowest height whose state must stay within reach of a replay from the stored snapshot. */
   private volatile LongSupplier oldestRetainedState = () -> Long.MAX_VALUE;
@@ -170,10 +171,26 @@ public abstract sealed class SnapshotManager
 
   /**
    * Returns whether a snapshot at this height may replace the stored one, which the retained states
-   * may need. A lost one is replaced at once, because a pruned node cannot do without. Any thread.
+   * may need. A damaged one is replaced at once, because a pruned node cannot do without. Any
+   * thread.
    */
   final boolean mayStore(long height) {
-    return lost || isReplacingLost || height <= oldestRetainedState.getAsLong();
+    return isDamaged || height <= oldestRetainedState.getAsLong();
+  }
+
+  /** Returns whether some state must stay within reach of a replay, or may have to. Any thread. */
+  public final boolean retainsStates() {
+    return oldestRetainedState.getAsLong() < View.MAX_VALUE;
+  }
+
+  /** Returns whether a complete snapshot waits to be stored. */
+  boolean hasDeferred() {
+    return false;
+  }
+
+  /** Returns whether the stored snapshot's file has failed, and has not been verified since. */
+  boolean isFileWithdrawn() {
+    return false;
   }
 
   /** Returns whether a snapshot at this height serves a request that the stored one does not. */
@@ -304,12 +321,16 @@ public abstract sealed class SnapshotManager
         }
         loaded = Optional.of(record);
         keptBytes = lengthOf(record);
+        if (heightOf(loaded) != NONE && !isFileWithdrawn()) {
+          onIntact();
+        }
       }
       onStored(loaded);
     } catch (IOException | DecodeException e) {
       unreadable = true;
       reloadNanos = e instanceof IOException ? now() + RELOAD_PAUSE_NANOS : Long.MAX_VALUE;
       lost = true;
+      isDamaged |= e instanceof DecodeException || e instanceof DamagedSnapshotException;
       trouble.accept(
           "ignoring the unreadable stored snapshot: "
               + e.getMessage()
@@ -331,7 +352,7 @@ public abstract sealed class SnapshotManager
     } catch (DecodeException | RuntimeException e) {
       // Failure policy: the node continues as if it had no snapshot.
       distrusted = record.block().height().value();
-      lost = true;
+      onLost();
       trouble.accept(
           "the stored snapshot at height %s is invalid: %s"
                   .formatted(record.block().height(), FailureText.describe(e))
@@ -394,7 +415,7 @@ public abstract sealed class SnapshotManager
     reloadNanos = Long.MAX_VALUE;
     keptBytes = lengthOf(record);
     lost = false;
-    isReplacingLost = false;
+    isDamaged = false;
   }
 
   /**
@@ -405,7 +426,7 @@ public abstract sealed class SnapshotManager
   public final synchronized void distrust() {
     distrusted = keptHeight == NONE ? distrusted : keptHeight;
     keptHeight = NONE;
-    lost = true;
+    onLost();
   }
 
   /**
@@ -506,15 +527,42 @@ public abstract sealed class SnapshotManager
   }
 
   /**
-   * Records that the stored snapshot can no longer be offered, so that a new one is due at once.
+   * Records that the stored snapshot is useless for good, so that a new one replaces it at once.
    */
   public final void onLost() {
+    isDamaged = true;
     lost = true;
+  }
+
+  /**
+   * Records that the stored snapshot's file has failed. A new snapshot is due at once, but the
+   * retained states keep the stored one unless it is damaged.
+   */
+  final void onFailed(IOException why) {
+    onCheckFailed(why);
+    lost = true;
+  }
+
+  /** Records another failure of a file that is not offered. */
+  final void onCheckFailed(IOException why) {
+    if (why instanceof DamagedSnapshotException) {
+      isDamaged = true;
+    }
+  }
+
+  /** Records that the stored snapshot is usable after all, if retained states depend on it. */
+  final void onIntact() {
+    if (retainsStates()) {
+      isDamaged = false;
+      lost = false;
+    }
   }
 
   /** Returns whether a snapshot after this block is requested, or replaces a lost one. */
   final boolean isUrgent(DecidedBlock block) {
-    return (lost || requested > newestHeight()) && block.height().value() > newestHeight();
+    // Repeated read errors must not keep replacing a deferred snapshot, or it is never stored.
+    boolean replacesLost = lost && (isDamaged || !hasDeferred());
+    return (replacesLost || requested > newestHeight()) && block.height().value() > newestHeight();
   }
 
   /**
@@ -546,7 +594,6 @@ public abstract sealed class SnapshotManager
     retryDistance = urgent || height >= due ? 0 : retryDistance;
     // An urgent attempt replaces a lost snapshot. Clears that flag now, so that if the attempt
     // fails, the next one waits for its scheduled height.
-    isReplacingLost |= lost && urgent;
     lost &= !urgent;
     requested = urgent ? NONE : requested;
     due =

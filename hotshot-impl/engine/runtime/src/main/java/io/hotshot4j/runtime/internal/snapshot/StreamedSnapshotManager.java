@@ -96,7 +96,9 @@ public final class StreamedSnapshotManager extends SnapshotManager {
     this.store = store;
     this.offers = new StreamedSnapshotServer(store, pieceBytes, scheduling::nanoTime);
     this.files = new SnapshotChunkFileStore(store, application, offers);
-    this.checks = new ServedSnapshotVerifier(files, offers, scheduling::nanoTime, this::withdraw);
+    this.checks =
+        new ServedSnapshotVerifier(
+            files, offers, scheduling::nanoTime, this::withdraw, this::onVerified);
     this.loop = scheduling.loop("snapshot-writer", this::turn, onFailure);
   }
 
@@ -126,13 +128,24 @@ public final class StreamedSnapshotManager extends SnapshotManager {
   @Override
   void requireFile(SnapshotWithBlockRecord.Chunks file) throws IOException {
     if (store.length(file.name().toString()) < file.length()) {
-      throw new IOException("its file " + file.name() + " is missing or truncated");
+      throw new DamagedSnapshotException(
+          "its file " + file.name() + " is missing or truncated", null);
     }
   }
 
   @Override
   boolean isFileVerified() {
     return offers.withdrawnFile().isEmpty() && offers.unverifiedFile().isEmpty();
+  }
+
+  @Override
+  boolean isFileWithdrawn() {
+    return offers.withdrawnFile().isPresent();
+  }
+
+  @Override
+  boolean hasDeferred() {
+    return offers.deferred().isPresent();
   }
 
   @Override
@@ -184,11 +197,21 @@ public final class StreamedSnapshotManager extends SnapshotManager {
    * is checked again, and is deleted only once it has been replaced.
    */
   private void withdraw(SnapshotFileName file, IOException why) {
+    if (offers.withdrawnFile().equals(Optional.of(file))) {
+      onCheckFailed(why);
+      return;
+    }
     trouble.accept(
         "cannot serve the snapshot at height %d, and no longer offers it; check the disk: %s"
             .formatted(file.height(), why.getMessage()));
     if (offers.withdraw(file)) {
-      onLost();
+      onFailed(why);
+    }
+  }
+
+  private void onVerified(SnapshotFileName file) {
+    if (offers.onVerified(file)) {
+      onIntact();
     }
   }
 
@@ -251,7 +274,7 @@ public final class StreamedSnapshotManager extends SnapshotManager {
   private void take(DecidedBlock at, boolean urgent, boolean isRetry) {
     boolean isAdmitted = period.admits(at.block().header().timestampMillis()) || isRetry;
     // Keeps a deferred snapshot: if each were replaced by the next, none might ever be stored.
-    if (isTaking() || !urgent && (!isAdmitted || offers.deferred().isPresent())) {
+    if (isTaking() || !urgent && (!isAdmitted || hasDeferred())) {
       return;
     }
     try {
@@ -298,7 +321,7 @@ public final class StreamedSnapshotManager extends SnapshotManager {
       abandon();
     }
     offers.deferred().ifPresent(this::storeOrDefer);
-    long untilCheck = checks.step();
+    long untilCheck = hasDeferred() ? recheckStored() : checks.step();
     try {
       return untilCheck > 0 && files.sweep(applied)
           ? Math.min(SWEEP_NANOS, untilCheck)
@@ -310,9 +333,18 @@ public final class StreamedSnapshotManager extends SnapshotManager {
   }
 
   /**
-   * Stores a complete snapshot, or defers it. The file of a deferred one keeps the loop sweeping,
-   * and so trying again.
+   * Checks a stored snapshot that has failed again, since only proven damage lets the deferred one
+   * replace it early. Returns the time until the next turn.
    */
+  private long recheckStored() {
+    reloadIfDue();
+    if (isFileWithdrawn()) {
+      checks.request();
+    }
+    return Math.min(SWEEP_NANOS, checks.step());
+  }
+
+  /** Stores a complete snapshot, or defers it to a later turn. */
   private void storeOrDefer(SnapshotWithBlockRecord record) {
     if (mayStore(record.block().height().value())) {
       write(record);
@@ -423,12 +455,12 @@ public final class StreamedSnapshotManager extends SnapshotManager {
     try {
       Bytes chunk = file.read();
       if (file.isComplete()) {
-        offers.onVerified(file.name());
+        onVerified(file.name());
       }
       return chunk;
     } catch (IOException e) {
       if (offers.withdraw(file.name())) {
-        onLost();
+        onFailed(e);
       }
       throw e;
     }

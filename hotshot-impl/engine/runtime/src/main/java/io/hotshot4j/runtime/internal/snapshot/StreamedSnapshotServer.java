@@ -135,13 +135,18 @@ final class StreamedSnapshotServer {
     return Optional.ofNullable(withdrawn).map(record -> record.chunks().orElseThrow().name());
   }
 
-  /** Records that a file has passed the verifier, and serves it again if it had seemed damaged. */
-  synchronized void onVerified(SnapshotFileName file) {
+  /**
+   * Records that a file has passed the verifier. If it had seemed damaged, serves it again and
+   * returns true.
+   */
+  synchronized boolean onVerified(SnapshotFileName file) {
     verified.add(file);
-    if (withdrawn != null && isIn(withdrawn, file)) {
-      latest = withdrawn;
-      withdrawn = null;
+    if (withdrawn == null || !isIn(withdrawn, file)) {
+      return false;
     }
+    latest = withdrawn;
+    withdrawn = null;
+    return true;
   }
 
   private static boolean isIn(SnapshotWithBlockRecord record, @Nullable SnapshotFileName file) {

@@ -286,6 +286,7 @@ public final class ApplicationStartup {
     BlockHeight lastDecided = log.lastDecided();
     hasChain = lastDecided.isAfter(BlockHeight.GENESIS);
     if (snapshots.load().isEmpty()
+        && !snapshots.isUnreadable()
         && components.supportsSnapshots()
         && lastDecided.isAfter(BlockHeight.GENESIS)
         && !log.keeps(BlockHeight.GENESIS.next())) {
