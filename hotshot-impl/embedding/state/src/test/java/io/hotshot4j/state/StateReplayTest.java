@@ -15,6 +15,8 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.chain.ChainReport;
 import io.hotshot4j.node.chain.ChainTools;
@@ -329,6 +331,45 @@ class StateReplayTest {
       StateMachine<Long> unable = (_, _, _) -> Outcome.done(0L);
       assertEquals(2, wordsAt(StateReplay.of(home, unable), snapshot), "no block is executed");
       assertEquals(1, wordsAt(StateReplay.of(home, new Later("throws")), first));
+    }
+  }
+
+  @Test
+  void anUnprunedChainIsRebuiltFromTheGenesisIfItsSnapshotIsDamaged() throws IOException {
+    BlockHeight height;
+    try (var node = node(home, MACHINE, Backend.memory()).start()) {
+      call(node, "word");
+      height = node.engine().takeSnapshot().toCompletableFuture().join();
+    }
+    Path chunks;
+    try (var files = Files.newDirectoryStream(home.resolve("consensus"), "snapshot-*")) {
+      chunks = files.iterator().next();
+    }
+    byte[] content = Files.readAllBytes(chunks);
+    content[content.length - 1] ^= 1;
+    Files.write(chunks, content);
+    assertEquals(1, wordsAt(StateReplay.of(home, MACHINE), height));
+    Files.delete(chunks);
+    assertEquals(1, wordsAt(StateReplay.of(home, MACHINE), height));
+    Files.writeString(home.resolve("consensus/snapshot"), "no snapshot");
+    assertEquals(1, wordsAt(StateReplay.of(home, MACHINE), height));
+  }
+
+  @Test
+  @Tag("slow")
+  void aNodeThatRetainsNoStatePrunesWithoutSnapshots() {
+    var builder =
+        node(home, MACHINE, sqlite("state.db"))
+            .options(it -> it.withSnapshotEvery(0).withRetainedBlocks(0))
+            .engine(it -> it.retainStatesFrom(() -> new BlockHeight(View.MAX_VALUE)));
+    try (var node = builder.start()) {
+      BlockHeight first = call(node, "word");
+      Eventually.until(
+          "pruning",
+          () -> {
+            call(node, "word");
+            return node.engine().decided(first).isEmpty();
+          });
     }
   }
 

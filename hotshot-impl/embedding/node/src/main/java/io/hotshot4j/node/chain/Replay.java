@@ -2,6 +2,7 @@ package io.hotshot4j.node.chain;
 
 import io.hotshot4j.api.DivergenceException;
 import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.app.StreamingSnapshotApplication;
 import io.hotshot4j.api.crypto.QuorumScheme;
 import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.storage.ConsensusStorage;
@@ -12,6 +13,7 @@ import io.hotshot4j.node.chain.StoredChainView.WithSnapshot;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.support.internal.lifecycle.CloseableStack;
 import io.hotshot4j.support.internal.text.FailureText;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -24,6 +26,8 @@ import java.util.function.Function;
  * ChainTools#check}. Not thread-safe.
  */
 public final class Replay {
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(Replay.class);
+
   private final String name;
   private final ReplaySource.Opener source;
   private final ChainToolSettings settings = new ChainToolSettings();
@@ -137,21 +141,50 @@ public final class Replay {
 
   /**
    * Like {@link #run}, to get the state after a block instead of testing the code. It begins with
-   * the snapshot unless that is above the block, and needs no transaction.
+   * the snapshot, unless that is above the block, or is damaged and the chain is complete. It needs
+   * no transaction.
    *
    * @throws NodeException also if the source ends below that height, or is pruned above it
    */
   public void rebuild(BlockHeight height, Function<Genesis, ? extends Application> scratch) {
     Optional<Members> extension = extension();
+    Source found = source();
+    Application application = scratch.apply(found.genesis());
+    boolean mayRestore =
+        from.isEmpty() && (found.first().value() > 1 || !hasDamagedSnapshot(height, application));
     reading(
-        from.isPresent() ? WithSnapshot.IF_PRUNED : WithSnapshot.ALWAYS,
+        mayRestore ? WithSnapshot.ALWAYS : WithSnapshot.IF_PRUNED,
         stored -> {
           ReplaySource chain = from.isPresent() ? stored : stored.reaching(height.value(), name);
-          try (var replay =
-              new ReplayRun(chain, scratch.apply(chain.genesis()), settings, extension)) {
+          try (var replay = new ReplayRun(chain, application, settings, extension)) {
             return replay.rebuild(from, height);
           }
         });
+  }
+
+  /**
+   * Verifies the snapshot that a rebuild would restore. That takes a pass of its own, because a
+   * failed restore may leave the application with a part of the state.
+   */
+  private boolean hasDamagedSnapshot(BlockHeight height, Application application) {
+    try {
+      return reading(
+          WithSnapshot.ALWAYS,
+          chain -> {
+            Optional<StoredSnapshot> streamed =
+                chain
+                    .snapshot()
+                    .filter(it -> it.file().isPresent() && !it.block().height().isAfter(height));
+            if (streamed.isPresent() && application instanceof StreamingSnapshotApplication able) {
+              settings.verifiers = Optional.of(able::snapshotVerifier);
+              streamed.get().copyChunks(settings, chain.chunks().open(), (_, _) -> {});
+            }
+            return false;
+          });
+    } catch (NodeException e) {
+      LOG.get().warn("the replay begins at the genesis, not at the snapshot: {}", e.getMessage());
+      return true;
+    }
   }
 
   private Optional<Members> extension() {
