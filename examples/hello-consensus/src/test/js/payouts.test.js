@@ -160,6 +160,41 @@ test("all that is due is listed with its proven amount, until it is paid", async
   assert.deepEqual(await exit.escape(balance), { alreadyDone: true });
 });
 
+/** Spreads withdrawals of these amounts over files of 100, and returns the numbers of those read. */
+function withdrawals({ l1, account }, amounts) {
+  const read = [];
+  for (let page = 0; page * 100 < amounts.length; page++) {
+    const claims = amounts.slice(page * 100, page * 100 + 100).map((gwei, i) => {
+      const { withdrawal, path } = claimOf(page * 100 + i, gwei);
+      return { withdrawal, count: 9, path };
+    });
+    const file = { ...account, withdrawals: claims, more: page * 100 + 100 < amounts.length };
+    const name = `/exit/accounts/${ACCOUNT}${page ? `-${page}` : ""}.json`;
+    l1.routes[name] = () => (read.push(page), Response.json(file));
+  }
+  return read;
+}
+
+test("dust is not read, but a withdrawal behind many paid ones is", async (t) => {
+  const rollup = await halted(t);
+  const read = withdrawals(rollup, [...Array(151).fill(7), ...Array(2000).fill(1)]);
+  for (let index = 0; index < 150; index++) {
+    const input = calldata("claim", claimOf(index, 7).withdrawal, 9n, "0x");
+    rollup.l1.include({ from: STRANGER, input });
+  }
+  const { balance, claims } = await rollup.exit.due(PROOFS);
+  assert.deepEqual([balance.gwei, claims[0], claims.length], [500n, claimOf(150, 7), 100]);
+  assert.deepEqual(read, [0, 1, 2]);
+});
+
+test("further files that are missing or never end are refused", async (t) => {
+  const { l1, exit, account } = await halted(t);
+  account.more = true;
+  await assert.rejects(exit.due(PROOFS), { code: "invalid_proof", message: /-1.json is missing/ });
+  l1.routes[`/exit/accounts/${ACCOUNT}-1.json`] = () => Response.json(account);
+  await assert.rejects(exit.due(PROOFS), { code: "invalid_proof", message: /no new withdrawal/ });
+});
+
 test("an owner that refuses ether names another recipient", async (t) => {
   const { l1, exit } = await halted(t);
   l1.contracts[ACCOUNT] = "execution reverted";

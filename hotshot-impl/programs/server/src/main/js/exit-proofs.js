@@ -10,6 +10,9 @@ import { provenValue } from "./proofs.js";
 
 const FETCH_MILLIS = 30_000;
 
+/** The most unpaid withdrawals that are listed, since anyone can withdraw dust to an address. */
+const MAX_CLAIMS = 100;
+
 /**
  * Returns what the files prove that the bridge still owes an address in a block.
  * @param {Bridge} bridge @param {string} directory its URL @param {Hex} owner @param {number} at
@@ -26,17 +29,35 @@ export async function dueInFiles(bridge, directory, owner, at) {
     throw unusable(`the files are not for the bridge ${bridge.address} on chain ${bridge.chainId}`);
   await requireAnchor(bridge, index, at);
 
-  const name = `accounts/${owner}.json`;
-  const file = await fetchJson(base, name);
-  if (!file) return { claims: [], balance: null };
-  await requireAnchor(bridge, file, at);
-  const { proof, all } = parse(name, file, owner);
+  /** @param {number} number */
+  async function readFile(number) {
+    const name = `accounts/${owner}${number ? `-${number}` : ""}.json`;
+    const file = await fetchJson(base, name);
+    if (!file && number > 0) throw unusable(`${name} is missing; use another copy of the files`);
+    if (file) await requireAnchor(bridge, file, at);
+    return parse(name, file ?? {}, owner);
+  }
 
-  const claims = [];
-  for (const each of all) if (await isPayable(bridge, each, at)) claims.push(each);
-  claims.sort((a, b) => Number(b.gwei - a.gwei));
+  let file = await readFile(0);
+  const { proof } = file;
   const gwei = proof ? await provenBalance(bridge, owner, proof, at) : 0n;
   const isDue = proof && gwei > 0n && !(await bridge.isDone({ kind: "escape", owner }, at));
+
+  /** @type {Claim[]} */
+  const claims = [];
+  /** @type {Set<bigint>} */
+  const seen = new Set();
+  for (let next = 1; ; next++) {
+    const fresh = file.all.filter((it) => !seen.has(it.index));
+    for (const each of fresh) {
+      seen.add(each.index);
+      if (claims.length < MAX_CLAIMS && (await isPayable(bridge, each, at))) claims.push(each);
+    }
+    if (!file.hasMore || claims.length === MAX_CLAIMS) break;
+    if (fresh.length === 0) throw unusable(`a file of ${owner} has no new withdrawal`);
+    file = await readFile(next);
+  }
+  claims.sort((a, b) => Number(b.gwei - a.gwei));
   return { claims, balance: isDue ? { owner, gwei, proof } : null };
 }
 
@@ -112,7 +133,8 @@ function parse(name, file, owner) {
       check(claim.to === owner && count === BigInt.asUintN(64, count), "a withdrawal is invalid");
       claims.set(claim.index, claim);
     }
-    return { proof: file.proof ? hex(file.proof) : null, all: claims.values() };
+    const proof = file.proof ? hex(file.proof) : null;
+    return { proof, all: [...claims.values()], hasMore: file.more === true };
   } catch (cause) {
     throw unusable(`${name} is malformed: ${/** @type {Error} */ (cause).message}`, cause);
   }

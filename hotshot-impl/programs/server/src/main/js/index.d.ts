@@ -205,7 +205,7 @@ export interface Due {
   isFrozen: boolean;
   /** The undelivered deposits, for `refund`. */
   deposits: { index: bigint; gwei: bigint }[];
-  /** The settled withdrawals, for `claim`. */
+  /** The 100 largest unpaid withdrawals, for `claim`. */
   claims: Claim[];
   /** The balance in the last confirmed state, for `escape`. */
   balance: { owner: Hex; gwei: bigint; proof: Hex } | null;

@@ -9,7 +9,6 @@ import io.hotshot4j.l1.Claim;
 import io.hotshot4j.settlement.internal.l1.StateBridgeContract;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,7 +38,7 @@ public final class BridgeExit {
    *
    * @param balanceGwei its balance in the last confirmed state
    * @param depositGwei the sum of its deposits that this state has not received
-   * @param claims its settled withdrawals, the largest first
+   * @param claims its settled withdrawals, the largest first; at most 100
    */
   public record Funds(long balanceGwei, long depositGwei, List<Claim> claims) {
     /** Makes an immutable copy of the list. */
@@ -109,19 +108,13 @@ public final class BridgeExit {
     for (MessageQueue.Entry each : deposits()) {
       deposits += flags.refunded(each.index()).isSetFinally() ? 0 : each.gwei();
     }
-    List<Claim> unpaid = new ArrayList<>();
-    for (Claim claim : proofs.claims()) {
-      if (!flags.paid(claim).isSetFinally()) {
-        unpaid.add(claim);
-      }
-    }
     long balance = proofs.gwei();
     if (!flags.escaped(owner()).isSet()) {
       balance = Math.min(balance, bridge.held());
     } else if (flags.escaped(owner()).isFinal()) {
       balance = 0;
     }
-    return new Funds(balance, deposits, unpaid);
+    return new Funds(balance, deposits, proofs.claims());
   }
 
   /**
@@ -130,7 +123,7 @@ public final class BridgeExit {
    * the bridge if that is needed. It is safe to repeat, also after a failure or on another machine.
    *
    * <p>Anyone can make tiny withdrawals to an account. So beyond the 16 largest, one call claims
-   * only those that are worth their gas.
+   * only those that are worth their gas, and at most 100. Repeat it for the next ones.
    *
    * @return what this call has had paid
    * @throws IOException as {@link #freeze()} and {@link #due} do

@@ -24,8 +24,13 @@ import java.util.stream.Stream;
  * in {@code doc/spec/proofs.md#exit-proofs}.
  */
 final class ExitProofFiles {
+  /** Anyone can withdraw dust to an address, which must not bury its balance in a huge file. */
+  private static final int WITHDRAWALS_PER_FILE = 100;
+
+  /** The number of withdrawals that are sorted in memory, at about 150 bytes each. */
+  private static final int SORTED_AT_ONCE = 100_000;
+
   private final Path directory;
-  private final Path accountFiles;
   private final ProvableState proofs;
   private final Progress progress;
 
@@ -40,7 +45,7 @@ final class ExitProofFiles {
   ExitProofFiles(Path directory, BlockHeight height, ProvableState proofs, Progress progress)
       throws IOException {
     this.directory = directory;
-    this.accountFiles = Files.createDirectories(directory.resolve("accounts"));
+    Files.createDirectories(directory.resolve("accounts"));
     this.proofs = proofs;
     this.progress = progress;
     this.anchor =
@@ -104,7 +109,7 @@ final class ExitProofFiles {
   void writeOtherRecipients() throws IOException {
     for (var recipients = proofs.recipients().iterator(); recipients.hasNext(); ) {
       Bytes to = recipients.next();
-      if (Files.notExists(fileOf(to))) {
+      if (Files.notExists(fileOf(to, 0))) {
         write(to, 0, Optional.empty());
       }
       progress.at("withdrawals proved", withdrawals, proofs.withdrawals());
@@ -117,24 +122,35 @@ final class ExitProofFiles {
         "{\"chainId\":" + l1ChainId + ",\"bridge\":" + hex(bridge) + "," + anchor + "}\n");
   }
 
-  private Path fileOf(Bytes address) {
-    return accountFiles.resolve("0x" + address.toHex() + ".json");
+  /** Returns the path below the directory of one of an address's files, which count from 0. */
+  static String nameOf(Bytes address, long number) {
+    return "accounts/0x" + address.toHex() + (number == 0 ? "" : "-" + number) + ".json";
+  }
+
+  private Path fileOf(Bytes address, long number) {
+    return directory.resolve(nameOf(address, number));
   }
 
   private void write(Bytes address, long gwei, Optional<Bytes> proof) throws IOException {
-    try (Writer out = Files.newBufferedWriter(fileOf(address))) {
-      out.write("{" + anchor + ",\"gwei\":\"" + gwei + "\"");
-      if (proof.isPresent()) {
-        out.write(",\"proof\":" + hex(proof.get()));
-      }
-      out.write(",\"withdrawals\":[");
-      for (var claims = proofs.claims(address).iterator(); claims.hasNext(); withdrawals++) {
-        out.write(json(claims.next()));
-        out.write(claims.hasNext() ? "," : "");
-      }
-      out.write("]}\n");
+    var left = new LargestFirst(() -> proofs.withdrawalsTo(address), SORTED_AT_ONCE);
+    String balance =
+        ",\"gwei\":\"" + gwei + "\"" + proof.map(it -> ",\"proof\":" + hex(it)).orElse("");
+    write(fileOf(address, 0), balance, left);
+    for (long number = 1; left.hasNext(); number++) {
+      write(fileOf(address, number), "", left);
+      progress.at("withdrawals proved", withdrawals, proofs.withdrawals());
     }
     accounts++;
+  }
+
+  private void write(Path file, String fields, LargestFirst left) throws IOException {
+    try (Writer out = Files.newBufferedWriter(file)) {
+      out.write("{" + anchor + fields + ",\"withdrawals\":[");
+      for (int i = 0; i < WITHDRAWALS_PER_FILE && left.hasNext(); i++, withdrawals++) {
+        out.write((i == 0 ? "" : ",") + json(proofs.claim(left.next())));
+      }
+      out.write(left.hasNext() ? "],\"more\":true}\n" : "]}\n");
+    }
   }
 
   private static String json(Claim claim) {

@@ -18,8 +18,11 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The place of the static files that prove the balances and withdrawals of a halted rollup. A
@@ -27,9 +30,10 @@ import java.util.Optional;
  * it. Immutable.
  */
 public final class ExitProofs {
-  /** Anyone can withdraw to an address, and each withdrawal adds about 1.5 KiB to its file. */
-  private static final int MAX_FILE_BYTES = 256 << 20;
+  /** The most unpaid withdrawals that are read, since anyone can withdraw dust to an address. */
+  private static final int MAX_CLAIMS = 100;
 
+  private static final int MAX_FILE_BYTES = 16 << 20;
   private static final int NOT_FOUND = 404;
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
@@ -50,7 +54,16 @@ public final class ExitProofs {
       long height,
       Hash anchor,
       Optional<Bytes> proof,
-      List<Claim> claims) {}
+      Page first) {}
+
+  /** The withdrawals in one of an address's files, and whether another file follows. */
+  record Page(List<Claim> claims, boolean hasMore) {}
+
+  /** Verifies a claim, and returns whether it is unpaid. */
+  @FunctionalInterface
+  interface ClaimCheck {
+    boolean isUnpaid(Claim claim) throws IOException, DecodeException;
+  }
 
   private final String name;
   private final Optional<Directory> directory;
@@ -98,7 +111,7 @@ public final class ExitProofs {
   private static Optional<byte[]> load(Path file) throws IOException {
     try {
       if (Files.size(file) > MAX_FILE_BYTES) {
-        throw new IOException("it has more than 256 MiB");
+        throw new IOException("it has more than 16 MiB");
       }
       return Optional.of(Files.readAllBytes(file));
     } catch (NoSuchFileException _) {
@@ -106,7 +119,7 @@ public final class ExitProofs {
     }
   }
 
-  /** Reads the index and the file of an address; empty for {@link #none}. */
+  /** Reads the index and the first file of an address; empty for {@link #none}. */
   Optional<Listing> read(EthereumAddress owner) throws IOException {
     if (directory.isEmpty()) {
       return Optional.empty();
@@ -119,25 +132,72 @@ public final class ExitProofs {
       var bridge = new EthereumAddress(index.field("bridge").bytes(EthereumAddress.LENGTH));
       long height = index.field("height").integer();
       Hash anchor = index.field("anchor").hash();
-      path = "accounts/0x" + owner.bytes().toHex() + ".json";
+      path = ExitProofFiles.nameOf(owner.bytes(), 0);
       Optional<Json> account = parse(path);
       Optional<Bytes> proof = Optional.empty();
-      List<Claim> claims = new ArrayList<>();
+      Page first = new Page(List.of(), false);
       if (account.isPresent()) {
-        if (!account.get().field("anchor").hash().equals(anchor)) {
-          throw new JsonException("it is for another anchor than index.json");
-        }
+        first = page(account.get(), anchor);
         Json encoded = account.get().field("proof");
         proof = encoded.isNull() ? proof : Optional.of(encoded.bytes());
-        for (Json each : account.get().field("withdrawals").items()) {
-          claims.add(claim(each));
+      }
+      return Optional.of(new Listing(chainId, bridge, height, anchor, proof, first));
+    } catch (IOException | DecodeException | IllegalArgumentException e) {
+      throw unreadable(path, e);
+    }
+  }
+
+  /** Returns an address's largest unpaid withdrawals, and reads only the files that this takes. */
+  List<Claim> largestUnpaid(EthereumAddress owner, Listing listing, ClaimCheck check)
+      throws IOException, DecodeException {
+    List<Claim> unpaid = new ArrayList<>();
+    Set<Long> seen = new HashSet<>();
+    Page page = listing.first();
+    for (long next = 1; ; next++) {
+      int known = seen.size();
+      for (Claim each : page.claims()) {
+        if (unpaid.size() < MAX_CLAIMS
+            && seen.add(each.withdrawal().index())
+            && check.isUnpaid(each)) {
+          unpaid.add(each);
         }
       }
-      return Optional.of(new Listing(chainId, bridge, height, anchor, proof, claims));
-    } catch (IOException | DecodeException | IllegalArgumentException e) {
-      throw new IOException(
-          "cannot read %s of the proofs at %s: %s".formatted(path, name, FailureText.text(e)), e);
+      if (!page.hasMore() || unpaid.size() == MAX_CLAIMS) {
+        unpaid.sort(Comparator.comparing(Claim::withdrawal, LargestFirst.ORDER));
+        return unpaid;
+      }
+      if (seen.size() == known) {
+        throw new DecodeException("a file has no new withdrawal");
+      }
+      page = readPage(ExitProofFiles.nameOf(owner.bytes(), next), listing.anchor());
     }
+  }
+
+  private Page readPage(String path, Hash anchor) throws IOException {
+    try {
+      return page(
+          parse(path).orElseThrow(() -> new IOException("it is missing; use another copy")),
+          anchor);
+    } catch (IOException | DecodeException | IllegalArgumentException e) {
+      throw unreadable(path, e);
+    }
+  }
+
+  private static Page page(Json file, Hash anchor) throws JsonException, DecodeException {
+    if (!file.field("anchor").hash().equals(anchor)) {
+      throw new JsonException("it is for another anchor than index.json");
+    }
+    List<Claim> claims = new ArrayList<>();
+    for (Json each : file.field("withdrawals").items()) {
+      claims.add(claim(each));
+    }
+
+    return new Page(claims, file.field("more").isTrue());
+  }
+
+  private IOException unreadable(String path, Exception why) {
+    return new IOException(
+        "cannot read %s of the proofs at %s: %s".formatted(path, name, FailureText.text(why)), why);
   }
 
   private Optional<Json> parse(String path) throws IOException {

@@ -11,12 +11,10 @@ import io.hotshot4j.light.StateProof;
 import io.hotshot4j.settlement.internal.l1.StateBridgeContract;
 import io.hotshot4j.state.typed.Codec;
 import java.io.IOException;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * What {@link ExitProofs} prove about an address, according to the bridge.
@@ -24,7 +22,7 @@ import java.util.TreeMap;
  * @param anchor the state that the balance is proved in; empty without files
  * @param gwei the balance, or 0
  * @param proof the encoded {@code StateProof} of a balance above 0
- * @param claims its settled withdrawals, paid or not, the largest first
+ * @param claims its largest withdrawals that are not paid in a finalized block, the largest first
  */
 record VerifiedProofs(Optional<Hash> anchor, long gwei, Bytes proof, List<Claim> claims) {
   /** Reads an address's proofs, and throws unless the bridge would accept each of them. */
@@ -57,7 +55,10 @@ record VerifiedProofs(Optional<Hash> anchor, long gwei, Bytes proof, List<Claim>
       Bytes proof = listing.proof().orElse(Bytes.EMPTY);
       long gwei = proof.isEmpty() ? 0 : balance(proof, listing.anchor(), bridge, owner);
       return new VerifiedProofs(
-          Optional.of(listing.anchor()), gwei, proof, claims(listing.claims(), bridge, owner));
+          Optional.of(listing.anchor()),
+          gwei,
+          proof,
+          files.largestUnpaid(owner, listing, claimCheck(bridge, owner)));
     } catch (DecodeException | IllegalArgumentException e) {
       throw new IOException(
           "the proofs at %s are invalid for %s (%s); use another copy"
@@ -80,12 +81,11 @@ record VerifiedProofs(Optional<Hash> anchor, long gwei, Bytes proof, List<Claim>
     return Math.max(0, proof.verify(anchor, key).map(Codec.of(Long.class)::decode).orElse(0L));
   }
 
-  private static List<Claim> claims(
-      List<Claim> listed, StateBridgeContract bridge, EthereumAddress owner)
-      throws IOException, DecodeException {
+  private static ExitProofs.ClaimCheck claimCheck(
+      StateBridgeContract bridge, EthereumAddress owner) {
+    BridgeFlags flags = new BridgeFlags(bridge.contract());
     Map<Long, Hash> roots = new HashMap<>();
-    Map<Long, Claim> claims = new TreeMap<>();
-    for (Claim claim : listed) {
+    return claim -> {
       Hash root = roots.get(claim.count());
       if (root == null) {
         root = bridge.root(claim.count());
@@ -96,10 +96,7 @@ record VerifiedProofs(Optional<Hash> anchor, long gwei, Bytes proof, List<Claim>
           || !ClaimSearch.rootOf(claim).equals(Optional.of(root))) {
         throw new DecodeException("the bridge does not owe it withdrawal " + index);
       }
-      claims.put(index, claim);
-    }
-    return claims.values().stream()
-        .sorted(Comparator.comparingLong(it -> -it.withdrawal().gwei()))
-        .toList();
+      return !flags.paid(claim).isSetFinally();
+    };
   }
 }

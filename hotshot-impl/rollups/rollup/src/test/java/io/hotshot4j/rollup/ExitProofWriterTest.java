@@ -13,6 +13,7 @@ import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.FakeL1Provider.Behavior;
 import io.hotshot4j.l1.Claim;
@@ -38,8 +39,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -58,7 +61,7 @@ class ExitProofWriterTest {
   private static final Account CAROL = Account.parse("ca".repeat(20));
   private static final Account LAST = Account.parse("ff".repeat(20));
 
-  /** Credits deposits. A call is an address, to which it withdraws 3 gwei of Bob's. */
+  /** Credits deposits. A call is an address, to which it withdraws 3 gwei of Bob's, or "dust". */
   private static final class Bank implements StateMachine<Long> {
     @Override
     public void genesis(Store state) {
@@ -76,6 +79,11 @@ class ExitProofWriterTest {
 
     @Override
     public Outcome<Long> execute(Store state, Transaction to, BlockInfo block) {
+      if (to.bytes().equals(Bytes.ofUtf8("dust"))) {
+        CASH.take(state, BOB, 10);
+        IntStream.range(0, 10).forEach(_ -> state.withdraw(ALICE.bytes(), 1));
+        return Outcome.done(0L);
+      }
       CASH.take(state, BOB, 3);
       return Outcome.done(state.withdraw(to.bytes(), 3));
     }
@@ -198,6 +206,40 @@ class ExitProofWriterTest {
           claim.path().stream().map(it -> it.toString().substring(2)).collect(Collectors.joining()),
           each.field("path").bytes().toHex());
     }
+  }
+
+  @Test
+  void dustGoesIntoFurtherFilesThatAreReadOnlyIfNeeded() throws Exception {
+    bridge.l1.deposit(BOB.toString(), 300);
+    bridge.l1.finalizeAll();
+    BlockHeader anchor;
+    try (Rollup<Long> node = start()) {
+      OneMember.awaitDelivered(node, 4);
+      IntStream.range(0, 25).forEach(_ -> node.state().execute(Transaction.ofUtf8("dust")).join());
+      anchor = confirm(node, withdraw(node, ALICE));
+    }
+    write(home, CASH, bridge);
+    assertBalance(anchor, ALICE, 20, 100);
+
+    assertEquals(LongStream.range(190, 250).boxed().toList(), unpaid(it -> it >= 190 && it < 250));
+    Files.delete(site.resolve("accounts/" + ALICE + "-1.json"));
+    assertEquals(
+        LongStream.concat(LongStream.of(250), LongStream.range(0, 99)).boxed().toList(),
+        unpaid(_ -> true));
+    IOException missing = assertThrows(IOException.class, () -> unpaid(it -> it > 0));
+    assertTrue(missing.toString().contains("-1.json"), missing::toString);
+  }
+
+  /** Returns the indexes that a client lists for Alice. */
+  private List<Long> unpaid(LongPredicate isUnpaid) throws Exception {
+    ExitProofs files = ExitProofs.in(site);
+    EthereumAddress owner = new EthereumAddress(ALICE.bytes());
+    var listing = files.read(owner).orElseThrow();
+    return files
+        .largestUnpaid(owner, listing, it -> isUnpaid.test(it.withdrawal().index()))
+        .stream()
+        .map(it -> it.withdrawal().index())
+        .toList();
   }
 
   private void assertBalance(BlockHeader anchor, Account owner, long gwei, int withdrawals)

@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.l1.Claim;
+import io.hotshot4j.l1.Withdrawal;
 import io.hotshot4j.state.internal.exec.BridgeLedger;
 import io.hotshot4j.state.internal.exec.ReadOnlyStateView;
 import io.hotshot4j.state.internal.exec.StateKeyProofFactory;
@@ -41,9 +42,13 @@ public final class ProvableState {
     return account.recipients();
   }
 
-  /** Returns the claims of an address against the root of all withdrawals, lazily. */
-  public Stream<Claim> claims(Bytes to) {
-    long count = account.count();
-    return account.withdrawals(to, 0).map(each -> account.claim(each.index(), count));
+  /** Returns the withdrawals to an address, lazily. */
+  public Stream<Withdrawal> withdrawalsTo(Bytes to) {
+    return account.withdrawals(to, 0);
+  }
+
+  /** Returns the claim of a withdrawal against the root of all withdrawals. */
+  public Claim claim(Withdrawal withdrawal) {
+    return account.claim(withdrawal.index(), account.count());
   }
 }

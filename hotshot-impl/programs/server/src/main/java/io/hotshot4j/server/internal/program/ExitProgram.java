@@ -104,9 +104,9 @@ final class ExitProgram extends Subcommand {
         say(
             describe(
                 "paid", to == null ? exit.recover(files) : exit.recoverTo(files, to.toString())));
-        long left = exit.due(files).claims().size();
-        if (left > 0) {
-          tell(left + " withdrawals are worth less than their gas. A repeat claims the next 16.");
+        if (!exit.due(files).claims().isEmpty()) {
+          tell(
+              "Smaller withdrawals are left, and a repeat claims the next ones. See with --dry-run whether they are worth their gas.");
         }
       }
       if (proofs == null) {
