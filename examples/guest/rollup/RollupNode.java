@@ -40,7 +40,8 @@ public final class RollupNode {
       case "seat" -> System.out.println(ChangeFile.format(Seat.of(NodeHome.of(path).key())));
       case "genesis" ->
           GenesisFile.write(
-              path, Settlement.genesisWithoutL1(Stream.of(args).skip(2).map(RollupNode::seat).toList()));
+              path,
+              Settlement.genesisWithoutL1(Stream.of(args).skip(2).map(RollupNode::seat).toList()));
       case "approve" -> {
         Change change = ChangeFile.read(Path.of(args[2]));
         ChangeFile.write(
