@@ -6,6 +6,7 @@ import io.hotshot4j.settlement.internal.l1.ChainKind;
 import io.hotshot4j.settlement.internal.l1.ExitWatch;
 import io.hotshot4j.settlement.internal.l1.LightClientContract;
 import io.hotshot4j.settlement.internal.l1.StateDemand;
+import io.hotshot4j.settlement.types.ExitStatus;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.time.Duration;

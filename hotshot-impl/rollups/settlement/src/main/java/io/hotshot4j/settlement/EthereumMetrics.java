@@ -2,6 +2,7 @@ package io.hotshot4j.settlement;
 
 import io.hotshot4j.l1.internal.FollowerMetrics;
 import io.hotshot4j.settlement.EthereumStatus.Cause;
+import io.hotshot4j.settlement.types.ExitStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

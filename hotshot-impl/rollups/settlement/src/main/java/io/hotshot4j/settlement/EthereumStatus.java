@@ -1,6 +1,7 @@
 package io.hotshot4j.settlement;
 
 import io.hotshot4j.l1.L1Status;
+import io.hotshot4j.settlement.types.ExitStatus;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;

@@ -10,6 +10,7 @@ import io.hotshot4j.node.members.Members;
 import io.hotshot4j.settlement.EthereumStatus.Cause;
 import io.hotshot4j.settlement.internal.l1.ChainKind;
 import io.hotshot4j.settlement.internal.l1.ExitWatch;
+import io.hotshot4j.settlement.types.ExitStatus;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;

@@ -196,7 +196,9 @@ final class HostRules {
             root + ".state.internal.wire.Eip712RequestCodec",
             // L1 transactions, with the payer's key.
             ethereum + "EthereumTransaction",
-            root + ".ethereum.internal.l1.NonceTransactions");
+            root + ".ethereum.internal.l1.NonceTransactions",
+            // A simulated user's own L1 transactions, with that user's key.
+            root + ".runtimesim.internal.rollup.Owner");
     return classes()
         .that()
         .resideInAPackage(root + "..")

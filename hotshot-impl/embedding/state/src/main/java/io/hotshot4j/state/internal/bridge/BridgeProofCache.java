@@ -6,16 +6,15 @@ import io.hotshot4j.state.internal.exec.ExecutionVersions;
 import io.hotshot4j.state.internal.store.BackendException;
 import io.hotshot4j.state.internal.store.LruCache;
 import io.hotshot4j.state.internal.store.StateVersion;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Holds the bridge's proofs for the latest blocks. It is bounded by blocks and not by what they
  * write, so large writes cannot empty it as they can the state's history. Thread-safe.
  */
 final class BridgeProofCache {
-  private static final Logger LOG = LoggerFactory.getLogger(BridgeProofCache.class);
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(BridgeProofCache.class);
 
   /** Must exceed the blocks that are decided while a payer's transaction waits on L1. */
   private static final int BLOCKS = 16_384;
@@ -31,7 +30,7 @@ final class BridgeProofCache {
       }
     } catch (BackendException e) {
       // The block is committed, and must not fail for a proof that a later block can replace.
-      LOG.debug("cannot keep the bridge's proofs at height {}", version.height(), e);
+      LOG.get().debug("cannot keep the bridge's proofs at height {}", version.height(), e);
     }
   }
 

@@ -7,7 +7,7 @@ import io.hotshot4j.ethereum.internal.l1.FinalizedValue;
 import io.hotshot4j.ethereum.internal.l1.L1Client;
 import io.hotshot4j.ethereum.internal.types.AbiWriter;
 import io.hotshot4j.l1.internal.BridgeAnchor;
-import io.hotshot4j.settlement.ExitStatus;
+import io.hotshot4j.settlement.types.ExitStatus;
 import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.hotshot4j.settlement;
+package io.hotshot4j.settlement.types;
 
 import java.time.Duration;
 
