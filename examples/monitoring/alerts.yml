@@ -123,6 +123,21 @@ groups:
           description: "When free space falls below the reserve (5% of the disk, from 16 MiB to 1 GiB), the node leaves the network until space is freed."
   - name: hotshot-state
     rules:
+      - alert: HotShotBridgeFreezable
+        # This starts after an eighth of the bridge's delay, so at least 5 days before nodes refuse calls.
+        expr: min without (instance, pod) (last_over_time(hotshot_settlement_freezable_seconds[2m]) and ignoring (cause) last_over_time(hotshot_l1_problem{cause="freeze_approaching"}[2m]) == 1)
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "anyone can freeze the bridge in {{ $value | humanizeDuration }}"
+          description: "A freeze ends the rollup, and nodes refuse calls from half of the delay on. Check that a funded payer runs, that messages from L1 are delivered, and that no migration hangs."
+      - alert: HotShotBridgeFrozen
+        expr: max without (instance, pod) (last_over_time(hotshot_l1_problem{cause="bridge_frozen"}[2m])) == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "the bridge is frozen, and the rollup has ended"
+          description: "Keep every data directory and backup. Publish the files of exit-proofs, with which users take their balances out."
       - alert: HotShotHookFails
         expr: increase(hotshot_state_hook_failures_total[10m]) > 0
         labels: {severity: critical}
@@ -160,21 +175,6 @@ groups:
         annotations:
           summary: "the chain is not being settled on L1 ({{ $labels.cause }})"
           description: "New withdrawals cannot be claimed. Check that a funded payer runs, and /v0/status/l1 on its node."
-      - alert: HotShotBridgeFreezable
-        # This starts after an eighth of the bridge's delay, so at least 5 days before nodes refuse calls.
-        expr: min without (instance, pod) (last_over_time(hotshot_settlement_freezable_seconds[2m]) and ignoring (cause) last_over_time(hotshot_l1_problem{cause="freeze_approaching"}[2m]) == 1)
-        for: 5m
-        labels: {severity: critical}
-        annotations:
-          summary: "anyone can freeze the bridge in {{ $value | humanizeDuration }}"
-          description: "A freeze ends the rollup, and nodes refuse calls from half of the delay on. Check that a funded payer runs, that messages from L1 are delivered, and that no migration hangs."
-      - alert: HotShotBridgeFrozen
-        expr: max without (instance, pod) (last_over_time(hotshot_l1_problem{cause="bridge_frozen"}[2m])) == 1
-        for: 5m
-        labels: {severity: critical}
-        annotations:
-          summary: "the bridge is frozen, and the rollup has ended"
-          description: "Keep every data directory and backup. Publish the files of exit-proofs, with which users take their balances out."
       - alert: HotShotSettlementUnverified
         expr: hotshot_l1_problem{cause=~"contracts_unreadable|other_chain"} == 1 or hotshot_adaptor_l1_failing == 1
         for: 5m

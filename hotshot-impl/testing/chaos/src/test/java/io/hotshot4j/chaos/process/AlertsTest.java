@@ -287,7 +287,7 @@ class AlertsTest {
   void eachRuleHasHadItsFault() {
     assertEquals(prometheus.names().get("hotshot"), fired);
     // Settlement needs contracts and a payer; SettlementAlertsTest of evm-node has its faults. A
-    // sequencer has no state machine, whose rule ScrapeIntervalTest fires.
+    // sequencer has no state machine, whose rules ScrapeIntervalTest fires.
     assertEquals(
         Set.of("hotshot", "hotshot-state", "hotshot-settlement"), prometheus.names().keySet());
   }
