@@ -84,6 +84,11 @@ public final class PaysOnce implements Rpc {
     // Each block is final at once, because nothing here reorganizes the chain.
     Object[] latest =
         Arrays.stream(parameters).map(it -> "finalized".equals(it) ? "latest" : it).toArray();
+    // A block has another hash in each run, and a receipt counts only if its block's hash matches.
+    if (method.equals("eth_getTransactionReceipt")
+        || (method.equals("eth_getBlockByNumber") && String.valueOf(latest[0]).startsWith("0x"))) {
+      return node.call(method, latest);
+    }
     String request = mined + method + Arrays.toString(parameters);
     Json answer = answers.get(request);
     if (answer == null) {
