@@ -25,11 +25,21 @@ import java.util.Optional;
 /** Freezes the bridge of a rollup that has halted, and has all holders take their ether out. */
 record Escape(World world, Halt halt, Disks disks) {
   void run() throws IOException, InterruptedException {
-    Violation.unless(
+    boolean isFreezable =
         world.time.until(
-            world::isFreezable, Duration.ofSeconds(5), Plan.SHORT_DELAY.plusMinutes(1)),
-        "frozen funds",
-        () -> "the bridge of a halted chain cannot be frozen");
+            world::isFreezable, Duration.ofSeconds(5), Plan.SHORT_DELAY.plusMinutes(1));
+    if (!isFreezable && world.exit().orElseThrow().anchorHeight() == 0) {
+      // A bridge that has never opened cannot be frozen, so it must have taken no ether.
+      Violation.unless(
+          world.l1.latest().balance(world.bridge).signum() == 0,
+          "frozen funds",
+          () -> "a bridge that has never opened holds ether");
+      world.count("halts before the opening");
+      halt.endAll();
+      return;
+    }
+    Violation.unless(
+        isFreezable, "frozen funds", () -> "the bridge of a halted chain cannot be frozen");
     world.awaitL1Block();
     new Client(world, "stranger").run(it -> it.exit().freeze());
     world.log("the bridge is frozen at height " + world.exit().orElseThrow().anchorHeight());
