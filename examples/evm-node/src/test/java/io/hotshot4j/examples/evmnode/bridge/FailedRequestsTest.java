@@ -24,6 +24,7 @@ import io.hotshot4j.harness.PaysOnce;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.program.internal.cli.L1Arguments;
 import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.json.JsonException;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -166,13 +167,27 @@ class FailedRequestsTest {
     return "withdraw %s --block=%d --index=0 --timeout=0s".formatted(transfer.hash(), number);
   }
 
-  /** The chain's scripted client has no accounts, so another server takes all but its blocks. */
+  /**
+   * The chain's scripted client has no accounts, so another server takes all but its blocks. That
+   * server's receipts name the client's blocks, because they count only with a matching hash.
+   */
   private Rpc withBlocksOfChain(Rpc accounts) {
     return new Rpc() {
       @Override
       public Json call(String method, Object... parameters) throws RpcException {
         boolean isBlock = method.equals("eth_getBlockByNumber") && !parameters[0].equals("latest");
-        return (isBlock ? client : accounts).call(method, parameters);
+        Json answer = (isBlock ? client : accounts).call(method, parameters);
+        if (!method.equals("eth_getTransactionReceipt") || answer.isNull()) {
+          return answer;
+        }
+        try {
+          String own = answer.field("blockHash").text();
+          String number = answer.field("blockNumber").text();
+          String hash = client.call("eth_getBlockByNumber", number, false).field("hash").text();
+          return answer.mapText(text -> text.equals(own) ? hash : text);
+        } catch (JsonException e) {
+          throw new AssertionError(e);
+        }
       }
 
       @Override

@@ -55,6 +55,7 @@ class MessagesTest {
           "NodeOptions.withRetainedBlocks is AUTOMATIC",
           "beginAnew",
           "new EthereumFields()",
+          "set feeAddress, or feeRecipients",
           "canPrepend",
           "keepsEnds",
           "oldestNeededBlock",
