@@ -37,6 +37,8 @@ module io.hotshot4j.support {
   exports io.hotshot4j.support.internal.genesis to
       io.hotshot4j.engine,
       io.hotshot4j.ethereum,
+      io.hotshot4j.program,
+      io.hotshot4j.rollup,
       io.hotshot4j.runtimesim,
       io.hotshot4j.server,
       io.hotshot4j.settlement,

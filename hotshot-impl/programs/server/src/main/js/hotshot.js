@@ -11,7 +11,7 @@ import { checkSchemas } from "./typed.js";
 import { Wallet } from "./wallet.js";
 
 export { formatUnits, parseUnits } from "viem";
-export { privateKeyToAccount } from "viem/accounts";
+export { generatePrivateKey, privateKeyToAccount } from "viem/accounts";
 export { encodeRequest, requestId, typedData } from "./requests.js";
 export { findWallets } from "./wallet.js";
 export { RollupError, Verifier };

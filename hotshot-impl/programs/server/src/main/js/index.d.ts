@@ -3,7 +3,7 @@ import type { Hex, LocalAccount } from "viem";
 
 export type { Hex };
 export { formatUnits, parseUnits } from "viem";
-export { privateKeyToAccount } from "viem/accounts";
+export { generatePrivateKey, privateKeyToAccount } from "viem/accounts";
 
 /** The types of a machine. A rollup program's command `types` writes those of its own. */
 export interface AnyMachine {

@@ -299,7 +299,13 @@ class ClientExitTest {
     int status =
         Commands.run(
             new Definition(
-                "till", new Till(), MachineTypes.NONE, Optional.empty(), Optional.of(CASH), false),
+                "till",
+                new Till(),
+                MachineTypes.NONE,
+                Optional.empty(),
+                Optional.of(CASH),
+                false,
+                true),
             words,
             Map.of(
                 "ROLLUP_BRIDGE",

@@ -19,7 +19,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * Makes a state machine a program that sets up and runs a rollup, and serves its users over HTTP.
+ * Makes a state machine a program that sets up and runs a network, and serves its users over HTTP.
+ * The network is a rollup on Ethereum (L1), unless the program is {@link #withoutL1}.
  *
  * <pre>{@code
  * public static void main(String[] args) {
@@ -90,6 +91,18 @@ public final class RollupProgram {
    */
   public RollupProgram withoutExit() {
     return new RollupProgram(definition.withExit(Optional.empty()));
+  }
+
+  /**
+   * Returns a copy that runs a network without Ethereum. It lacks the commands and options for L1,
+   * and its {@code dev} needs no anvil. The choice is part of the genesis, and so permanent: this
+   * program refuses a rollup's genesis, and a rollup's program refuses this one's.
+   *
+   * @throws IllegalStateException if it is combined with {@link #balances} or {@link #withoutExit},
+   *     in either order
+   */
+  public RollupProgram withoutL1() {
+    return new RollupProgram(definition.withoutL1());
   }
 
   /**

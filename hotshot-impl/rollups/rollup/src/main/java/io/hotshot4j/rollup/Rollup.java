@@ -30,10 +30,11 @@ import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.state.typed.Account;
 import io.hotshot4j.state.typed.Counters;
+import io.hotshot4j.support.internal.genesis.GenesisL1;
+import io.hotshot4j.support.internal.genesis.RandomChainId;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.net.URI;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -96,8 +97,8 @@ public final class Rollup<R> implements AutoCloseable {
    */
   public static Genesis genesis(List<Seat> members, StateMachine<?> machine, long l1ChainId) {
     requireAddresses(new Roster(members));
-    long chainId = new SecureRandom().nextLong(1, 1L << 53); // JSON parsers keep 53 bits.
-    return StateRules.newest(Settlement.genesis(members, l1ChainId).withChainId(chainId), machine);
+    return StateRules.newest(
+        RandomChainId.applyTo(Settlement.genesis(members, l1ChainId)), machine);
   }
 
   private static void requireAddresses(Roster roster) {
@@ -110,7 +111,8 @@ public final class Rollup<R> implements AutoCloseable {
   /**
    * Begins to configure the bridge and light client of a network in its first epoch.
    *
-   * @throws IllegalArgumentException if a member has no Ethereum address
+   * @throws IllegalArgumentException if a member has no Ethereum address, or the genesis is that of
+   *     a program without L1
    */
   public static Deployment deployment(Genesis genesis) {
     return deployment(Membership.of(genesis));
@@ -123,6 +125,10 @@ public final class Rollup<R> implements AutoCloseable {
    * @param first the current members, from {@code engine().epochs().latest()} of a node
    */
   public static Deployment deployment(Membership first) {
+    require(
+        !GenesisL1.isWithoutL1(first.genesis()),
+        "the genesis is of a network without L1, which cannot have a bridge; create a new genesis"
+            + " for the rollup");
     if (first.epoch().equals(Epoch.FIRST)) {
       requireAddresses(Roster.of(first.genesis()));
     }

@@ -50,7 +50,8 @@ import java.util.function.BiPredicate;
  * A wallet that uses a rollup through the HTTP API of its nodes. If a node fails, or its proof does
  * not verify, the client asks the next. It also switches away from a node that is slow, and logs
  * each switch through SLF4J. Methods block, and throw a {@link RequestException} that names each
- * node's problem if none succeeds. Thread-safe.
+ * node's problem if none succeeds. Without a {@linkplain Builder#bridge bridge}, it needs no L1,
+ * and so also serves a network that has none. Thread-safe.
  */
 public final class RollupClient implements AutoCloseable {
   private static final Duration LIFETIME = Duration.ofMinutes(10);

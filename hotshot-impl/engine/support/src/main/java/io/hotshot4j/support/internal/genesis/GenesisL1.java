@@ -8,11 +8,13 @@ import java.util.OptionalLong;
 /**
  * Reads and writes the chain id of the one L1 on which a network may settle. Members sign states
  * for a genesis, so those of a rehearsal on another L1 would be valid on the real one too. The id
- * is in the hashed application data, just before the {@link GenesisRulesAndMachineVersion}.
+ * is in the hashed application data, just before the {@link GenesisRulesAndMachineVersion}. A
+ * genesis can instead say that its network has no L1 at all.
  */
 public final class GenesisL1 {
   private static final Bytes TAG = CanonicalWriter.tagged("hotshot4j/l1-chain", 0).toBytes();
   private static final int LENGTH = TAG.length() + Long.BYTES;
+  private static final Bytes NO_L1 = CanonicalWriter.tagged("hotshot4j/no-l1", 0).toBytes();
 
   private GenesisL1() {}
 
@@ -42,6 +44,22 @@ public final class GenesisL1 {
   /** Returns a copy of a genesis that names no L1. */
   public static Genesis unnamed(Genesis genesis) {
     return replace(genesis, Bytes.EMPTY);
+  }
+
+  /**
+   * Returns a copy of a genesis whose application data says only that the network never has an L1.
+   * Add the versions afterwards.
+   */
+  public static Genesis withoutL1(Genesis genesis) {
+    return genesis.withApplication(NO_L1);
+  }
+
+  /**
+   * Returns whether a genesis says that its network never has an L1. One that merely names no L1
+   * may still have a bridge.
+   */
+  public static boolean isWithoutL1(Genesis genesis) {
+    return GenesisRulesAndMachineVersion.otherData(genesis).equals(NO_L1);
   }
 
   private static Genesis replace(Genesis genesis, Bytes name) {

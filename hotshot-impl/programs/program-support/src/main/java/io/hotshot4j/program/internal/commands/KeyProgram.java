@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -49,14 +50,27 @@ public final class KeyProgram extends Program {
   @Option(
       names = "--member",
       description =
-          "Print the key's entry for the members list of a genesis file, including its Ethereum"
+          "Print the key's entry for the members list of a genesis file, including any Ethereum"
               + " address, instead of the public key. If FILE exists, it is read and left"
               + " unchanged.")
   private boolean asMember;
 
+  private final Function<KeyPair, Seat> entries;
+
+  private KeyProgram(Function<KeyPair, Seat> entries) {
+    this.entries = entries;
+  }
+
+  /** Returns the command of a program whose members have Ethereum addresses. */
   public static CommandLine commandLine(ProgramNames names, Map<String, String> environment) {
+    return commandLine(names, environment, Seat::of);
+  }
+
+  /** Returns the command of a program that makes its members' entries with this function. */
+  public static CommandLine commandLine(
+      ProgramNames names, Map<String, String> environment, Function<KeyPair, Seat> entries) {
     Map<String, String> variables = Map.of("--password-file", names.keysPrefix() + "PASSWORD_FILE");
-    return Programs.commandLine(new KeyProgram(), names, variables, environment);
+    return Programs.commandLine(new KeyProgram(entries), names, variables, environment);
   }
 
   @Override
@@ -68,7 +82,7 @@ public final class KeyProgram extends Program {
           asMember && Files.exists(target)
               ? KeyFiles.read(target, password)
               : make(target, password);
-      say(asMember ? ChangeFile.format(Seat.of(pair)) : pair.publicKey().toString());
+      say(asMember ? ChangeFile.format(entries.apply(pair)) : pair.publicKey().toString());
       return 0;
     } catch (KeyFileException e) {
       throw new ProgramException(String.valueOf(e.getMessage()), e);

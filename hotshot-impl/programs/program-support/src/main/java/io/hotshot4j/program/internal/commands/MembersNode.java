@@ -14,6 +14,7 @@ import io.hotshot4j.program.internal.members.GenesisFile;
 import io.hotshot4j.program.internal.members.MembersStatus;
 import io.hotshot4j.program.internal.text.JsonTrees;
 import io.hotshot4j.program.internal.text.Urls;
+import io.hotshot4j.support.internal.genesis.GenesisL1;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.time.Duration;
@@ -69,14 +70,24 @@ public final class MembersNode {
 
   /**
    * Returns the block height that the light client contract has in L1's finalized block, or empty
-   * if the node reports none.
+   * if the node reports none. A network without L1 has nothing to wait for, and so counts as
+   * settled at every height.
    */
   OptionalLong settledHeight() {
     try {
       long height = send(request("status/l1")).at("/settlement/finalized_height").asLong(0);
       return height > 0 ? OptionalLong.of(height) : OptionalLong.empty();
     } catch (ProgramException _) {
-      return OptionalLong.empty(); // Only a node that reads L1 has this status.
+      // Only a node that reads L1 has this status.
+      return isWithoutL1() ? OptionalLong.of(Long.MAX_VALUE) : OptionalLong.empty();
+    }
+  }
+
+  private boolean isWithoutL1() {
+    try {
+      return GenesisL1.isWithoutL1(genesis());
+    } catch (ProgramException _) {
+      return false; // The caller then advises to keep a former member's key.
     }
   }
 

@@ -31,13 +31,18 @@ public abstract class NewGenesisProgram extends StateProgram {
       description = "File to create. [default: genesis.json]")
   private Path file = Path.of("genesis.json");
 
-  /** Returns a new genesis for these members, all of which have an Ethereum address. */
+  /** Returns a new genesis for these members. */
   protected abstract Genesis genesis(List<Seat> seats);
+
+  /** Returns whether every member must have an Ethereum address, as by default. */
+  protected boolean needsAddresses() {
+    return true;
+  }
 
   @Override
   protected final void run() {
     List<Seat> seats = entries.stream().map(ChangeFile::readEntry).toList();
-    if (seats.stream().anyMatch(seat -> seat.address().isEmpty())) {
+    if (needsAddresses() && seats.stream().anyMatch(seat -> seat.address().isEmpty())) {
       throw new ProgramException(
           "every member needs an Ethereum address: use the entries that %s prints"
               .formatted(names().command("keys --member")));

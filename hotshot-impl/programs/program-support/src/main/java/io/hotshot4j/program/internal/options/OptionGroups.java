@@ -32,7 +32,7 @@ public final class OptionGroups {
               "HTTP API",
               "port|host|trusted-proxies|page-origins|tls-.*|submit-tokens|simulations|page|operator-.*"),
           new Group(
-              "Key and storage", "home|key|key-password-file|storage|retain|retrieval|query-db"),
+              "Key and storage", "home|key|key-password-file|storage|retain.*|retrieval|query-db"),
           new Group("Mesh", "peers|peer-.*"),
           new Group("NATS", "nats-.*"),
           new Group("Timing", String.join("|", TimingArguments.NAMES).replace("--", "")),

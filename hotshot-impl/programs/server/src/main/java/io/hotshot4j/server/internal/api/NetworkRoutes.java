@@ -91,16 +91,17 @@ record NetworkRoutes(ReplicatedState<?> node, Optional<Bridge> bridge, ObjectNod
     UrlQuery query = new UrlQuery(context.queryString(), "to", "from");
     String to = Responses.hex(query.bytes("to", ADDRESS_BYTES, ADDRESS_BYTES));
     long from = query.number("from", 0, Long.MAX_VALUE, 0);
-    Rollup<?> rollup =
-        bridge
-            .orElseThrow(() -> ApiError.notFound("no_bridge", "this node has no bridge"))
-            .rollup();
+    Rollup<?> rollup = bridge.orElseThrow(NetworkRoutes::noBridge).rollup();
     try {
       Json.write(
           context, Map.of("claims", rollup.claims(to, from).stream().map(Claimable::of).toList()));
     } catch (RequestException e) {
       throw Responses.Failure.of(e).ofRead();
     }
+  }
+
+  static ApiError noBridge() {
+    return ApiError.notFound("no_bridge", "this node has no bridge");
   }
 
   void ready(Context context) throws IOException {

@@ -16,6 +16,7 @@ import io.hotshot4j.program.internal.recovery.Reporter;
 import io.hotshot4j.rollup.Rollup;
 import io.hotshot4j.state.ReplicatedState;
 import io.hotshot4j.state.typed.Table;
+import io.hotshot4j.support.internal.genesis.GenesisL1;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.NotFoundResponse;
@@ -81,8 +82,9 @@ public final class RollupApi implements AutoCloseable {
     ReadRoutes reads = new ReadRoutes(served.node);
     get(routes, "/v0/state", reads::state);
     get(routes, "/v0/proof", reads::proof);
-    get(routes, "/v0/deposits", reads::deposit);
-    get(routes, "/v0/withdrawals", reads::withdrawals);
+    boolean hasL1 = !GenesisL1.isWithoutL1(served.node.engine().epochs().latest().genesis());
+    get(routes, "/v0/deposits", hasL1 ? reads::deposit : RollupApi::noBridge);
+    get(routes, "/v0/withdrawals", hasL1 ? reads::withdrawals : RollupApi::noBridge);
     get(routes, "/v0/events", streams::open);
     routes.options(
         "/v0/events",
@@ -99,6 +101,10 @@ public final class RollupApi implements AutoCloseable {
         _ -> {
           throw ApiError.notFound("unknown_table", "this node serves only the tables " + names);
         });
+  }
+
+  private static void noBridge(Exchange exchange) {
+    throw NetworkRoutes.noBridge();
   }
 
   private void addQuestions(RoutesConfig routes, Builder served, Guards guards) {

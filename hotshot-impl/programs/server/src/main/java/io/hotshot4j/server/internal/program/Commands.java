@@ -23,11 +23,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Dispatches the commands of a rollup's program. */
+/** Dispatches the commands of a state machine's program. */
 @Command(
     name = "${bundle:program}",
     customSynopsis = "${bundle:program} COMMAND [OPTIONS]",
@@ -35,7 +36,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "Commands, each with its own --help:",
-      "  dev           run L1, the contracts and four members on this machine",
+      "  dev           run a whole network of four members on this machine",
       "  keys          create a member's key, or print its entry",
       "  genesis       write the genesis of a new network",
       "  deploy        create the bridge and its light client on L1",
@@ -43,7 +44,7 @@ import picocli.CommandLine.Parameters;
       "  mark-new-key  declare a founder's key as new, before its first run",
       "  members       show or change the members",
       "  stakes        manage the stake table on L1",
-      "  approve       consent to an upgrade, or to the refund of a stuck deposit",
+      "  approve       consent to an upgrade, or to another step that needs a quorum",
       "  event-digest  print a digest of a node's events, to compare with other nodes",
       "  snapshot      make a running node take a snapshot now",
       "  backup        back up a node's home, even while the node runs",
@@ -65,7 +66,11 @@ public final class Commands extends Program {
   @Parameters(hidden = true)
   private List<String> words = new ArrayList<>();
 
-  private Commands() {}
+  private final boolean hasL1;
+
+  private Commands(boolean hasL1) {
+    this.hasL1 = hasL1;
+  }
 
   /**
    * Runs the command that the first argument names, and returns its exit code.
@@ -78,7 +83,8 @@ public final class Commands extends Program {
       Map<String, String> environment,
       UnaryOperator<CommandLine> streams) {
     ProgramNames names = rollup.names();
-    String name = arguments.isEmpty() ? "" : arguments.getFirst();
+    String name =
+        arguments.stream().findFirst().filter(it -> offers(rollup.hasL1(), it)).orElse("");
     List<String> rest = arguments.stream().skip(1).toList();
     if (name.equals("members")) {
       return MembersProgram.run(names, rest, environment, streams);
@@ -91,10 +97,10 @@ public final class Commands extends Program {
     CommandLine command =
         switch (name) {
           case "dev" -> plain.apply(new DevProgram(rollup));
-          case "keys" -> KeyProgram.commandLine(names, environment);
+          case "keys" -> KeyProgram.commandLine(names, environment, rollup::seat);
           case "genesis" ->
               Programs.commandLine(
-                  new GenesisProgram(rollup.machine()),
+                  new GenesisProgram(rollup),
                   names,
                   Map.of("--l1-provider", names.prefix() + "L1_PROVIDER"),
                   environment);
@@ -102,7 +108,10 @@ public final class Commands extends Program {
           case "run" -> RunProgram.commandLine(rollup, environment);
           case "approve" ->
               Programs.commandLine(
-                  new ConsentProgram(), names, MemberKey.variables(names), environment);
+                  new ConsentProgram(rollup.hasL1()),
+                  names,
+                  MemberKey.variables(names),
+                  environment);
           case "event-digest" -> plain.apply(new EventDigestProgram());
           case "snapshot" ->
               Programs.commandLine(
@@ -130,16 +139,29 @@ public final class Commands extends Program {
           default ->
               PrepareProgram.commandLine(name, names, environment)
                   .orElseGet(() ->
-                      plain.apply(new Commands()).setUnmatchedOptionsArePositionalParams(true));
+                      plain
+                          .apply(new Commands(rollup.hasL1()))
+                          .setUnmatchedOptionsArePositionalParams(true));
         };
     List<String> own = command.getCommand() instanceof Commands ? arguments : rest;
-    return streams.apply(command).execute(own.toArray(String[]::new));
+    return streams.apply(rollup.adapt(command)).execute(own.toArray(String[]::new));
+  }
+
+  private static boolean offers(boolean hasL1, String command) {
+    return hasL1 || !WithoutL1.ABSENT_COMMANDS.contains(command);
   }
 
   @Override
   public Integer call() {
+    if (!words.isEmpty() && !offers(hasL1, words.getFirst())) {
+      throw WithoutL1.refusal(program(), "'" + words.getFirst() + "'");
+    }
+    List<String> listed =
+        Stream.of(program().getCommandSpec().usageMessage().footer())
+            .filter(line -> line.startsWith(" "))
+            .map(line -> line.strip().split(" ", 2)[0])
+            .toList();
     throw noSuchCommand(
-        words,
-        "dev, keys, genesis, deploy, run, mark-new-key, members, stakes, approve, event-digest, snapshot, backup, restore, check, replay, compare, exit-proofs, exit, recover, rejoin, recover-from, export, import, bundle or types");
+        words, String.join(", ", listed.subList(0, listed.size() - 1)) + " or " + listed.getLast());
   }
 }

@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
       "  refund INDEX      fail and refund the deposit that holds back the others"
     })
 final class ConsentProgram extends StateProgram {
-  @Parameters(index = "0", paramLabel = "WHAT", description = "upgrade, rules or refund.")
+  @Parameters(index = "0", paramLabel = "WHAT", description = "One of the words below.")
   private String what = "";
 
   @Parameters(
@@ -42,10 +42,19 @@ final class ConsentProgram extends StateProgram {
   @Mixin private NodeUrl url = new NodeUrl();
   @Mixin private MemberKey key = new MemberKey();
 
+  private final boolean hasL1;
+
+  ConsentProgram(boolean hasL1) {
+    this.hasL1 = hasL1;
+  }
+
   @Override
   protected void run() {
     Consent consent =
         Consent.parse(what).orElseThrow(() -> new ParameterException(program(), Consent.EXPECTED));
+    if (consent == Consent.REFUND && !hasL1) {
+      throw WithoutL1.refusal(program(), "a refund");
+    }
     KeyPair member = key.read(this);
     MembersNode node = url.node(names());
     node.post(

@@ -1,5 +1,6 @@
 package io.hotshot4j.server.internal.program;
 
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.program.internal.cli.Converters;
 import io.hotshot4j.program.internal.cli.PaymentArguments;
 import io.hotshot4j.program.internal.cli.ProgramNames;
@@ -87,7 +88,9 @@ final class DeployProgram extends Subcommand {
       throw new ParameterException(program(), "remove --exit-delay: this rollup has no exit");
     }
     String payer = l1.requirePayer(environment());
-    Deployment bridge = rollup.deployment(GenesisFile.read(genesis)).step(step).window(window);
+    Genesis network = GenesisFile.read(genesis);
+    WithoutL1.requireSameKind(rollup, network);
+    Deployment bridge = rollup.deployment(network).step(step).window(window);
     Optional.ofNullable(delay).ifPresent(bridge::delay);
     say(bridge.payments(payments.options(this)).deploy(open(l1.providers), payer));
   }

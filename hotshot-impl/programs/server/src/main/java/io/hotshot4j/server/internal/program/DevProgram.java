@@ -1,5 +1,7 @@
 package io.hotshot4j.server.internal.program;
 
+import static java.util.stream.Collectors.joining;
+
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
@@ -15,7 +17,6 @@ import io.hotshot4j.program.internal.http.ApiSettings;
 import io.hotshot4j.program.internal.http.PortFault;
 import io.hotshot4j.program.internal.members.GenesisFile;
 import io.hotshot4j.rollup.L1Wallet;
-import io.hotshot4j.rollup.Rollup;
 import io.hotshot4j.server.internal.web.WebModule;
 import io.hotshot4j.state.ReplicatedState;
 import io.hotshot4j.state.StateSummary;
@@ -37,13 +38,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** Runs a whole rollup for development, with its members in this JVM. */
+/** Runs a whole network for development, with its members in this JVM. */
 @Command(
     name = "${bundle:program} dev",
     description =
@@ -67,16 +69,19 @@ final class DevProgram extends Subcommand {
 
   private final Definition rollup;
   private final Resources parts = new Resources();
-  private final List<Rollup<?>> members = new ArrayList<>();
+  private final List<RollupNode> members = new ArrayList<>();
   private final List<CompletableFuture<Void>> ends = new ArrayList<>();
   private volatile boolean isStopping;
+
+  /** Empty until anvil has started, and in a program without L1. */
+  private Optional<DevL1> startedL1 = Optional.empty();
 
   @Option(
       names = "--port",
       paramLabel = "PORT",
       converter = Converters.Port.class,
       description =
-          "First of nine free ports: L1, the four HTTP APIs, and the mesh. [default: 8545]")
+          "First of nine free ports: a rollup's L1, the four HTTP APIs, and the mesh. [default: 8545]")
   private int port = 8545;
 
   @Option(
@@ -97,7 +102,7 @@ final class DevProgram extends Subcommand {
       names = "--state",
       paramLabel = "DIR",
       description =
-          "Keep L1 and the members in this directory, and continue from it at the next start. [default: none]")
+          "Keep the whole network in this directory, and continue from it at the next start. [default: none]")
   private @Nullable Path kept;
 
   @Option(
@@ -142,26 +147,25 @@ final class DevProgram extends Subcommand {
     Programs.closeAtExit(this::stop);
     try {
       Path directory = parts.open(Scratch::create).path();
-      DevState given = new DevState(kept == null ? directory.resolve("state") : kept);
+      DevState given =
+          new DevState(kept == null ? directory.resolve("state") : kept, rollup.hasL1());
       boolean isNew = !given.open();
       if (rehearses && isNew) {
         throw new ProgramException(
             "there is nothing to rehearse on: first run the previous version with --state " + kept);
       }
-      if (isNew) {
+      if (isNew && rollup.hasL1()) {
         rollup.requireChoiceOfExit();
       }
       DevState state =
           rehearses ? given.copyForRehearsal(directory.resolve("state"), MEMBERS) : given;
-      DevL1 l1 =
-          parts.open(
-              () -> DevL1.start(anvil, port, directory, state.chain(), kept != null && !rehearses));
-      bundle(directory);
-      await(l1, "waiting for anvil", l1::isListening);
-      String bridge = isNew ? bootstrap(l1, state) : resume(l1, state);
-      describe(l1, GenesisFile.read(state.genesis()), bridge, isNew);
+      if (rollup.hasL1()) {
+        startRollup(directory, state, isNew);
+      } else {
+        startWithoutL1(directory, state, isNew);
+      }
       while (!isStopping) {
-        pause(l1);
+        pause();
       }
     } catch (IOException | RuntimeException e) {
       // Failure policy: after a signal, a step fails only because its parts are closed.
@@ -171,6 +175,41 @@ final class DevProgram extends Subcommand {
     } finally {
       stop();
     }
+  }
+
+  private void startRollup(Path directory, DevState state, boolean isNew)
+      throws IOException, InterruptedException {
+    DevL1 l1 = parts.open(() -> DevL1.start(anvil, port, directory, state.chain(), isKept()));
+    startedL1 = Optional.of(l1);
+    bundle(directory);
+    await("waiting for anvil", l1::isListening);
+    String bridge = isNew ? bootstrap(l1, state) : resume(l1, state);
+    say("L1       " + l1.url() + " (chain id " + DevL1.CHAIN_ID + ")");
+    say("bridge   " + bridge);
+    describeNetwork(state);
+    describeAccounts(isNew);
+    sayReady("import a test key into your wallet, and open ", "rollup");
+  }
+
+  private void startWithoutL1(Path directory, DevState state, boolean isNew)
+      throws IOException, InterruptedException {
+    bundle(directory);
+    if (isNew) {
+      createGenesis(state);
+    }
+    startMembers(state, List.of());
+    if (isNew) {
+      awaitMembers("waiting for the members", _ -> true);
+      Files.createFile(state.readyMark());
+    } else {
+      awaitMigration();
+    }
+    describeNetwork(state);
+    sayReady("open ", "network");
+  }
+
+  private boolean isKept() {
+    return kept != null && !rehearses;
   }
 
   private void stop() {
@@ -196,33 +235,37 @@ final class DevProgram extends Subcommand {
     }
   }
 
-  /** Sets up and starts a new rollup, and returns the address of its bridge contract. */
-  private String bootstrap(DevL1 l1, DevState state) throws IOException, InterruptedException {
+  private Genesis createGenesis(DevState state) throws IOException {
     List<Seat> seats =
         IntStream.rangeClosed(1, MEMBERS)
-            .mapToObj(n -> Seat.of(NodeHome.of(state.home(n)).key()))
+            .mapToObj(n -> rollup.seat(NodeHome.of(state.home(n)).key()))
             .toList();
-    Genesis genesis = Rollup.genesis(seats, rollup.machine(), DevL1.CHAIN_ID);
+    Genesis genesis = rollup.genesis(seats, () -> DevL1.CHAIN_ID);
     Files.writeString(state.genesis(), GenesisFile.format(genesis));
     for (int n = 1; n <= MEMBERS; n++) {
       // Marked keys sign at once, so no member waits for those that start after it.
       NodeHome home = NodeHome.of(state.home(n));
       home.nextStart().markNewKey(home.publicKey());
     }
+    return genesis;
+  }
+
+  /** Sets up and starts a new rollup, and returns the address of its bridge contract. */
+  private String bootstrap(DevL1 l1, DevState state) throws IOException, InterruptedException {
+    Genesis genesis = createGenesis(state);
     tell("deploying the contracts");
     String payer = DevL1.secret(PAYER).toHex();
     String bridge =
         rollup.deployment(genesis).step(1).window(Duration.ofDays(30)).deploy(l1.url(), payer);
-    startMembers(l1, state, bridge);
+    startMembers(state, l1Options(l1, bridge));
     try (L1Wallet wallet = L1Wallet.connect(l1.url(), bridge, payer)) {
-      await(l1, "waiting for the bridge to open", wallet::isOpen);
+      await("waiting for the bridge to open", wallet::isOpen);
     }
     deposit(l1, bridge);
     awaitMembers(
-        l1,
         "waiting for the members to follow L1",
         node -> node.l1Status().position().filter(it -> it.next() >= accounts).isPresent());
-    Files.writeString(state.bridge(), bridge);
+    Files.writeString(state.readyMark(), bridge);
     return bridge;
   }
 
@@ -247,12 +290,16 @@ final class DevProgram extends Subcommand {
   }
 
   private String resume(DevL1 l1, DevState state) throws IOException, InterruptedException {
-    String bridge = Files.readString(state.bridge());
-    Files.writeString(state.bridge(), bridge);
-    startMembers(l1, state, bridge);
+    String bridge = Files.readString(state.readyMark());
+    Files.writeString(state.readyMark(), bridge);
+    startMembers(state, l1Options(l1, bridge));
+    awaitMigration();
+    return bridge;
+  }
+
+  private void awaitMigration() throws IOException, InterruptedException {
     int version = rollup.machine().machineVersion();
     awaitMembers(
-        l1,
         "waiting for machine version " + version + " and its migration",
         node -> {
           StateSummary now = node.summary();
@@ -263,57 +310,61 @@ final class DevProgram extends Subcommand {
             + version
             + " at height "
             + members.getFirst().state().summary().height());
-    return bridge;
   }
 
-  private void startMembers(DevL1 l1, DevState state, String bridge) {
+  private static List<String> l1Options(DevL1 l1, String bridge) {
+    return List.of(
+        "--bridge=" + bridge,
+        "--l1-provider=" + l1.url(),
+        "--l1-public-url=" + l1.url(),
+        "--l1-post-interval=2s",
+        "--l1-poll-interval=500ms",
+        "--gas-per-day=1000000000000");
+  }
+
+  private void startMembers(DevState state, List<String> l1Options) {
     tell("starting four members");
     for (int n = 1; n <= MEMBERS; n++) {
-      CommandLine run =
-          RunProgram.commandLine(
-              rollup,
-              n == 1
-                  ? Map.of(ProviderArguments.PAYER_VARIABLE, DevL1.secret(PAYER).toHex())
-                  : Map.of());
-      run.parseArgs(
-          "--home=" + state.home(n),
-          "--genesis=" + state.genesis(),
-          "--retain=all",
-          "--bridge=" + bridge,
-          "--l1-provider=" + l1.url(),
-          "--l1-public-url=" + l1.url(),
-          "--l1-post-interval=2s",
-          "--l1-poll-interval=500ms",
-          "--gas-per-day=1000000000000",
-          "--port=" + (port + n),
-          "--page-origins=*",
-          "--peer-port=" + (port + MEMBERS + n),
-          "--peers=" + ApiSettings.LOOPBACK + ":" + (port + MEMBERS + 1));
-      Rollup<?> member = parts.open(run.<RunProgram>getCommand()::start).rollup();
+      Map<String, String> environment =
+          n == 1 && rollup.hasL1()
+              ? Map.of(ProviderArguments.PAYER_VARIABLE, DevL1.secret(PAYER).toHex())
+              : Map.of();
+      CommandLine run = rollup.adapt(RunProgram.commandLine(rollup, environment));
+      Stream<String> options =
+          Stream.of(
+              "--home=" + state.home(n),
+              "--genesis=" + state.genesis(),
+              "--retain=all",
+              "--port=" + (port + n),
+              "--page-origins=*",
+              "--peer-port=" + (port + MEMBERS + n),
+              "--peers=" + ApiSettings.LOOPBACK + ":" + (port + MEMBERS + 1));
+      run.parseArgs(Stream.concat(options, l1Options.stream()).toArray(String[]::new));
+      RollupNode member = parts.open(run.<RunProgram>getCommand()::start);
       members.add(member);
       ends.add(member.state().ended().toCompletableFuture());
     }
   }
 
-  private void awaitMembers(DevL1 l1, String step, Predicate<ReplicatedState<?>> isDone)
+  private void awaitMembers(String step, Predicate<ReplicatedState<?>> isDone)
       throws IOException, InterruptedException {
     await(
-        l1,
         step,
         () ->
             members.stream()
                 .allMatch(it -> it.state().readiness().isReady() && isDone.test(it.state())));
   }
 
-  private void describe(DevL1 l1, Genesis genesis, String bridge, boolean isNew) {
-    List<String> urls =
-        IntStream.rangeClosed(1, MEMBERS)
-            .mapToObj(n -> "http://" + ApiSettings.LOOPBACK + ":" + (port + n))
-            .toList();
-    say("L1       " + l1.url() + " (chain id " + DevL1.CHAIN_ID + ")");
-    say("bridge   " + bridge);
-    say("genesis  " + genesis.hash());
-    say("nodes    " + String.join(" ", urls));
+  private String url(int member) {
+    return "http://" + ApiSettings.LOOPBACK + ":" + (port + member);
+  }
+
+  private void describeNetwork(DevState state) {
+    say("genesis  " + GenesisFile.read(state.genesis()).hash());
+    say("nodes    " + IntStream.rangeClosed(1, MEMBERS).mapToObj(this::url).collect(joining(" ")));
+  }
+
+  private void describeAccounts(boolean isNew) {
     for (int account = 0; account < accounts; account++) {
       Bytes secret = DevL1.secret(account);
       say("account  " + EthereumKey.of(secret).address() + " key 0x" + secret.toHex());
@@ -323,21 +374,23 @@ final class DevProgram extends Subcommand {
           (isNew ? "Each has deposited 100 ether. " : "")
               + "These keys are public: never send real funds to them.");
     }
-    String next =
-        rollup.page().filter(Files::isDirectory).isPresent() || rollup.packagedPage().isPresent()
-            ? "import a test key into your wallet, and open " + urls.getFirst()
-            : "try curl " + urls.getFirst() + "/v0/info";
-    String fate =
-        l1.isKept() ? "keeps its state" : rehearses ? "deletes the copy" : "deletes its state";
-    say("ready: " + next + " (Ctrl-C stops the rollup and " + fate + ")");
   }
 
-  private void await(DevL1 l1, String step, Condition condition)
-      throws IOException, InterruptedException {
+  private void sayReady(String toOpenPage, String kind) {
+    String next =
+        rollup.page().filter(Files::isDirectory).isPresent() || rollup.packagedPage().isPresent()
+            ? toOpenPage + url(1)
+            : "try curl " + url(1) + "/v0/info";
+    String fate =
+        isKept() ? "keeps its state" : rehearses ? "deletes the copy" : "deletes its state";
+    say("ready: " + next + " (Ctrl-C stops the " + kind + " and " + fate + ")");
+  }
+
+  private void await(String step, Condition condition) throws IOException, InterruptedException {
     tell(step);
     long begun = System.nanoTime();
     while (!condition.holds()) {
-      pause(l1);
+      pause();
       if (System.nanoTime() - begun > STEP_LIMIT.toNanos()) {
         String why =
             members.stream()
@@ -350,9 +403,11 @@ final class DevProgram extends Subcommand {
   }
 
   /** Waits a moment, and throws if anvil or a member has failed. */
-  private void pause(DevL1 l1) throws IOException, InterruptedException {
+  private void pause() throws IOException, InterruptedException {
     Thread.sleep(200);
-    l1.requireAlive();
+    if (startedL1.isPresent()) {
+      startedL1.get().requireAlive();
+    }
     try {
       ends.forEach(end -> end.getNow(null));
     } catch (CompletionException e) {

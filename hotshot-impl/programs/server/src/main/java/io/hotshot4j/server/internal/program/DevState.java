@@ -12,10 +12,10 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * The directory in which the {@code dev} command keeps the L1 chain, the genesis and each member's
- * data directory.
+ * The directory in which the {@code dev} command keeps the genesis, each member's data directory
+ * and a rollup's L1 chain.
  */
-record DevState(Path directory) {
+record DevState(Path directory, boolean hasL1) {
   Path home(int member) {
     return directory.resolve("node" + member);
   }
@@ -29,22 +29,26 @@ record DevState(Path directory) {
   }
 
   /**
-   * Returns the file that holds the bridge contract's address. It is written at the end of a first
-   * start, and again at each later one.
+   * Returns the file that is written at the end of a first start. A rollup's holds the bridge
+   * contract's address, and is written again at each later start.
    */
-  Path bridge() {
-    return directory.resolve("bridge");
+  Path readyMark() {
+    return directory.resolve(hasL1 ? "bridge" : "ready");
   }
 
-  /** Returns whether the directory has a stopped rollup, or false if it is empty or was missing. */
+  /**
+   * Returns whether the directory has a stopped network, or false if it is empty or was missing.
+   */
   boolean open() throws IOException {
     DurableFiles.createDirectories(directory);
-    if (Files.exists(bridge())) {
+    if (Files.exists(readyMark())) {
       PrivateFiles.restrictDirectory(directory);
       Programs.expecting(NodeHome.of(home(1))::lock, NodeException.class).close();
-      if (Files.notExists(chain())
-          || Files.getLastModifiedTime(chain()).compareTo(Files.getLastModifiedTime(bridge()))
-              < 0) {
+      if (hasL1
+          && (Files.notExists(chain())
+              || Files.getLastModifiedTime(chain())
+                      .compareTo(Files.getLastModifiedTime(readyMark()))
+                  < 0)) {
         throw new ProgramException(
             "anvil has not saved its chain in "
                 + directory
@@ -57,8 +61,9 @@ record DevState(Path directory) {
         throw new ProgramException(
             "--state: "
                 + directory
-                + " is neither empty nor the state of a rollup that has become ready;"
-                + " empty it, or name another directory");
+                + " is neither empty nor the state of a "
+                + (hasL1 ? "rollup" : "network without L1")
+                + " that has become ready; empty it, or name another directory");
       }
     }
     PrivateFiles.restrictDirectory(directory);
@@ -68,7 +73,7 @@ record DevState(Path directory) {
   /** Returns a copy whose last member lacks its database, and so executes every block again. */
   DevState copyForRehearsal(Path target, int members) throws IOException {
     Path source = directory.toRealPath();
-    DevState copy = new DevState(target);
+    DevState copy = new DevState(target, hasL1);
     try (Stream<Path> files = Files.walk(source)) {
       for (Path file : files.toList()) {
         Path next = target.resolve(source.relativize(file));

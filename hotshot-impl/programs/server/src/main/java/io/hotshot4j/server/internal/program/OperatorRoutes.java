@@ -29,7 +29,6 @@ import io.hotshot4j.program.internal.members.GenesisFile;
 import io.hotshot4j.program.internal.members.MemberGateway;
 import io.hotshot4j.program.internal.members.MemberRoutes;
 import io.hotshot4j.program.internal.members.MembersStatus;
-import io.hotshot4j.rollup.Rollup;
 import io.hotshot4j.settlement.EthereumStatus;
 import io.hotshot4j.state.EventDigest;
 import io.hotshot4j.support.internal.text.FailureText;
@@ -52,7 +51,7 @@ import java.util.concurrent.TimeoutException;
  * @param nonce a value in the bearer tokens that differs for each start, so that nobody can replay
  *     a consent that a restart has ended
  */
-record OperatorRoutes(Rollup<?> rollup, KeyPair key, String nonce) implements MemberGateway {
+record OperatorRoutes(StartedNode node, KeyPair key, String nonce) implements MemberGateway {
   private static final String BASE = "/v0";
 
   AutoCloseable serve(int port) {
@@ -88,7 +87,10 @@ record OperatorRoutes(Rollup<?> rollup, KeyPair key, String nonce) implements Me
   }
 
   private void l1(Context context) throws IOException {
-    EthereumStatus status = rollup.status();
+    EthereumStatus status =
+        node.rollup()
+            .orElseThrow(() -> ApiError.notFound("no_bridge", "this network has no L1"))
+            .status();
     Json.write(context, L1Report.of(status.follower().flatMap(L1Status::position), status));
   }
 
@@ -115,7 +117,7 @@ record OperatorRoutes(Rollup<?> rollup, KeyPair key, String nonce) implements Me
     long number = Parameters.number(context.pathParam("number"), "number", consent.limit());
     requireToken(context, consent.token(key, nonce, number));
     try {
-      consent.giveAt(rollup.state(), number);
+      consent.giveAt(node.state(), number);
     } catch (IllegalArgumentException | IllegalStateException e) {
       throw ApiError.of(409, "refused", FailureText.message(e));
     }
@@ -128,7 +130,7 @@ record OperatorRoutes(Rollup<?> rollup, KeyPair key, String nonce) implements Me
    */
   private void snapshot(Context context) throws IOException, InterruptedException {
     requireToken(context, SnapshotProgram.token(key, nonce));
-    var height = rollup.state().engine().takeSnapshot().thenApply(Object::toString);
+    var height = node.state().engine().takeSnapshot().thenApply(Object::toString);
     try {
       Json.write(context, height.toCompletableFuture().get(10, SECONDS));
     } catch (TimeoutException _) {
@@ -143,7 +145,7 @@ record OperatorRoutes(Rollup<?> rollup, KeyPair key, String nonce) implements Me
     var to = new BlockHeight(Parameters.height(context, "to"));
     CompletableFuture<EventDigest> digest;
     try {
-      digest = EventDigest.of(rollup.state(), from, to);
+      digest = EventDigest.of(node.state(), from, to);
     } catch (IllegalArgumentException | IllegalStateException | HotShotException e) {
       throw ApiError.of(409, "refused", FailureText.message(e));
     }
@@ -167,34 +169,33 @@ record OperatorRoutes(Rollup<?> rollup, KeyPair key, String nonce) implements Me
   }
 
   private Genesis genesis() {
-    return rollup.state().engine().epochs().latest().genesis();
+    return node.state().engine().epochs().latest().genesis();
   }
 
   @Override
   public boolean submitChange(Change change) {
-    return rollup.members().submit(change);
+    return node.members().submit(change);
   }
 
   @Override
   public Optional<MembersStatus> membersStatus() {
     Optional<String> keyProblem =
-        Optional.ofNullable(rollup.status().problems().get(EthereumStatus.Cause.WRONG_KEY));
-    return rollup
-        .members()
+        node.rollup().map(it -> it.status().problems().get(EthereumStatus.Cause.WRONG_KEY));
+    return node.members()
         .status()
         .map(now ->
             MembersStatus.of(
-                key.publicKey(), now, rollup.state().engine().epochStatus(), keyProblem));
+                key.publicKey(), now, node.state().engine().epochStatus(), keyProblem));
   }
 
   @Override
   public Optional<Roster> roster(Epoch epoch) {
-    return rollup.members().roster(epoch);
+    return node.members().roster(epoch);
   }
 
   @Override
   public boolean hasStarted() {
-    return rollup.members().status().isPresent();
+    return node.members().status().isPresent();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.hotshot4j.server.internal.program;
 
 import io.hotshot4j.api.Timing;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
@@ -55,7 +56,7 @@ final class RollupNode implements AutoCloseable {
   private static final String SQLITE_OPTIONS = "?journal_mode=WAL&synchronous=NORMAL";
 
   private final Resources parts = new Resources();
-  private final Rollup<?> rollup;
+  private final StartedNode started;
 
   /** Starts the node, or closes what it has opened and throws. */
   RollupNode(Definition definition, RunArguments given, Program command, boolean warmsUp) {
@@ -76,29 +77,39 @@ final class RollupNode implements AutoCloseable {
     }
     NodeHome home = NodeHome.of(given.home);
     KeyPair key = key(home, given, command);
-    if (given.genesis == null && home.genesis().isEmpty()) {
-      throw new ProgramException(
-          "a new node needs --genesis, the file from " + command.names().command("genesis"));
-    }
+    Optional<Genesis> named = Optional.ofNullable(given.genesis).map(GenesisFile::read);
+    WithoutL1.requireSameKind(
+        definition,
+        named
+            .or(home::genesis)
+            .orElseThrow(() ->
+                new ProgramException(
+                    "a new node needs --genesis, the file from "
+                        + command.names().command("genesis"))));
     LogOutput.setNode(key.publicKey().toString());
     SqliteLibrary.place(Optional.of(given.home));
     try {
       NodeHome locked = parts.open(home::lock);
       StateBuilder<?> node =
           node(definition.machine(), locked, key, given).tables(definition.types().tables());
+      named.ifPresent(node::genesis);
       if (warmsUp) {
         warmUp(node);
       }
       try (StartingApi probes = new StartingApi(api)) {
         node.engine(it -> it.onStartStep(probes::onStep));
-        Rollup.Builder<?> builder = onL1(node, given, command).key(key);
-        definition.balances().ifPresent(builder::balances);
-        rollup = parts.open(builder::start);
+        started =
+            parts.open(() ->
+                definition.hasL1()
+                    ? StartedNode.onL1(onL1(definition, node, given, command).key(key))
+                    : StartedNode.withoutL1(node));
       }
-      given.epochs.get().uncertifiedEnd().ifPresent(rollup::allowUncertifiedEnd);
+      started
+          .rollup()
+          .ifPresent(it -> given.epochs.get().uncertifiedEnd().ifPresent(it::allowUncertifiedEnd));
       if (given.operatorPort != 0) {
         parts.open(() ->
-            new OperatorRoutes(rollup, key, UUID.randomUUID().toString())
+            new OperatorRoutes(started, key, UUID.randomUUID().toString())
                 .serve(given.operatorPort));
       }
       serve(definition, given, api, key.publicKey());
@@ -150,7 +161,7 @@ final class RollupNode implements AutoCloseable {
     // As a URI, because the driver would take a question mark in the path for its options.
     String database = "jdbc:sqlite:" + home.path().resolve(DATABASE).toUri() + SQLITE_OPTIONS;
     StateBuilder<?> node = ReplicatedState.builder(machine, Backend.jdbc(database));
-    Optional.ofNullable(given.genesis).map(GenesisFile::read).ifPresent(node::genesis);
+    Optional.ofNullable(given.receiptBytes).ifPresent(node::retainedReceiptBytes);
     Retain retain = given.retain;
     if (retain != null) {
       retain
@@ -169,9 +180,11 @@ final class RollupNode implements AutoCloseable {
         .engine(it -> it.deny(denied));
   }
 
-  private static Rollup.Builder<?> onL1(StateBuilder<?> node, RunArguments given, Program command) {
+  private static Rollup.Builder<?> onL1(
+      Definition definition, StateBuilder<?> node, RunArguments given, Program command) {
     Rollup.Builder<?> builder =
         Rollup.builder(node, String.valueOf(given.bridge), given.l1.providers);
+    definition.balances().ifPresent(builder::balances);
     given.l1.payer(command.environment()).ifPresent(builder::payer);
     Optional.ofNullable(given.stakeTable).map(String::valueOf).ifPresent(builder::stakeTable);
     Optional.ofNullable(given.postInterval).ifPresent(builder::interval);
@@ -182,20 +195,23 @@ final class RollupNode implements AutoCloseable {
 
   private void serve(
       Definition definition, RunArguments given, ApiSettings settings, PublicKey key) {
-    ReplicatedState<?> node = rollup.state();
+    ReplicatedState<?> node = started.state();
     Meters meters = parts.open(Meters::new);
     meters.watchDisk(given.home);
     HotShotMeters.following(node::engine).bindTo(meters.registry());
     HotShotMeters.ofState(node::metrics).bindTo(meters.registry());
-    HotShotMeters.ofEthereum(() -> rollup.status().metrics(Instant.now()))
-        .bindTo(meters.registry());
     RollupApi.Builder api =
         RollupApi.of(node)
-            .bridge(rollup, String.valueOf(given.bridge))
             .recovery(new Reporter(key, ExternalState.NONE))
             .types(definition.types())
             .simulations(given.simulates)
             .metrics(meters.registry());
+    if (started.rollup().isPresent()) {
+      Rollup<?> rollup = started.rollup().get();
+      HotShotMeters.ofEthereum(() -> rollup.status().metrics(Instant.now()))
+          .bindTo(meters.registry());
+      api.bridge(rollup, String.valueOf(given.bridge));
+    }
     Optional.ofNullable(given.publicL1).ifPresent(api::l1Url);
     definition.packagedPage().ifPresent(base -> api.packagedPage(definition.loader(), base));
     Optional.ofNullable(given.page)
@@ -205,8 +221,13 @@ final class RollupNode implements AutoCloseable {
     parts.open(() -> api.start(settings));
   }
 
-  Rollup<?> rollup() {
-    return rollup;
+  ReplicatedState<?> state() {
+    return started.state();
+  }
+
+  /** Returns a rollup's first problem with L1, if it has one. */
+  Optional<String> problem() {
+    return started.rollup().flatMap(Rollup::problem);
   }
 
   @Override

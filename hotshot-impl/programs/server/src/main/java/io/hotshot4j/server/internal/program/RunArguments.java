@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 /** The options of {@code run}. */
 final class RunArguments {
@@ -28,6 +29,20 @@ final class RunArguments {
     @Override
     public Integer convert(String value) {
       return (int) Converters.number(value, 1, 64);
+    }
+  }
+
+  static final class ReceiptBytes implements ITypeConverter<Long> {
+    @Override
+    public Long convert(String value) {
+      if (value.strip().equalsIgnoreCase("all")) {
+        return Long.MAX_VALUE;
+      }
+      try {
+        return new Converters.Size().convert(value);
+      } catch (TypeConversionException e) {
+        throw new TypeConversionException(e.getMessage() + ", or 'all'");
+      }
     }
   }
 
@@ -60,6 +75,15 @@ final class RunArguments {
       converter = Retain.Converter.class,
       description = Retain.HELP + " [default: the last hour, from 64 MiB to 1 GiB]")
   @Nullable Retain retain;
+
+  @Option(
+      names = "--retain-receipts",
+      paramLabel = "SIZE",
+      converter = ReceiptBytes.class,
+      description =
+          "Receipts to retain, from which the API serves events and past calls: 'all', or a size"
+              + " such as 10G. Older ones are pruned from this node. [default: 256M]")
+  @Nullable Long receiptBytes;
 
   @Option(
       names = "--port",
@@ -106,7 +130,7 @@ final class RunArguments {
       paramLabel = "PORT",
       converter = Converters.Port.class,
       description =
-          "Port on 127.0.0.1 for /v0/status/l1 and the commands members, stakes and approve. [default: closed]")
+          "Port on 127.0.0.1 for the commands that take --url or --node, and a rollup's /v0/status/l1. [default: closed]")
   int operatorPort;
 
   @Option(

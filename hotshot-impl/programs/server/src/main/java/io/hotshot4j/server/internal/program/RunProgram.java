@@ -20,10 +20,12 @@ import picocli.CommandLine.Model.CommandSpec;
     sortOptions = false,
     usageHelpAutoWidth = true,
     description =
-        "Runs a node, with its state in SQLite. The founders of a new network first need"
-            + " '${bundle:program} mark-new-key'. At least one node needs a payer, or the bridge never opens."
-            + " An option overrides its environment variable.")
+        RunProgram.DESCRIPTION + " At least one node needs a payer, or the bridge never opens.")
 final class RunProgram extends Program {
+  static final String DESCRIPTION =
+      "Runs a node, with its state in SQLite. An option overrides its environment variable. The"
+          + " founders of a new network first need '${bundle:program} mark-new-key'.";
+
   /**
    * The help texts, by option name, that replace those of options shared with the sequencer
    * program, whose wording would be wrong for a rollup.
@@ -60,7 +62,7 @@ final class RunProgram extends Program {
   public Integer call() {
     service.begin();
     RollupNode node = start(arguments.warmUp.isOn());
-    return Programs.runUntil(node.rollup().state().ended(), node);
+    return Programs.runUntil(node.state().ended(), node);
   }
 
   RollupNode start() {

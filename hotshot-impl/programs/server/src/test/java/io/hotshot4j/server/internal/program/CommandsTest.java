@@ -14,6 +14,7 @@ import ch.qos.logback.core.joran.spi.JoranException;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
@@ -26,10 +27,12 @@ import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.members.ChangeFile;
 import io.hotshot4j.program.internal.cli.ProgramNames;
 import io.hotshot4j.program.internal.members.GenesisFile;
+import io.hotshot4j.rollup.Rollup;
 import io.hotshot4j.server.RollupProgram;
 import io.hotshot4j.server.internal.api.MachineTypes;
 import io.hotshot4j.settlement.internal.l1.BridgeKind;
 import io.hotshot4j.state.Consistency;
+import io.hotshot4j.state.StateRules;
 import io.hotshot4j.state.StateSummary;
 import io.hotshot4j.state.internal.app.StateAdviceNames;
 import io.hotshot4j.state.machine.Outcome;
@@ -49,6 +52,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
+import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -81,6 +85,7 @@ class CommandsTest {
   private static final Definition UNDECIDED =
       new Definition("bank", MACHINE, MachineTypes.NONE, Optional.empty());
   private static final Definition BANK = UNDECIDED.withExit(Optional.empty());
+  private static final Definition LEDGER = UNDECIDED.withoutL1();
 
   private final Path directory;
   private final Map<String, String> environment = new HashMap<>();
@@ -328,6 +333,7 @@ class CommandsTest {
         "2 | not between 14d and 180d | deploy --exit-delay 13d",
         "2 | expected upgrade, rules or refund | approve all 1 --key ~/a/key.pem --url URL",
         "2 | at least 1000 | run --home ~/a --retain 5",
+        "2 | such as 100M, or | run --home ~/a --retain-receipts 5",
         "2 | 64 hex digits | recover ~/a --absent 12",
         "2 | is not a URL | recover ~/a nowhere",
         "2 | from 0 to 9 | dev --accounts 10",
@@ -362,7 +368,7 @@ class CommandsTest {
   void aNodeStartsNoChainAndOpensNoOperatorsRouteByDefault() throws IOException {
     setUp("a", "b", "c", "d");
     try (RollupNode node = start("--home ~/a --genesis ~/genesis.json")) {
-      Supplier<String> detail = () -> node.rollup().state().readiness().detail();
+      Supplier<String> detail = () -> node.state().readiness().detail();
       Eventually.until(
           "it waits for a chain", () -> detail.get().contains("no peer has shown a chain"), detail);
       assertTrue(detail.get().contains("'bank mark-new-key DIR'"), detail);
@@ -383,7 +389,7 @@ class CommandsTest {
     int operator = FreePorts.next();
     try (RollupNode node = found("a?b", "--genesis ~/genesis.json --operator-port " + operator);
         Http http = new Http("staker", 1 << 16)) {
-      Eventually.until("readiness", () -> node.rollup().state().readiness().isReady());
+      Eventually.until("readiness", () -> node.state().readiness().isReady());
       for (String host : List.of("evil.example", "127.0.0.1.evil.example", "localhost:9")) {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), operator)) {
           socket
@@ -396,7 +402,7 @@ class CommandsTest {
               host);
         }
       }
-      node.rollup().state().read(Consistency.LINEARIZABLE, StateView::height).join();
+      node.state().read(Consistency.LINEARIZABLE, StateView::height).join();
       String options = " --url " + url(operator) + " --key ~/";
       refused(1, "must be this node's key", "approve rules 3" + options + "other.pem");
       assertTrue(
@@ -434,7 +440,7 @@ class CommandsTest {
     Files.createDirectory(directory.resolve("b"));
     advises("the key is missing", "b");
     try (RollupNode node = found("a", "--genesis ~/genesis.json --retain 2d")) {
-      Eventually.until("readiness", () -> node.rollup().state().readiness().isReady());
+      Eventually.until("readiness", () -> node.state().readiness().isReady());
       call(node, 1);
       advises("this node is ready", "a");
       advises("running on another directory", "b --key ~/a/key.pem");
@@ -474,11 +480,11 @@ class CommandsTest {
     BlockHeight height;
     BlockHeight second;
     try (RollupNode node = found("a", "--genesis ~/genesis.json")) {
-      height = node.rollup().state().execute(Transaction.ofUtf8("pay")).join().height();
+      height = node.state().execute(Transaction.ofUtf8("pay")).join().height();
       succeed("replay ~/a --to " + height + " --report ~/good");
       refused(1, "stop it first", "replay ~/a --from ~/a/machine-state.db");
-      second = node.rollup().state().execute(Transaction.ofUtf8("pay")).join().height();
-      node.rollup().state().engine().takeSnapshot().toCompletableFuture().join();
+      second = node.state().execute(Transaction.ofUtf8("pay")).join().height();
+      node.state().engine().takeSnapshot().toCompletableFuture().join();
     }
     Map<Path, Bytes> before = contents();
     assertTrue(succeed("replay ~/a").startsWith("good: blocks 1 to"));
@@ -513,18 +519,17 @@ class CommandsTest {
             found("a", "--retain 1000 --peer-observers 1 --peer-port " + mesh + network);
         RollupNode archive =
             start("--home ~/archive --retain all --port " + FreePorts.next() + network)) {
-      Eventually.until("readiness", () -> archive.rollup().state().readiness().isReady());
+      Eventually.until("readiness", () -> archive.state().readiness().isReady());
       // The log prunes segments of 64 MiB.
       for (int i = 0; i < (untilPruned ? 300 : 3); i++) {
         call(member, 240_000);
       }
       do {
         call(member, 1);
-        expected = member.rollup().state().summary();
+        expected = member.state().summary();
         awaitHeight(archive, expected.height().value() - 200);
         assertTrue(expected.height().value() < 5_000, "the member does not prune");
-      } while (untilPruned
-          && member.rollup().state().engine().decided(new BlockHeight(1)).isPresent());
+      } while (untilPruned && member.state().engine().decided(new BlockHeight(1)).isPresent());
       awaitHeight(archive, expected.height().value());
     }
     succeed("export ~/archive ~/chain --to " + expected.height());
@@ -532,17 +537,16 @@ class CommandsTest {
     succeed("keys ~/replay/key.pem");
     try (RollupNode replay = start("--home ~/replay --retain all")) {
       awaitHeight(replay, expected.height().value());
-      assertEquals(expected.commitment(), replay.rollup().state().summary().commitment());
+      assertEquals(expected.commitment(), replay.state().summary().commitment());
     }
   }
 
   private static void call(RollupNode node, int bytes) {
-    node.rollup().state().execute(Transaction.of(Bytes.wrap(new byte[bytes]))).join();
+    node.state().execute(Transaction.of(Bytes.wrap(new byte[bytes]))).join();
   }
 
   private static void awaitHeight(RollupNode node, long height) {
-    Eventually.until(
-        "height " + height, () -> node.rollup().state().summary().height().value() >= height);
+    Eventually.until("height " + height, () -> node.state().summary().height().value() >= height);
   }
 
   private void advises(String words, String arguments) {
@@ -591,8 +595,143 @@ class CommandsTest {
         IllegalArgumentException.class, () -> program.expose(Counters.of("cash", Long.class)));
   }
 
+  private void leaveL1() {
+    program = LEDGER;
+    environment.keySet().removeAll(List.of("ROLLUP_L1_PROVIDER", "ROLLUP_BRIDGE"));
+  }
+
+  @Test
+  void withoutL1TheHelpOffersNothingThatNeedsIt() {
+    program = LEDGER;
+    assertEquals(1 + 21 + 5, checkHelp(""));
+    for (String command : List.of("", "dev ", "genesis ", "run ", "approve ")) {
+      String help = succeed(command + "--help");
+      assertFalse(
+          Pattern.compile("--l1-|bridge|payer|anvil|gas|deposit").matcher(help).find(), help);
+    }
+    refused(2, "genesis, run, mark-new-key, members, approve,", "start");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "'deploy' is | deploy --genesis ~/genesis.json",
+        "'stakes' is | stakes register",
+        "'exit' is | exit",
+        "a refund is | approve refund 0 --key ~/key.pem --url http://127.0.0.1:1",
+        "--l1-chain-id is | genesis --l1-chain-id 1 ~/a.json",
+        "--accounts is | dev --accounts 1",
+        "--gas-per-day is | run --home ~/a --gas-per-day 5",
+        "--l1-provider (from | run --home ~/a --config ~/options"
+      },
+      quoteCharacter = '"')
+  void withoutL1ItsCommandsAndOptionsAreRefused(String what, String command) throws IOException {
+    leaveL1();
+    Files.writeString(directory.resolve("options"), "l1-provider = http://127.0.0.1:1\n");
+    refused(2, what, command);
+    refused(2, "only for a rollup", command);
+  }
+
+  @Test
+  void aRollupsChainNeverRunsWithoutItsL1() throws IOException {
+    setUp("a");
+    Genesis named = GenesisFile.read(directory.resolve("genesis.json"));
+    program = LEDGER;
+    refused(2, "ROLLUP_BRIDGE", "run --home ~/a --genesis ~/genesis.json");
+    leaveL1();
+    // The second is as in release 8. The third gets its addresses from a change of members.
+    for (Genesis genesis :
+        List.of(
+            named,
+            GenesisL1.unnamed(named),
+            StateRules.newest(Genesis.of(named.committee()), MACHINE))) {
+      Files.writeString(directory.resolve("a/genesis.json"), GenesisFile.format(genesis));
+      refused(1, "must not run without its L1", "run --home ~/a");
+      refused(1, "must not run without its L1", "run --home ~/a --genesis ~/a/genesis.json");
+    }
+    program = BANK;
+    refused(2, "missing --bridge", "run --home ~/a");
+    assertFalse(NodeHome.of(directory.resolve("a")).hasRun());
+  }
+
+  @Test
+  void aNetworkWithoutL1NeverGetsABridge() throws IOException {
+    Map<String, String> forL1 = Map.copyOf(environment);
+    leaveL1();
+    String hash = setUp("a");
+    assertEquals(Optional.empty(), ChangeFile.readEntry(directory.resolve("a.json")).address());
+    assertNotEquals(hash, succeed("genesis ~/a.json --out ~/second.json").strip());
+    program = BANK;
+    environment.putAll(forL1);
+    environment.put("ROLLUP_PAYER", "%064x".formatted(1));
+    refused(1, "network without L1", "run --home ~/a --genesis ~/genesis.json");
+    refused(1, "network without L1", "deploy --genesis ~/genesis.json");
+    Membership first = Membership.of(GenesisFile.read(directory.resolve("genesis.json")));
+    Exception refusal =
+        assertThrows(IllegalArgumentException.class, () -> Rollup.deployment(first));
+    assertTrue(String.valueOf(refusal.getMessage()).contains("network without L1"));
+    RollupProgram plain = RollupProgram.of(MACHINE);
+    assertThrows(IllegalStateException.class, () -> plain.withoutL1().withoutExit());
+    assertThrows(IllegalStateException.class, () -> plain.withoutExit().withoutL1());
+  }
+
+  @Test
+  @Tag("slow")
+  void aNodeWithoutL1KeepsItsReceiptsAndReplays() throws IOException {
+    leaveL1();
+    setUp("a");
+    succeed("mark-new-key ~/a");
+    int operator = FreePorts.next();
+    String options = "--home ~/a --genesis ~/genesis.json --retain all --operator-port " + operator;
+    String calls = "/v0/calls?consistency=linearizable&id=0x" + "00".repeat(32);
+    for (String receipts : List.of("all", "10K")) {
+      try (RollupNode node = start(options + " --retain-receipts " + receipts);
+          Http http = new Http("user", 1 << 20)) {
+        Eventually.until("readiness", () -> node.state().readiness().isReady());
+        call(node, 20_000);
+        call(node, 20_000);
+        Json page = http.getJson(URI.create(url(port)), calls, Eventually.LIMIT);
+        assertEquals(receipts.equals("all"), page.field("oldest").text().equals("1"));
+        String address = "?to=0x" + "12".repeat(20);
+        for (String route :
+            List.of(
+                url(port) + "/v0/deposits?index=0",
+                url(port) + "/v0/withdrawals" + address,
+                url(port) + "/v0/claims" + address,
+                url(operator) + "/v0/status/l1")) {
+          Http.Response answer =
+              http.send(HttpRequest.newBuilder(URI.create(route)), Eventually.LIMIT);
+          assertTrue(new String(answer.body(), UTF_8).contains("no_bridge"), route);
+        }
+        advises("this node is ready", "a");
+      }
+    }
+    assertTrue(succeed("replay ~/a").contains("with 4 calls"));
+  }
+
+  @Test
+  @Tag("slow")
+  void withoutL1NoContractNeedsTheKeyOfANonMember() throws IOException {
+    leaveL1();
+    setUp("a");
+    succeed("keys ~/b/key.pem");
+    int mesh = FreePorts.next();
+    int operator = FreePorts.next();
+    String network = " --genesis ~/genesis.json --peers 127.0.0.1:" + mesh;
+    String ports = " --port " + FreePorts.next() + " --operator-port " + operator;
+    try (RollupNode _ = found("a", "--peer-observers 1 --peer-port " + mesh + network);
+        RollupNode observer = start("--home ~/b" + ports + network)) {
+      Eventually.until("readiness", () -> observer.state().readiness().isReady());
+      Supplier<String> status = () -> succeed("members status --url " + url(operator));
+      Eventually.until(
+          "the key is free", () -> status.get().matches("(?s).*may destroy key: +yes.*"), status);
+    }
+  }
+
   private String setUp(String... members) throws IOException {
-    StringBuilder command = new StringBuilder("genesis --l1-chain-id 31337 --out ~/genesis.json");
+    StringBuilder command = new StringBuilder("genesis --out ~/genesis.json");
+    command.append(program.hasL1() ? " --l1-chain-id 31337" : "");
     for (String name : members) {
       Files.writeString(
           directory.resolve(name + ".json"), succeed("keys --member ~/" + name + "/key.pem"));
@@ -607,7 +746,7 @@ class CommandsTest {
   }
 
   private RollupNode start(String options) {
-    CommandLine run = RunProgram.commandLine(BANK, environment);
+    CommandLine run = program.adapt(RunProgram.commandLine(program, environment));
     run.parseArgs(words(options).toArray(String[]::new));
     return run.<RunProgram>getCommand().start();
   }
