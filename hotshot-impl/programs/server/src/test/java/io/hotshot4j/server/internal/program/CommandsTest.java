@@ -704,6 +704,9 @@ class CommandsTest {
               http.send(HttpRequest.newBuilder(URI.create(route)), Eventually.LIMIT);
           assertTrue(new String(answer.body(), UTF_8).contains("no_bridge"), route);
         }
+        var scrape = HttpRequest.newBuilder(URI.create(url(port) + "/metrics"));
+        String metrics = new String(http.send(scrape, Eventually.LIMIT).body(), UTF_8);
+        assertTrue(metrics.contains("hotshot_state_") && !metrics.contains("hotshot_settlement_"));
         advises("this node is ready", "a");
       }
     }
