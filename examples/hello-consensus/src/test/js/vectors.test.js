@@ -101,6 +101,43 @@ test("values have the encoding of the specification, and others say what is allo
   }
 });
 
+test("decimals, dates, UUIDs and maps have the encoding of the specification", () => {
+  const [date, uuid, string, account] = ["date", "uuid", "string", "account"].map((type) => ({
+    type,
+  }));
+  const decimal = { type: "decimal", positive: false };
+  const map = (key) => ({ type: "map", key, item: decimal });
+  const of = (...keys) => new Map(keys.map((key) => [key, "1"]));
+  const id = "f81d4fae-7dec-11d0-a765-00a0c91e6bf6";
+  const schema = record({ id: uuid, due: date, lines: map(string) });
+  const lines = new Map(Object.entries({ tea: "19.9", milk: "100" }));
+  const json = `{"id":"${id}","due":"2030-01-31","lines":[["milk","100"],["tea","19.9"]]}`;
+  assert.equal(encode(schema, { id, due: "2030-01-31", lines }, "it"), json);
+  assert.deepEqual(decode(schema, JSON.parse(json)), { id, due: "2030-01-31", lines });
+
+  const texts = ["19.90", "100.0", "-0.0", "-0.50", "0"].map((it) => encode(decimal, it, "it"));
+  assert.deepEqual(texts, ['"19.9"', '"100"', '"0"', '"-0.5"', '"0"']);
+  const order = (key, ...all) => [
+    ...decode(map(key), JSON.parse(encode(map(key), of(...all), "it"))).keys(),
+  ];
+  assert.deepEqual(order(integer, 10n, -1n, 9n, -9n), [-9n, -1n, 9n, 10n]);
+  assert.deepEqual(order(string, "é", "a/", "a.", "a"), ["a", "a.", "a/", "é"]);
+  const [accounts, owner] = [new Set(), `0x${"ab".repeat(20)}`];
+  encode(map(account), of(owner), "it", accounts);
+  assert.deepEqual([...accounts], [owner]);
+
+  for (const [type, ...values] of [
+    [decimal, 1.5, "1e3", "01", "1.", ".5", "9".repeat(79), `0.${"1".repeat(79)}`],
+    [{ ...decimal, positive: true }, "0", "-0.0", "-0.5"],
+    [date, "2030-02-30", "2030-13-01", "2030-1-1", new Date(0)],
+    [uuid, id.toUpperCase(), "1-1-1-1-1"],
+    [map(account), {}, of(owner, `0x${"AB".repeat(20)}`)],
+  ]) {
+    for (const value of values) assert.throws(() => encode(type, value, "it"), /it must be/);
+  }
+  assert.throws(() => decode(map(string), [["a"]]), /must be a Map/);
+});
+
 test("a node's schema cannot change which key is proved", () => {
   const key = (...rest) => hexToString(storeKey("t", ...rest));
   const order = { side: "BUY", price: 500n, rank: -2n };

@@ -8,7 +8,7 @@ import { check, hex } from "./bytes.js";
 /**
  * A node's description of a value's type. It has only the members that belong to its `type`.
  * @typedef {{ type: string, name: string, min: string, max: string,
- *   item: Schema, fields: Schema[], cases: Schema[] }} Schema
+ *   positive: boolean, key: Schema, item: Schema, fields: Schema[], cases: Schema[] }} Schema
  * @typedef {object} Schemas
  * @property {Schema} [calls]
  * @property {Schema} [result]
@@ -32,11 +32,12 @@ const isDecimal = (text) => matches(text, /^(0|-?[1-9]\d{0,77})$/);
 
 /** Throws if a node's schema is malformed. Types of later releases pass. @param {Schema} schema */
 function checkSchema(schema) {
-  const { type, min, max, item } = schema;
+  const { type, min, max, key, item } = schema;
   check(typeof type === "string", "a schema has no type");
   check(type !== "integer" || [min, max].every(isDecimal), "an integer has no limits");
   check(type !== "uint256" || isDecimal(min), "an integer has no limits");
-  if (type === "list" || type === "optional") checkSchema(item);
+  if (type === "map") checkSchema(key);
+  if (type === "list" || type === "optional" || type === "map") checkSchema(item);
   const parts = partsOf(schema);
   for (const name of names(parts)) check(typeof name === "string", "a part has no name");
   if (type !== "enum") parts.forEach(checkSchema);
@@ -62,7 +63,8 @@ const quote = (text) => `"${text.replace(/["\\]|[^ -~]/g, escapeUnit)}"`;
  * it to `accounts`, spelled as they were given.
  * @type {(schema: Schema, value: any, name: string, accounts?: Set<string>) => string}
  */
-export function encode({ type, min, max, item, fields, cases }, value, name, accounts) {
+export function encode(schema, value, name, accounts) {
+  const { type, min, max, positive, key, item, fields, cases } = schema;
   /** @type {(condition: boolean, allowed: string) => void} */
   const expect = (condition, allowed) => check(condition, `${name} must be ${allowed}`);
   /** @param {Schema[]} parts */
@@ -86,6 +88,35 @@ export function encode({ type, min, max, item, fields, cases }, value, name, acc
         "a Date of the years 0 to 9999",
       );
       return quote(value.toJSON());
+    case "decimal": {
+      const form = /^(-?(?:0|[1-9]\d{0,77}))(?:\.(?=\d)(\d{0,77}[1-9])?0*)?$/;
+      expect(matches(value, form), 'text such as "19.90", of up to 78 digits on each side');
+      const [, whole, fraction] = form.exec(value) ?? [];
+      const text = fraction ? `${whole}.${fraction}` : `${BigInt(whole)}`;
+      expect(!positive || (text !== "0" && !text.startsWith("-")), "above 0");
+      return quote(text);
+    }
+    case "date":
+      expect(
+        matches(value, /^\d{4}-\d\d-\d\d$/) && new Date(value).toJSON()?.startsWith(value),
+        'a date such as "2030-01-31"',
+      );
+      return quote(value);
+    case "uuid":
+      expect(matches(value, /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/), "a UUID in lower case");
+      return quote(value);
+    case "map": {
+      expect(value instanceof Map, "a Map");
+      /** @type {Map<string, string>} The pairs, by a text that sorts as their keys do. */
+      const pairs = new Map();
+      for (const [each, its] of value) {
+        const json = encode(key, each, `a key of ${name}`, accounts);
+        const rank = key.type === "string" ? each : partText([key, each]);
+        pairs.set(rank, `[${json},${encode(item, its, `${name}[${json}]`, accounts)}]`);
+      }
+      expect(pairs.size === value.size, "a Map with each key once");
+      return `[${[...pairs.keys()].sort().map((rank) => pairs.get(rank))}]`;
+    }
     case "optional":
       return value === null ? "null" : encode(item, value, name, accounts);
     case "boolean":
@@ -142,6 +173,10 @@ function revived(schema, json) {
   if (schema?.type === "integer" || schema?.type === "uint256")
     return isDecimal(json) ? BigInt(json) : json;
   if (!schema || !json || typeof json !== "object") return json;
+  if (schema.type === "map")
+    return Array.isArray(json) && json.every((pair) => Array.isArray(pair) && pair.length === 2)
+      ? new Map(json.map(([key, item]) => [revived(schema.key, key), revived(schema.item, item)]))
+      : json;
   if (Array.isArray(json)) return json.map((each) => revived(schema.item, each));
   const parts = new Map(partsOf(schema).map((part) => [part.name, part]));
   return Object.fromEntries(

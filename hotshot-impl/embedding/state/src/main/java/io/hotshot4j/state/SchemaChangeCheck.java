@@ -174,7 +174,13 @@ final class SchemaChangeCheck {
       return Optional.of("%s was %s, and is now %s".formatted(path, kind(before), kind(now)));
     }
     if (now.has("item")) {
-      return change(path, before.field("item"), now.field("item"), version);
+      Optional<String> ofKey =
+          now.has("key")
+              ? change(path + ".key", before.field("key"), now.field("key"), version)
+              : Optional.empty();
+      return ofKey.isPresent()
+          ? ofKey
+          : change(path, before.field("item"), now.field("item"), version);
     }
     Map<String, Json> old = parts(before, version);
     Map<String, Json> parts = parts(now, version);
@@ -199,7 +205,7 @@ final class SchemaChangeCheck {
   private static String kind(Json type) throws IOException {
     StringBuilder text =
         new StringBuilder(type.has("type") ? type.field("type").text() : "constant");
-    for (String name : List.of("min", "max", "since")) {
+    for (String name : List.of("min", "max", "positive", "since")) {
       if (type.has(name)) {
         text.append(", ").append(name).append(' ').append(type.field(name).plain());
       }

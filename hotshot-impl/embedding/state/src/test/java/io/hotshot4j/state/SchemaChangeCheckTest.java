@@ -21,11 +21,15 @@ import io.hotshot4j.state.typed.Table;
 import io.hotshot4j.state.typed.TypedMachine;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -100,6 +104,18 @@ class SchemaChangeCheckTest {
     table = "renamed";
     assertRefused("replace the keys of the table rows", First.class, 1, Row.class);
     start(First.class, 2, Longer.class);
+  }
+
+  @Test
+  void theKeysOfAMapAndTheSignOfADecimalCannotChange() {
+    record Prices(Map<UUID, Long> all, BigDecimal sum) {}
+    record ByDay(Map<LocalDate, Long> all, BigDecimal sum) {}
+    record Texts(Map<UUID, String> all, BigDecimal sum) {}
+    record Above(Map<UUID, Long> all, @Positive BigDecimal sum) {}
+    start(First.class, 1, Prices.class);
+    assertRefused("ByDay.all.key was uuid, and is now date", First.class, 2, ByDay.class);
+    assertRefused("Texts.all was integer", First.class, 2, Texts.class);
+    assertRefused("Above.sum was decimal, positive false", First.class, 2, Above.class);
   }
 
   @Test

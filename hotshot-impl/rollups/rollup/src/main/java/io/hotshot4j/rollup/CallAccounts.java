@@ -124,6 +124,15 @@ final class CallAccounts {
           collect(schema.field("item"), item, accounts);
         }
       }
+      case "map" -> {
+        for (Json pair : value.items()) {
+          List<Json> parts = pair.items();
+          if (parts.size() == 2) {
+            collect(schema.field("key"), parts.getFirst(), accounts);
+            collect(schema.field("item"), parts.getLast(), accounts);
+          }
+        }
+      }
       case "record", "union" -> {
         for (Json part : schema.field(schema.has("cases") ? "cases" : "fields").items()) {
           collect(part, value.field(part.field("name").text()), accounts);

@@ -396,6 +396,20 @@ class RollupClientTest {
     client.sign(burn);
   }
 
+  @Test
+  void theKeysAndValuesOfAMapAreCheckedToo() {
+    String zero = "\"0x" + "00".repeat(20) + "\"";
+    String good = "\"0x" + "a1".repeat(20) + "\"";
+    RollupClient client = client(it -> it);
+    answer(
+        "200{'calls':{'type':'record','fields':[{'name':'heirs','type':'map',"
+            + "'key':{'type':'account'},'item':{'type':'account'}}]}}");
+    for (String pair : List.of(zero + "," + good, good + "," + zero)) {
+      assertThrows(
+          IllegalArgumentException.class, () -> client.sign("{\"heirs\":[[" + pair + "]]}"));
+    }
+  }
+
   private static String info(EthereumAddress bridge, int rules) {
     return "200{'bridge':'%s','rules':%d}".formatted(bridge, rules);
   }

@@ -1,6 +1,7 @@
 package io.hotshot4j.state.typed;
 
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.state.internal.typed.EarlierRules;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.LinkedHashSet;
@@ -12,10 +13,11 @@ import java.util.Set;
  * other input is refused. Thread-safe.
  *
  * <p>It supports {@code long}, {@code int}, {@code BigInteger} from 0 to 2^256 - 1, {@code
- * boolean}, {@code String}, {@code Instant} (rounded down to milliseconds), {@link Bytes}, {@link
- * Account}, enums, records and sealed interfaces of records. Components may also be a {@code List}
- * or an {@code Optional}. No value is null, and no type contains itself. A record's constructor may
- * throw to refuse a value.
+ * BigDecimal} (without its trailing zeros), {@code boolean}, {@code String}, {@code Instant}
+ * (rounded down to milliseconds), {@code LocalDate}, {@code UUID}, {@link Bytes}, {@link Account},
+ * enums, records and sealed interfaces of records. Components may also be a {@code List}, an {@code
+ * Optional} or a {@code Map}, which is decoded in the order of its keys. No value is null, and no
+ * type contains itself. A record's constructor may throw to refuse a value.
  *
  * <p>The encoding depends on simple names and on the order of a record's components, but not on the
  * order of records or enum constants.
@@ -35,7 +37,11 @@ public final class Codec<T> {
 
   private final Type type;
 
-  private Codec(Shape shape, Type type) {
+  /** Whether this is the codec of calls, a table or a query's answer. */
+  private final boolean isDeclared;
+
+  private Codec(Shape shape, Type type, boolean isDeclared) {
+    this.isDeclared = isDeclared;
     this.type = type;
     this.shape = shape;
   }
@@ -46,7 +52,12 @@ public final class Codec<T> {
    * @throws UnsupportedOperationException if the type cannot be encoded
    */
   public static <T> Codec<T> of(Class<T> type) {
-    return new Codec<>(SHAPES.get(type), type);
+    return new Codec<>(SHAPES.get(type), type, false);
+  }
+
+  /** Like {@link #of}, for calls and tables, which may have every type under any state rules. */
+  static <T> Codec<T> declared(Class<T> type) {
+    return new Codec<>(SHAPES.get(type), type, true);
   }
 
   /**
@@ -59,7 +70,7 @@ public final class Codec<T> {
     for (Type each : query.getGenericInterfaces()) {
       if (each instanceof ParameterizedType declared && declared.getRawType().equals(Query.class)) {
         Type answer = declared.getActualTypeArguments()[0];
-        return new Codec<>(JsonShapeFactory.of(answer, List.of()), answer);
+        return new Codec<>(JsonShapeFactory.of(answer, List.of()), answer, true);
       }
     }
     throw new UnsupportedOperationException(
@@ -74,6 +85,7 @@ public final class Codec<T> {
    *     violates {@link Positive}
    */
   public Bytes encode(T value) {
+    requireAllowedByRules();
     StringBuilder json = new StringBuilder();
     shape.write(Shape.present(value), json);
     return Bytes.ofUtf8(json.toString());
@@ -96,6 +108,7 @@ public final class Codec<T> {
    * @param machineVersion the version in force, which {@code state.machineVersion()} returns
    */
   public T decode(Bytes json, int machineVersion) {
+    requireAllowedByRules();
     Cursor in = new Cursor(json, machineVersion);
     @SuppressWarnings("unchecked") // The shape is that of T.
     T value = (T) shape.read(in);
@@ -105,6 +118,19 @@ public final class Codec<T> {
           "expected values that the records' constructors leave unchanged");
     }
     return value;
+  }
+
+  /**
+   * Throws in a block under earlier state rules if the type was unsupported then. A call that has
+   * failed on such a type, for example in an event, must fail again in a replay. Declared types
+   * need no check, because a machine with an unsupported one could not start.
+   */
+  private void requireAllowedByRules() {
+    if (!isDeclared && EarlierRules.apply() && shape.needsFourthRules()) {
+      throw new UnsupportedOperationException(
+          "cannot encode %s: outside of calls and tables, BigDecimal, LocalDate, UUID and Map need state rules version 4; switch to it first"
+              .formatted(this));
+    }
   }
 
   /** Returns the accounts in a value at any depth, each once and in the order of the encoding. */

@@ -1,6 +1,5 @@
 package io.hotshot4j.state.typed;
 
-import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.state.machine.Event;
 import io.hotshot4j.state.machine.Store;
 import java.util.Optional;
@@ -14,9 +13,9 @@ public final class Events {
 
   /** {@linkplain Store#emit Emits} a record that {@link Codec} supports. */
   public static void emit(Store state, Record event) {
-    StringBuilder json = new StringBuilder();
-    Codec.of(event.getClass()).shape.write(event, json);
-    state.emit(event.getClass().getSimpleName(), Bytes.ofUtf8(json.toString()));
+    @SuppressWarnings("unchecked") // It encodes only this record.
+    Codec<Record> codec = (Codec<Record>) Codec.of(event.getClass());
+    state.emit(event.getClass().getSimpleName(), codec.encode(event));
   }
 
   /**

@@ -9,14 +9,17 @@ import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /** Derives from a Java type its {@code Shape}, which reads and writes the type's values as JSON. */
@@ -34,6 +37,9 @@ final class JsonShapeFactory {
           Map.entry(Boolean.class, new Scalar.Flag()),
           Map.entry(String.class, new Scalar.Text()),
           Map.entry(Instant.class, new Scalar.Time()),
+          Map.entry(BigDecimal.class, new DecimalShape(false)),
+          Map.entry(LocalDate.class, new Scalar.Day()),
+          Map.entry(UUID.class, new Scalar.Uuid()),
           Map.entry(Bytes.class, new Scalar.Hex(false)),
           Map.entry(Account.class, new Scalar.Hex(true)));
 
@@ -51,6 +57,12 @@ final class JsonShapeFactory {
     }
     if (type instanceof ParameterizedType list && list.getRawType().equals(List.class)) {
       return new Shape.Items(of(list.getActualTypeArguments()[0], path));
+    }
+    if (type instanceof ParameterizedType map && map.getRawType().equals(Map.class)) {
+      if (!(of(map.getActualTypeArguments()[0], path) instanceof Scalar key)) {
+        throw unsupported(path, "a key of a Map must be " + Scalar.TYPES);
+      }
+      return new MapShape(key, of(map.getActualTypeArguments()[1], path));
     }
     if (type instanceof ParameterizedType optional
         && optional.getRawType().equals(Optional.class)) {
@@ -73,8 +85,8 @@ final class JsonShapeFactory {
     }
     throw unsupported(
         path,
-        "expected long, int, BigInteger, boolean, String, Instant, Bytes, Account, List, Optional,"
-            + " an enum, a record or a sealed interface");
+        "expected long, int, BigInteger, BigDecimal, boolean, String, Instant, LocalDate, UUID, Bytes,"
+            + " Account, List, Map, Optional, an enum, a record or a sealed interface");
   }
 
   private static Shape constants(Class<?> type, List<Type> path) throws NoSuchFieldException {
@@ -112,8 +124,10 @@ final class JsonShapeFactory {
           shape = new Scalar.Whole(1, whole.max());
         } else if (shape instanceof Scalar.Unsigned) {
           shape = new Scalar.Unsigned(1);
+        } else if (shape instanceof DecimalShape) {
+          shape = new DecimalShape(true);
         } else {
-          throw unsupported(path, "@Positive needs an int, a long or a BigInteger");
+          throw unsupported(path, "@Positive needs an int, a long, a BigInteger or a BigDecimal");
         }
       }
       String label = (components.isEmpty() ? "\"" : ",\"") + name(each.getName(), path) + "\":";

@@ -6,6 +6,7 @@ import io.hotshot4j.state.typed.Shape.Cases;
 import java.math.BigInteger;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoUnit;
@@ -13,10 +14,14 @@ import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Function;
 
 /** A type without parts, which can also be in a table's key. */
 interface Scalar extends Shape {
+  /** Names the scalar types, for errors. */
+  String TYPES = "an integer, boolean, String, Instant, LocalDate, UUID, Bytes, Account or enum";
+
   /** Returns the form that a value has in a key. */
   String toKey(Object value);
 
@@ -188,6 +193,85 @@ interface Scalar extends Shape {
     @Override
     public String schema() {
       return "{\"type\":\"instant\"}";
+    }
+  }
+
+  /** A date. Its fixed length makes it sort by time. */
+  record Day() implements Scalar {
+    private static final int LENGTH = 10;
+    private static final String ALLOWED = "a date from the year 0 to 9999, such as 2030-01-31";
+
+    @Override
+    public Object read(Cursor in) {
+      return in.quoted(text -> exactly(text, this::fromKey, this::toKey), () -> ALLOWED);
+    }
+
+    @Override
+    public void write(Object value, StringBuilder out) {
+      out.append('"').append(toKey(value)).append('"');
+    }
+
+    @Override
+    public String toKey(Object value) {
+      String text = ((LocalDate) value).format(DateTimeFormatter.ISO_LOCAL_DATE);
+      if (text.length() != LENGTH) {
+        throw new IllegalArgumentException("expected " + ALLOWED + ", not " + text);
+      }
+      return text;
+    }
+
+    @Override
+    public Object fromKey(String part) {
+      try {
+        return LocalDate.parse(part);
+      } catch (DateTimeException e) {
+        throw new IllegalArgumentException("expected " + ALLOWED, e);
+      }
+    }
+
+    @Override
+    public String schema() {
+      return "{\"type\":\"date\"}";
+    }
+
+    @Override
+    public boolean needsFourthRules() {
+      return true;
+    }
+  }
+
+  /** A UUID of any version. */
+  record Uuid() implements Scalar {
+    @Override
+    public Object read(Cursor in) {
+      return in.quoted(
+          text -> exactly(text, this::fromKey, this::toKey),
+          () -> "a UUID of 8-4-4-4-12 lower-case hex digits");
+    }
+
+    @Override
+    public void write(Object value, StringBuilder out) {
+      out.append('"').append(toKey(value)).append('"');
+    }
+
+    @Override
+    public String toKey(Object value) {
+      return UUID.class.cast(value).toString();
+    }
+
+    @Override
+    public Object fromKey(String part) {
+      return UUID.fromString(part);
+    }
+
+    @Override
+    public String schema() {
+      return "{\"type\":\"uuid\"}";
+    }
+
+    @Override
+    public boolean needsFourthRules() {
+      return true;
     }
   }
 

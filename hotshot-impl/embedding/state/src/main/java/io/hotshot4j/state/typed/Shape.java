@@ -25,6 +25,15 @@ interface Shape {
   /** Adds the accounts in a value, at any depth. */
   default void addAccounts(Object value, Set<Account> accounts) {}
 
+  /**
+   * Returns whether this type has a part that releases before state rules version 4 could not
+   * encode. Cases that later versions of the machine add do not count, because old blocks use the
+   * same interface without them.
+   */
+  default boolean needsFourthRules() {
+    return false;
+  }
+
   static Object present(@Nullable Object value) {
     if (value == null) {
       throw new IllegalArgumentException("null cannot be encoded");
@@ -67,6 +76,11 @@ interface Shape {
     public String schema() {
       return "{\"type\":\"list\",\"item\":" + item.schema() + "}";
     }
+
+    @Override
+    public boolean needsFourthRules() {
+      return item.needsFourthRules();
+    }
   }
 
   /** An optional value. */
@@ -89,6 +103,11 @@ interface Shape {
     @Override
     public String schema() {
       return "{\"type\":\"optional\",\"item\":" + item.schema() + "}";
+    }
+
+    @Override
+    public boolean needsFourthRules() {
+      return item.needsFourthRules();
     }
   }
 
@@ -152,6 +171,11 @@ interface Shape {
           .map(it ->
               "{\"name\":\"" + it.accessor().getName() + "\"," + it.shape().schema().substring(1))
           .collect(joining(",", "{\"type\":\"record\",\"fields\":[", "]}"));
+    }
+
+    @Override
+    public boolean needsFourthRules() {
+      return components.stream().anyMatch(it -> it.shape().needsFourthRules());
     }
   }
 
@@ -221,6 +245,12 @@ interface Shape {
     @Override
     public String schema() {
       return cases.schema("union", it -> "," + it.schema().substring(1));
+    }
+
+    @Override
+    public boolean needsFourthRules() {
+      return cases.all().values().stream()
+          .anyMatch(it -> it.since() <= 1 && it.value().needsFourthRules());
     }
   }
 

@@ -37,8 +37,8 @@ public sealed class Table<K, V> permits Counters {
               + "'");
     }
     this.name = name;
-    this.keys = Codec.of(keyType);
-    this.values = Codec.of(valueType);
+    this.keys = Codec.declared(keyType);
+    this.values = Codec.declared(valueType);
     this.form = new TableKeyCodec(name, keys.shape);
   }
 

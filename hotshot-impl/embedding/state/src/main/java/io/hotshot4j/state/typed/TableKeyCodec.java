@@ -19,9 +19,7 @@ final class TableKeyCodec {
             : List.of(shape);
     if (shapes.isEmpty() || !shapes.stream().allMatch(Scalar.class::isInstance)) {
       throw new UnsupportedOperationException(
-          "a key of "
-              + table
-              + " must be a number, boolean, String, Instant, Bytes, Account or enum, or a record of those");
+          "a key of " + table + " must be " + Scalar.TYPES + ", or a record of those");
     }
     this.table = table;
     this.shape = shape;

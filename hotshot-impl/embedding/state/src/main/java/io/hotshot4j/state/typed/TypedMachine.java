@@ -100,6 +100,6 @@ public interface TypedMachine<C, R> extends StateMachine<R> {
   }
 
   private C decode(StateView state, Transaction transaction) {
-    return Codec.of(callType()).decode(transaction.bytes(), state.machineVersion());
+    return Codec.declared(callType()).decode(transaction.bytes(), state.machineVersion());
   }
 }

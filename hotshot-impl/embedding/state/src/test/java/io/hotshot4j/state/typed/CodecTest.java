@@ -6,14 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Bytes;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -278,6 +281,99 @@ class CodecTest {
     Codec<Instant> times = Codec.of(Instant.class);
     assertEquals(Instant.ofEpochMilli(-1), times.decode(times.encode(Instant.EPOCH.minusNanos(1))));
     assertThrows(IllegalArgumentException.class, () -> times.encode(Instant.MAX));
+  }
+
+  private record Invoice(UUID id, LocalDate due, Map<String, BigDecimal> lines) {}
+
+  @Test
+  void decimalsDatesUuidsAndMapsHaveOneEncoding() {
+    Codec<Invoice> codec = Codec.of(Invoice.class);
+    String id = "f81d4fae-7dec-11d0-a765-00a0c91e6bf6";
+    String valid =
+        json("{'id':'" + id + "','due':'2030-01-31','lines':[['milk','100'],['tea','19.9']]}");
+    Function<Map<String, BigDecimal>, Invoice> with =
+        lines -> new Invoice(UUID.fromString(id), LocalDate.of(2030, 1, 31), lines);
+    var written = Map.of("tea", new BigDecimal("19.90"), "milk", new BigDecimal("1e2"));
+    assertEquals(valid, codec.encode(with.apply(written)).utf8());
+    assertEquals(
+        with.apply(Map.of("tea", new BigDecimal("19.9"), "milk", new BigDecimal("100"))),
+        codec.decode(Bytes.ofUtf8(valid)));
+
+    String digits = "9".repeat(79);
+    Map.of(
+            "19.9",
+            List.of("19.90", "19.", ".9", "019", "+1", "-0", "1e9", "", "٥", digits, "0." + digits),
+            "2030-01-31",
+            List.of("2030-02-30", "2030-1-31", "+12030-01-31", "-2030-01-31", "2030-01-31T00"),
+            id,
+            List.of("1-1-1-1-1", id.replace('f', 'F'), id.replace("-", ""), id + "0"),
+            "tea",
+            List.of("milk", "coffee"))
+        .forEach((part, others) -> {
+          for (String other : others) {
+            Bytes text = Bytes.ofUtf8(valid.replace(part, other));
+            var thrown = assertThrows(IllegalArgumentException.class, () -> codec.decode(text));
+            assertTrue(thrown.toString().contains(" at byte "), thrown::toString);
+          }
+        });
+    assertThrows(
+        IllegalArgumentException.class, () -> Codec.of(LocalDate.class).encode(LocalDate.MAX));
+  }
+
+  @Test
+  void aDecimalIsBoundedBeforeItIsPrinted() {
+    record Price(@Positive BigDecimal value) {}
+    Codec<Price> codec = Codec.of(Price.class);
+    for (String text : List.of("1e77", "1e-78", "9".repeat(78) + "." + "9".repeat(78))) {
+      BigDecimal value = new BigDecimal(text);
+      assertEquals(0, value.compareTo(codec.decode(codec.encode(new Price(value))).value()));
+    }
+    for (String text : List.of("1e78", "1e-79", "1e2147483647", "1e-2147483647", "0", "-1")) {
+      Price price = new Price(new BigDecimal(text));
+      assertThrows(IllegalArgumentException.class, () -> codec.encode(price), text);
+    }
+    assertThrows(
+        IllegalArgumentException.class, () -> codec.decode(Bytes.ofUtf8(json("{'value':'0'}"))));
+    assertEquals(
+        json("'0'"), Codec.of(BigDecimal.class).encode(new BigDecimal("0e-999999999")).utf8());
+    assertThrows(
+        UnsupportedOperationException.class, () -> Table.of("t", BigDecimal.class, Long.class));
+  }
+
+  @Test
+  void aDecodedMapIsImmutableAndInTheOrderOfItsKeys() {
+    record Maps(Map<Long, Account> numbers, Map<String, Long> texts, Map<Account, Long> owners) {}
+    Codec<Maps> codec = Codec.of(Maps.class);
+    Account to = Account.parse(TO);
+    Account owner = Account.parse("cd".repeat(20));
+    Maps value =
+        new Maps(
+            Map.of(10L, to, -1L, to, 9L, to, -9L, to),
+            Map.of("é", 1L, "a/", 2L, "a.", 3L, "a", 4L),
+            Map.of(owner, 1L));
+    Maps decoded = codec.decode(codec.encode(value));
+    assertEquals(value, decoded);
+    assertEquals(decoded, value);
+    assertEquals(List.of(-9L, -1L, 9L, 10L), List.copyOf(decoded.numbers().keySet()));
+    assertEquals(List.of("a", "a.", "a/", "é"), List.copyOf(decoded.texts().keySet()));
+    assertEquals(List.of(to, owner), codec.accountsIn(decoded));
+    assertThrows(UnsupportedOperationException.class, () -> decoded.texts().remove("a"));
+
+    record Times(Map<Instant, Long> all) {}
+    Times close = new Times(Map.of(Instant.EPOCH, 1L, Instant.EPOCH.plusNanos(1), 2L));
+    assertThrows(IllegalArgumentException.class, () -> Codec.of(Times.class).encode(close));
+    record Nested(Map<List<Long>, Long> all) {}
+    assertThrows(UnsupportedOperationException.class, () -> Codec.of(Nested.class));
+  }
+
+  @Test
+  void datesAndUuidsAreKeys() {
+    record Id(LocalDate day, UUID id) {}
+    Counters<Id> table = Counters.of("t", Id.class);
+    Id id = new Id(LocalDate.of(30, 1, 2), new UUID(-1, 0));
+    Bytes key = table.storeKey(id);
+    assertEquals("t/0030-01-02/ffffffff-ffff-ffff-0000-000000000000", key.utf8());
+    assertEquals(id, table.entry(Map.entry(key, table.values().encode(1L))).getKey());
   }
 
   @Test

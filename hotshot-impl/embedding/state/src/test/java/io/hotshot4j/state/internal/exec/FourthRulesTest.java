@@ -16,6 +16,8 @@ import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.Store;
 import io.hotshot4j.state.typed.Codec;
+import io.hotshot4j.state.typed.Events;
+import io.hotshot4j.state.typed.Since;
 import io.hotshot4j.state.typed.Table;
 import io.hotshot4j.state.typed.TableModel.Owed;
 import io.hotshot4j.support.internal.text.FailureStackLog;
@@ -24,10 +26,12 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -261,6 +265,30 @@ class FourthRulesTest {
               IllegalArgumentException.class, () -> Codec.of(Instant.class).encode(PRECISE));
           assertThrows(ClassCastException.class, () -> OWED.storePrefix(1L));
           assertTrue(withSpace().startsWith("expected printable ASCII"));
+        });
+  }
+
+  private record Tagged(Optional<UUID> id) {}
+
+  private sealed interface Note {
+    record Plain() implements Note {}
+
+    @Since(2)
+    record Dated(LocalDate day) implements Note {}
+  }
+
+  @Test
+  void underEarlierRulesAnEventOfANewerTypeFailsAsItDid() {
+    Tagged tagged = new Tagged(Optional.empty());
+    new Chain(Chain.FOURTH, Chain.NOTHING).inCall(state -> Events.emit(state, tagged));
+    new Chain(Chain.THIRD, Chain.NOTHING)
+        .inCall(state -> {
+          assertThrows(UnsupportedOperationException.class, () -> Events.emit(state, tagged));
+          Codec<Note> notes = Codec.of(Note.class);
+          assertEquals(new Note.Plain(), notes.decode(notes.encode(new Note.Plain())));
+          Table<Long, Tagged> table = Table.of("tagged", Long.class, Tagged.class);
+          table.put(state, 1L, tagged);
+          assertEquals(Optional.of(tagged), table.get(state, 1L));
         });
   }
 

@@ -46,7 +46,7 @@ final class LooseJson {
   }
 
   private static String inCase(JsonNode schema, String text) {
-    return schema.path("type").asString("").matches("account|bytes")
+    return schema.path("type").asString("").matches("account|bytes|uuid")
         ? text.toLowerCase(Locale.ROOT)
         : text;
   }
@@ -65,7 +65,7 @@ final class LooseJson {
     if (value.isArray() && schema.has("item")) {
       return value
           .valueStream()
-          .map(it -> canonical(schema.path("item"), it))
+          .map(it -> schema.has("key") ? pair(schema, it) : canonical(schema.path("item"), it))
           .collect(Collectors.joining(",", "[", "]"));
     }
     List<String> members = new ArrayList<>();
@@ -78,6 +78,15 @@ final class LooseJson {
     return value.isObject() && members.size() == value.size()
         ? "{" + String.join(",", members) + "}"
         : value.toString();
+  }
+
+  private static String pair(JsonNode map, JsonNode entry) {
+    return entry.isArray() && entry.size() == 2
+        ? "[%s,%s]"
+            .formatted(
+                canonical(map.path("key"), entry.path(0)),
+                canonical(map.path("item"), entry.path(1)))
+        : entry.toString();
   }
 
   private static JsonNode parse(String json) {

@@ -19,14 +19,16 @@ final class Responses {
 
   /**
    * For each class, whether a call result of that class is sent as a plain string when the machine
-   * declares no result type. Released versions did that for types that contain a uint256, an
-   * instant or an optional.
+   * declares no result type. Released versions did that for types that contain one of the types
+   * below.
    */
   private static final ClassValue<Boolean> IS_TEXT =
       new ClassValue<>() {
         @Override
         protected Boolean computeValue(Class<?> type) {
-          return Codec.of(type).schema().matches(".*\"type\":\"(uint256|instant|optional)\".*");
+          return Codec.of(type)
+              .schema()
+              .matches(".*\"type\":\"(uint256|instant|optional|decimal|date|uuid|map)\".*");
         }
       };
 

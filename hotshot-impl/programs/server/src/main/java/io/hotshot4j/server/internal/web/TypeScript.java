@@ -51,10 +51,11 @@ public final class TypeScript {
     return switch (schema.path("type").asString("")) {
       case "integer", "uint256" -> "bigint";
       case "boolean" -> "boolean";
-      case "string" -> "string";
+      case "string", "decimal", "date", "uuid" -> "string";
       case "instant" -> "Date";
       case "bytes", "account" -> "Hex";
       case "list" -> "Array<" + type(schema.path("item")) + ">";
+      case "map" -> "Map<" + type(schema.path("key")) + ", " + type(schema.path("item")) + ">";
       case "optional" -> type(schema.path("item")) + " | null";
       case "record" -> object(parts(schema.path("fields")));
       case "enum" ->

@@ -38,16 +38,20 @@ import io.hotshot4j.state.typed.Events;
 import io.hotshot4j.state.typed.Query;
 import io.hotshot4j.state.typed.Table;
 import io.hotshot4j.state.typed.TypedMachine;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
@@ -67,6 +71,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Queries, scans, simulations and past calls, over HTTP and through the Java client. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -424,6 +429,19 @@ class QuestionsTest {
           "no_simulations",
           new Visitor(served.port()).post("/v0/simulations", "text/plain", Bytes.ofUtf8("x")));
     }
+  }
+
+  @Test
+  void aMapBecomesTypeScriptAndIsReadLeniently() {
+    record Bills(Map<UUID, BigDecimal> sums, LocalDate due) {}
+    Codec<Bills> codec = Codec.of(Bills.class);
+    String types =
+        TypeScript.of(new ObjectMapper().valueToTree(Map.of("result", LooseJson.schema(codec))));
+    assertTrue(types.contains("result: { sums: Map<string, string>; due: string };"), types);
+    String json = "{'due': '2030-01-31', 'sums': [['FFFFFFFF-FFFF-FFFF-0000-000000000000', 5]]}";
+    assertEquals(
+        new Bills(Map.of(new UUID(-1, 0), BigDecimal.valueOf(5)), LocalDate.of(2030, 1, 31)),
+        LooseJson.decode(codec, json.replace('\'', '"')));
   }
 
   @Test
