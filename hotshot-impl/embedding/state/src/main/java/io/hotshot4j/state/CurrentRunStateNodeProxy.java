@@ -19,10 +19,12 @@ import io.hotshot4j.state.internal.front.ConsistentReads;
 import io.hotshot4j.state.internal.front.RequestFrontend;
 import io.hotshot4j.state.internal.front.UntrustedQueryExecutor;
 import io.hotshot4j.state.internal.receipt.CallSearch;
+import io.hotshot4j.state.internal.receipt.ReceiptRanges;
 import io.hotshot4j.state.internal.receipt.Subscriptions;
 import io.hotshot4j.state.internal.store.StateVersion;
 import io.hotshot4j.state.internal.store.VersionedStore;
 import io.hotshot4j.state.machine.StateView;
+import io.hotshot4j.state.receipt.BlockReceipt;
 import io.hotshot4j.state.receipt.CallPage;
 import io.hotshot4j.state.receipt.ReceiptHandler;
 import io.hotshot4j.state.receipt.Subscription;
@@ -31,6 +33,7 @@ import io.hotshot4j.state.request.QueryResult;
 import io.hotshot4j.state.request.Request;
 import io.hotshot4j.state.typed.Query;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -124,11 +127,29 @@ final class CurrentRunStateNodeProxy<R> implements ReplicatedState<R>, Consisten
   @Override
   public CompletableFuture<QueryResult<CallPage>> findCalls(
       Consistency consistency, Bytes subject, Optional<String> cursor, int limit) {
-    if (limit < 1 || limit > CallSearch.MAX_CALLS) {
-      throw new IllegalArgumentException(
-          "the limit must be 1 to " + CallSearch.MAX_CALLS + ", not " + limit);
-    }
+    requireLimit(limit, CallSearch.MAX_CALLS);
     return ask(consistency, (questions, state) -> questions.calls(state, subject, cursor, limit));
+  }
+
+  @Override
+  public CompletableFuture<List<BlockReceipt>> receipts(
+      Consistency consistency, BlockHeight from, int limit) {
+    Objects.requireNonNull(from, "from");
+    requireLimit(limit, ReceiptRanges.MAX_RECEIPTS);
+    requireReceipts();
+    return ask(consistency, (questions, state) -> questions.receipts(state, from, limit));
+  }
+
+  private static void requireLimit(int limit, int most) {
+    if (limit < 1 || limit > most) {
+      throw new IllegalArgumentException("the limit must be 1 to " + most + ", not " + limit);
+    }
+  }
+
+  private void requireReceipts() {
+    if (!keepsReceipts) {
+      throw new IllegalStateException("this node keeps no receipts; set retainedReceiptBytes");
+    }
   }
 
   private <T> CompletableFuture<T> ask(
@@ -170,9 +191,7 @@ final class CurrentRunStateNodeProxy<R> implements ReplicatedState<R>, Consisten
   public Subscription subscribe(BlockHeight from, ReceiptHandler handler) {
     Objects.requireNonNull(from, "from");
     Objects.requireNonNull(handler, "handler");
-    if (!keepsReceipts) {
-      throw new IllegalStateException("this node keeps no receipts; set retainedReceiptBytes");
-    }
+    requireReceipts();
     return subscriptions.add(() -> runs.latest().application().confirmedReceipts(), from, handler);
   }
 

@@ -20,6 +20,7 @@ import io.hotshot4j.state.internal.store.VersionedStore;
 import io.hotshot4j.state.internal.trie.SnapshotChunkVerifier;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.StateView;
+import io.hotshot4j.state.receipt.BlockReceipt;
 import io.hotshot4j.state.receipt.CallPage;
 import io.hotshot4j.state.receipt.ReceiptHandler;
 import io.hotshot4j.state.receipt.ReceiptUnavailableException;
@@ -30,6 +31,7 @@ import io.hotshot4j.state.request.Request;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.state.typed.Query;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -78,7 +80,7 @@ public interface ReplicatedState<R> extends AutoCloseable {
     if (stored.height().equals(BlockHeight.GENESIS)) {
       throw new HotShotException(backend + " has no state after any block; check its address");
     }
-    return ReadOnlyStateView.run(stored.trie(), stored.height(), query);
+    return ReadOnlyStateView.run(stored.trie(), stored.height(), stored.millis(), query);
   }
 
   /**
@@ -133,6 +135,19 @@ public interface ReplicatedState<R> extends AutoCloseable {
    */
   CompletableFuture<QueryResult<CallPage>> findCalls(
       Consistency consistency, Bytes subject, Optional<String> cursor, int limit);
+
+  /**
+   * Reads the {@linkplain StateBuilder#retainedReceiptBytes retained receipts} of consecutive
+   * blocks, including empty ones. The list ends early at the height that the consistency selects,
+   * after about 8 MiB, or before a missing receipt. It is empty only if {@code from} is above that
+   * height. The future fails with a {@link ReceiptUnavailableException} if the first is missing.
+   *
+   * @param from the first height. The genesis has no receipt, so 0 means 1
+   * @param limit the most receipts in the list, from 1 to 1,000
+   * @throws IllegalStateException if the node is configured to keep no receipts
+   */
+  CompletableFuture<List<BlockReceipt>> receipts(
+      Consistency consistency, BlockHeight from, int limit);
 
   /**
    * Consents, for this member, to the next version of the machine, without waiting for all members.

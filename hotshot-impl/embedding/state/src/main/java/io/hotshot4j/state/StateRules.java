@@ -1,5 +1,6 @@
 package io.hotshot4j.state;
 
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
@@ -19,5 +20,10 @@ public final class StateRules {
    */
   public static Genesis newest(Genesis genesis, StateMachine<?> machine) {
     return GenesisRulesAndMachineVersion.newest(machine.machineVersion()).applyTo(genesis);
+  }
+
+  /** Returns the application data of a genesis without what {@link #newest} has added. */
+  public static Bytes applicationData(Genesis genesis) {
+    return GenesisRulesAndMachineVersion.otherData(genesis);
   }
 }

@@ -170,8 +170,27 @@ public final class ChangeFile {
 
   /** Like {@link #read(Path)}, for a network with another signature scheme. */
   public static Change read(Path file, Verifier verifier) {
-    return read(
-        file,
+    return parse(file.toString(), textOf(file), verifier);
+  }
+
+  /**
+   * Like {@link #read(Path)}, for the text that {@link #format(Change)} returns.
+   *
+   * @throws ChangeException if the text is invalid
+   */
+  public static Change parse(String text) {
+    return parse(text, Ed25519.verifier());
+  }
+
+  /** Like {@link #parse(String)}, for a network with another signature scheme. */
+  public static Change parse(String text, Verifier verifier) {
+    return parse("the text", text, verifier);
+  }
+
+  private static Change parse(String source, String text, Verifier verifier) {
+    return convert(
+        source,
+        text,
         "a change file, as from " + NodeAdviceNames.CHANGE_FILE,
         root -> change(new JsonFileFieldReader(root, "the change"), verifier));
   }
@@ -187,8 +206,27 @@ public final class ChangeFile {
 
   /** Like {@link #readEntry(Path)}, for a network with another signature scheme. */
   public static Seat readEntry(Path file, Verifier verifier) {
-    return read(
-        file,
+    return parseEntry(file.toString(), textOf(file), verifier);
+  }
+
+  /**
+   * Like {@link #readEntry(Path)}, for the text that {@link #format(Seat)} returns.
+   *
+   * @throws ChangeException if the text is invalid
+   */
+  public static Seat parseEntry(String text) {
+    return parseEntry(text, Ed25519.verifier());
+  }
+
+  /** Like {@link #parseEntry(String)}, for a network with another signature scheme. */
+  public static Seat parseEntry(String text, Verifier verifier) {
+    return parseEntry("the text", text, verifier);
+  }
+
+  private static Seat parseEntry(String source, String text, Verifier verifier) {
+    return convert(
+        source,
+        text,
         "an entry from " + NodeAdviceNames.MEMBER_ENTRY,
         root -> {
           Seat seat = seat(root, "the entry", verifier);
@@ -197,21 +235,31 @@ public final class ChangeFile {
         });
   }
 
-  private static <T> T read(Path file, String expected, Function<@Nullable Object, T> parser) {
+  private static String textOf(Path file) {
     try {
-      String text = TextFileDecoder.read(file, MAX_LENGTH).strip();
+      return TextFileDecoder.read(file, MAX_LENGTH);
+    } catch (IOException e) {
+      throw new ChangeException("cannot read " + file + ": " + FailureText.describe(e), e);
+    }
+  }
+
+  private static <T> T convert(
+      String source, String content, String expected, Function<@Nullable Object, T> parser) {
+    try {
+      if (content.length() > MAX_LENGTH) {
+        throw new IllegalArgumentException("it is longer than " + MAX_LENGTH + " characters");
+      }
+      String text = content.strip();
       if (!text.startsWith("{")) {
         // The parser would quote the text, which may be a private key or a password.
         throw new IllegalArgumentException(
             text.isEmpty() ? "it is empty" : "it does not begin with '{', as a JSON object must");
       }
       return parser.apply(Json.parseStrictly(text, MAX_VALUES));
-    } catch (IOException e) {
-      throw new ChangeException("cannot read " + file + ": " + FailureText.describe(e), e);
     } catch (ChangeException e) {
-      throw new ChangeException(e.code(), file + ": " + e.getMessage());
+      throw new ChangeException(e.code(), source + ": " + e.getMessage());
     } catch (IllegalArgumentException e) {
-      throw ChangeException.invalid("%s is not %s: %s".formatted(file, expected, e.getMessage()));
+      throw ChangeException.invalid("%s is not %s: %s".formatted(source, expected, e.getMessage()));
     }
   }
 

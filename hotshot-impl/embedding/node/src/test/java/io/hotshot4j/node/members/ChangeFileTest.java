@@ -50,6 +50,20 @@ class ChangeFileTest {
   }
 
   @Test
+  void textIsParsedAndCheckedAsAFileIs() {
+    assertEquals(change, ChangeFile.parse("\n" + text));
+    Seat seat = change.next().seats().getLast();
+    assertEquals(seat, ChangeFile.parseEntry(ChangeFile.format(seat)));
+    String edited = text.replace("22:13:21Z", "22:13:22Z");
+    assertThrows(ChangeException.class, () -> ChangeFile.parse(edited));
+    assertThrows(ChangeException.class, () -> ChangeFile.parseEntry(text));
+    String refusal =
+        assertThrows(ChangeException.class, () -> ChangeFile.parse("s3cret")).toString();
+    assertTrue(
+        refusal.contains("the text is not a change") && !refusal.contains("s3cret"), refusal);
+  }
+
+  @Test
   void aFileKeepsItsPermissionsAndItsLinks() throws IOException {
     Path file = directory.resolve("real.json");
     Change proposed = SampleMembers.proposed(Membership.of(genesis(0, 4)), 1, roster(1, 5));

@@ -2,6 +2,7 @@ package io.hotshot4j.state.machine;
 
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Proposer;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.l1.L1Message;
@@ -40,6 +41,16 @@ public interface BlockInfo {
    * @throws IllegalStateException in a hook, a migration or {@link StateMachine#onL1Message}
    */
   PublicKey client();
+
+  /**
+   * Returns the {@linkplain io.hotshot4j.state.request.Request#id id of the request} with this
+   * transaction. It is empty in a hook, a migration and anything that comes from L1, and {@link
+   * Hash#ZERO} in a simulation. Transactions that a node signs itself may share a request, unless
+   * they were {@linkplain io.hotshot4j.state.ReplicatedState#prepare prepared}.
+   */
+  default Optional<Hash> requestId() {
+    return Optional.empty();
+  }
 
   /** Returns the message that has carried this call, if it has come through L1. */
   default Optional<L1Message> l1Message() {

@@ -18,7 +18,8 @@ import java.util.Optional;
 public interface StateMachine<R> {
   /**
    * Writes the state before the first block, which is empty by default. It may be larger than the
-   * heap. A node that starts from a snapshot may never call this method.
+   * heap, and depend on {@link Store#genesis}. A node that starts from a snapshot may never call
+   * this method.
    */
   default void genesis(Store state) {}
 

@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.l1.Withdrawal;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -16,6 +17,12 @@ import java.util.stream.Stream;
 public interface StateView {
   /** Returns the height of the block that this state belongs to. */
   BlockHeight height();
+
+  /**
+   * Returns the time in that block's header, which is {@link Instant#EPOCH} at height 0. Outside of
+   * a block, it lags behind the clock by as long as the network has been idle.
+   */
+  Instant time();
 
   /** Returns the value of a key. */
   Optional<Bytes> get(Bytes key);

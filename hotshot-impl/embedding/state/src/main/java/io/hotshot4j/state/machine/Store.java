@@ -2,6 +2,7 @@ package io.hotshot4j.state.machine;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Genesis;
 
 /** The state as one transaction sees and changes it. Reads include its own writes. */
 public interface Store extends StateView {
@@ -16,6 +17,14 @@ public interface Store extends StateView {
    * throw. Each put or delete counts 129 bytes more than its key and value.
    */
   int MAX_WRITTEN_BYTES = 16 << 20;
+
+  /**
+   * Returns the network's genesis, with its chain ID, first members and {@linkplain
+   * io.hotshot4j.state.StateRules#applicationData application data}. If it declares an initial
+   * state, {@link StateMachine#genesis} cannot use that value or the genesis hash, which depend on
+   * what it writes.
+   */
+  Genesis genesis();
 
   /**
    * Sets the value of a key. Both may be empty.

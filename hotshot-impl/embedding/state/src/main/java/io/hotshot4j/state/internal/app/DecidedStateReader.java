@@ -96,7 +96,8 @@ public final class DecidedStateReader<R> {
    */
   public <T> T read(Optional<BlockHeight> height, Function<StateView, T> query) {
     try (VersionedStore.Pin pin = versions.pin(height)) {
-      return ReadOnlyStateView.run(pin.version().trie(), pin.version().height(), query);
+      StateVersion version = pin.version();
+      return ReadOnlyStateView.run(version.trie(), version.height(), version.millis(), query);
     }
   }
 

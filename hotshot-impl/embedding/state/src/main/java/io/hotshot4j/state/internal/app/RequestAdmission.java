@@ -252,7 +252,14 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker, 
           return calls.stream()
               .map(call ->
                   ReadOnlyStateView.check(
-                      machine, state.trie(), state.height(), call, client, reads, recipients))
+                      machine,
+                      state.trie(),
+                      state.height(),
+                      state.millis(),
+                      call,
+                      client,
+                      reads,
+                      recipients))
               .toList();
         }
       }

@@ -106,6 +106,7 @@ public final class BlockExecutor<R> {
       Committee committee,
       Supplier<List<Proposer>> missed,
       Optional<PublicKey> sender,
+      Optional<Hash> requestId,
       Optional<L1Message> l1Message)
       implements BlockInfo {
     @Override
@@ -155,7 +156,9 @@ public final class BlockExecutor<R> {
     this.store =
         new WritableStore(
             state,
+            blockContext.epoch().genesis(),
             blockContext.height(),
+            blockContext.millis(),
             meter,
             new CommitteeTable(state, blockContext.epoch(), keys, hasMembers),
             regime);
@@ -181,7 +184,7 @@ public final class BlockExecutor<R> {
     CommitteeTable committees = new CommitteeTable(state, Membership.of(genesis), keys, false);
     WritableStore initialStore =
         new WritableStore(
-            state, BlockHeight.GENESIS, new WorkMeter(() -> false), committees, regime);
+            state, genesis, BlockHeight.GENESIS, 0, new WorkMeter(() -> false), committees, regime);
     regime.call(() -> {
       machine.genesis(initialStore);
       return true;
@@ -302,7 +305,10 @@ public final class BlockExecutor<R> {
     CallResult<R> result =
         run(
             what,
-            info(Optional.of(new PublicKey(message.sender())), Optional.of(message)),
+            info(
+                Optional.of(new PublicKey(message.sender())),
+                Optional.empty(),
+                Optional.of(message)),
             Math.min(limits.perCall(), limits.perMessage()),
             block -> calls.execute(store, message, block),
             resultCodec);
@@ -319,7 +325,7 @@ public final class BlockExecutor<R> {
     CallResult<Boolean> result =
         run(
             what,
-            info(Optional.empty()),
+            hookInfo(),
             regime.hasThirdRules() ? limits.perMessage() : limits.perCall(),
             block -> {
               if (message.gwei() > 0) {
@@ -369,7 +375,7 @@ public final class BlockExecutor<R> {
     if (objection.isPresent()) {
       return objection;
     }
-    Info info = info(Optional.of(request.client()));
+    Info info = callInfo(request.client(), request.id());
     long workBefore = work;
     List<CallResult<R>> results = new ArrayList<>(request.calls().size());
     boolean isSettled = request.calls().isEmpty();
@@ -411,10 +417,10 @@ public final class BlockExecutor<R> {
   public CallResult<R> simulate(PublicKey client, Transaction call) {
     WorkLimits own = machine.workLimits(regime.machineVersion());
     try {
-      run("beginBlock", info(Optional.empty()), own.perBlock(), this::beginBlock);
+      run("beginBlock", hookInfo(), own.perBlock(), this::beginBlock);
       return run(
           "the call",
-          info(Optional.of(client)),
+          callInfo(client, Hash.ZERO),
           own.perCall(),
           block -> machine.execute(store, call, block),
           resultCodec);
@@ -443,19 +449,24 @@ public final class BlockExecutor<R> {
     return state.get(ExecutedRequestTable.key(request)).map(_ -> "has been executed before");
   }
 
-  private Info info(Optional<PublicKey> client) {
-    return info(client, Optional.empty());
+  private Info hookInfo() {
+    return info(Optional.empty(), Optional.empty(), Optional.empty());
   }
 
-  private Info info(Optional<PublicKey> client, Optional<L1Message> message) {
-    Instant time = Instant.ofEpochMilli(blockContext.millis());
+  private Info callInfo(PublicKey client, Hash request) {
+    return info(Optional.of(client), Optional.of(request), Optional.empty());
+  }
+
+  private Info info(
+      Optional<PublicKey> client, Optional<Hash> request, Optional<L1Message> message) {
     return new Info(
         blockContext.height(),
-        time,
+        store.time(),
         blockContext.proposer(),
         blockContext.epoch().committee(),
         missedLeaders,
         client,
+        request,
         message);
   }
 
@@ -516,7 +527,7 @@ public final class BlockExecutor<R> {
   }
 
   private List<Event> hook(String name, Step<Boolean> hook) {
-    CallResult<Boolean> result = run(name, info(Optional.empty()), limits.perBlock(), hook);
+    CallResult<Boolean> result = run(name, hookInfo(), limits.perBlock(), hook);
     if (result.thrown() != null) {
       failedHooks.add(
           name + " has failed at height " + blockContext.height() + ": " + result.reason());
@@ -541,7 +552,7 @@ public final class BlockExecutor<R> {
       result =
           run(
               "migrate",
-              info(Optional.empty()),
+              hookInfo(),
               limits.perBlock(),
               block -> Outcome.done(machine.migrate(store, block)));
     } catch (NodeLocalFailure e) {

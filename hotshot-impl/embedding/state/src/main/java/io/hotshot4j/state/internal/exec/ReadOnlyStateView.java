@@ -16,6 +16,7 @@ import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.state.typed.Query;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,13 +32,15 @@ public class ReadOnlyStateView implements StateView, TableScan.View {
   final WorkMeter meter;
   final BridgeLedger account;
   private final BlockHeight height;
+  private final long millis;
 
   /** Collects the keys that an admission check reads; null outside such a check. */
   private StateKeyChangeTracker.@Nullable ReadSet reads;
 
   private Recipients recipients = Recipients.WITHOUT_L1;
 
-  ReadOnlyStateView(WriteOverlay overlay, BlockHeight height, WorkMeter meter) {
+  ReadOnlyStateView(WriteOverlay overlay, BlockHeight height, long millis, WorkMeter meter) {
+    this.millis = millis;
     this.overlay = overlay;
     this.height = height;
     this.meter = meter;
@@ -45,10 +48,12 @@ public class ReadOnlyStateView implements StateView, TableScan.View {
   }
 
   /** Runs a query on a trie. */
-  public static <T> T run(Trie trie, BlockHeight height, Function<StateView, T> query) {
+  public static <T> T run(
+      Trie trie, BlockHeight height, long millis, Function<StateView, T> query) {
     WriteOverlay overlay = new WriteOverlay(trie);
     try {
-      T result = query.apply(new ReadOnlyStateView(overlay, height, new WorkMeter(() -> false)));
+      T result =
+          query.apply(new ReadOnlyStateView(overlay, height, millis, new WorkMeter(() -> false)));
       overlay.requireHealthy();
       return result;
     } finally {
@@ -64,13 +69,14 @@ public class ReadOnlyStateView implements StateView, TableScan.View {
       StateMachine<?> machine,
       Trie trie,
       BlockHeight height,
+      long millis,
       Transaction transaction,
       PublicKey client,
       StateKeyChangeTracker.ReadSet reads,
       Recipients recipients) {
     WriteOverlay overlay = new WriteOverlay(trie);
     try {
-      var state = new ReadOnlyStateView(overlay, height, new WorkMeter(() -> false));
+      var state = new ReadOnlyStateView(overlay, height, millis, new WorkMeter(() -> false));
       state.reads = reads;
       state.recipients = recipients;
       state.meter.begin(machine.workLimits(state.machineVersion()).perCall());
@@ -123,6 +129,12 @@ public class ReadOnlyStateView implements StateView, TableScan.View {
   public BlockHeight height() {
     dependOnAll();
     return height;
+  }
+
+  @Override
+  public Instant time() {
+    dependOnAll();
+    return Instant.ofEpochMilli(millis);
   }
 
   @Override

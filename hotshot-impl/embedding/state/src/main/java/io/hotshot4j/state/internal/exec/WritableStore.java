@@ -3,6 +3,7 @@ package io.hotshot4j.state.internal.exec;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.state.machine.Event;
 import io.hotshot4j.state.machine.Store;
@@ -29,6 +30,7 @@ final class WritableStore extends ReadOnlyStateView implements Store {
 
   private final Set<OperationRefusedByRules3> toleratedInCall =
       EnumSet.noneOf(OperationRefusedByRules3.class);
+  private final Genesis genesis;
   private final CommitteeTable committees;
   private final ExecutionVersions regime;
   private final List<Event> events = new ArrayList<>();
@@ -38,11 +40,14 @@ final class WritableStore extends ReadOnlyStateView implements Store {
 
   WritableStore(
       WriteOverlay overlay,
+      Genesis genesis,
       BlockHeight height,
+      long millis,
       WorkMeter meter,
       CommitteeTable committees,
       ExecutionVersions regime) {
-    super(overlay, height, meter);
+    super(overlay, height, millis, meter);
+    this.genesis = genesis;
     this.committees = committees;
     this.regime = regime;
   }
@@ -86,6 +91,11 @@ final class WritableStore extends ReadOnlyStateView implements Store {
       throw exception.apply("the state rules refuse " + what);
     }
     toleratedInCall.add(what);
+  }
+
+  @Override
+  public Genesis genesis() {
+    return genesis;
   }
 
   @Override

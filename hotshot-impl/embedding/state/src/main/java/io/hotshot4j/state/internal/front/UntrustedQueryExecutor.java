@@ -10,8 +10,10 @@ import io.hotshot4j.state.internal.exec.BlockContext;
 import io.hotshot4j.state.internal.exec.CallResult;
 import io.hotshot4j.state.internal.receipt.CallSearch;
 import io.hotshot4j.state.internal.receipt.ReceiptLog;
+import io.hotshot4j.state.internal.receipt.ReceiptRanges;
 import io.hotshot4j.state.machine.Admission;
 import io.hotshot4j.state.machine.StateView;
+import io.hotshot4j.state.receipt.BlockReceipt;
 import io.hotshot4j.state.receipt.CallPage;
 import io.hotshot4j.state.request.Applied;
 import io.hotshot4j.state.request.QueryResult;
@@ -23,13 +25,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Serves the reads whose cost an untrusted client controls: queries, simulations and searches for
- * calls. They have their own queue and threads. Thread-safe.
+ * Serves the reads whose cost an untrusted client controls: queries, simulations and reads of
+ * receipts. They have their own queue and threads. Thread-safe.
  */
 public final class UntrustedQueryExecutor<R> {
   private final FrontendContext<R> node;
   private final ConsistentReads reads;
   private final CallSearch search = new CallSearch();
+  private final ReceiptRanges ranges = new ReceiptRanges();
 
   UntrustedQueryExecutor(FrontendContext<R> node, ConsistentReads reads) {
     this.node = node;
@@ -70,13 +73,24 @@ public final class UntrustedQueryExecutor<R> {
 
   public QueryResult<CallPage> calls(
       StateView state, Bytes subject, Optional<String> cursor, int limit) {
+    CallPage page = fromReceipts(log -> search.page(log, state.height(), subject, cursor, limit));
+    return new QueryResult<>(page, state.height(), false);
+  }
+
+  public List<BlockReceipt> receipts(StateView state, BlockHeight from, int limit) {
+    return fromReceipts(log -> ranges.page(log, from, state.height(), limit));
+  }
+
+  private interface ReceiptRead<T> {
+    T run(ReceiptLog log) throws IOException;
+  }
+
+  private <T> T fromReceipts(ReceiptRead<T> read) {
     try {
-      ReceiptLog log =
+      return read.run(
           node.application()
               .confirmedReceipts()
-              .orElseThrow(() -> new IOException("the state is not confirmed"));
-      return new QueryResult<>(
-          search.page(log, state.height(), subject, cursor, limit), state.height(), false);
+              .orElseThrow(() -> new IOException("the state is not confirmed")));
     } catch (IOException e) {
       throw new RequestException(
           Reason.UNAVAILABLE, false, "cannot read the receipts: " + e.getMessage());

@@ -158,7 +158,7 @@ final class Chain {
   }
 
   <T> T read(Function<StateView, T> query) {
-    return ReadOnlyStateView.run(state, height, query);
+    return ReadOnlyStateView.run(state, height, 1, query);
   }
 
   long get(String key) {

@@ -185,6 +185,7 @@ class TypedMachineTest {
                 chain.machine,
                 chain.state,
                 BlockHeight.GENESIS,
+                0,
                 Transaction.of(
                     Codec.of(Payment.class)
                         .encode(new Payment.Pay(Account.of(WALLET), lines.subList(0, count)))),

@@ -157,6 +157,7 @@ class WorkTest {
             machine,
             chain.state,
             BlockHeight.GENESIS,
+            0,
             Transaction.ofUtf8(""),
             Driver.signer(0).publicKey(),
             new StateKeyChangeTracker().newReadSet(),

@@ -97,6 +97,30 @@ class ReceiptLogTest {
     return backend.records.subMap(ReceiptLogEntry.ALL.first(), ReceiptLogEntry.ALL.last());
   }
 
+  private List<Long> range(long from, long upTo, int limit) throws IOException {
+    return new ReceiptRanges()
+        .page(log(), new BlockHeight(from), new BlockHeight(upTo), limit).stream()
+            .map(it -> it.height().value())
+            .toList();
+  }
+
+  @Test
+  void aRangeEndsAtItsLimitAtTheHeightOrBeforeAGap() throws IOException {
+    start(LARGE);
+    for (int i = 0; i < 5; i++) {
+      grow(10);
+    }
+    assertEquals(List.of(1L, 2L), range(0, 5, 2));
+    assertEquals(List.of(3L, 4L), range(3, 4, 10));
+    assertEquals(List.of(), range(6, 5, 10));
+    assertEquals(List.of(), range(1L << 40, 5, 10));
+
+    backend.records.put(ReceiptLogEntry.id(3), Bytes.ofUtf8("damaged"));
+    assertEquals(List.of(1L, 2L), range(1, 5, 10));
+    var gap = assertThrows(ReceiptUnavailableException.class, () -> range(3, 5, 10));
+    assertEquals(4, gap.oldestAvailable().value());
+  }
+
   @Test
   void receiptsAreReadAndPrunedBeforeTheyReachTheBackend() throws IOException {
     start(20_000);
