@@ -144,6 +144,14 @@ groups:
         annotations:
           summary: "beginBlock or endBlock of the state machine fails on {{ $labels.instance }}"
           description: "Blocks continue without the hook's writes. The log names the cause. Correct it in a new version of the machine."
+      - alert: HotShotUpgradePending
+        # A restart in a rolling upgrade must not restart the wait.
+        expr: max without (instance, pod) (last_over_time(hotshot_state_upgrade_pending[2m])) == 1
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "a new version of the state machine or its rules has not come into force for 30 minutes"
+          description: "Members with hotshot_state_upgrade_pending at 0 lack the new code or the approval. The old version goes on meanwhile."
   - name: hotshot-settlement
     rules:
       - alert: HotShotWriterFails

@@ -135,16 +135,25 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
    * @param metrics such as {@code () -> ethereum.status().metrics(Instant.now())}
    */
   public static MeterBinder ofEthereum(Supplier<Map<String, Double>> metrics) {
-    return new EthereumAndStateRuleMeters(Objects.requireNonNull(metrics, "metrics"));
+    return new NamedValueMeters(Objects.requireNonNull(metrics, "metrics"));
   }
 
   /**
-   * Returns the metrics of the library's versioned rules for executing a state machine: the version
-   * in force, and the number of applied operations that later versions would refuse.
+   * Returns the metrics of a state machine and of its node's disk: the versions in force, a pending
+   * upgrade, and the outcomes of calls and hooks.
    *
    * @param metrics {@code node::metrics} of a {@code ReplicatedState}
    */
   public static MeterBinder ofState(Supplier<Map<String, Double>> metrics) {
+    return ofEthereum(metrics);
+  }
+
+  /**
+   * Returns the metrics of the disk of a node that runs an application.
+   *
+   * @param metrics {@code node::metrics} of a {@code Node}
+   */
+  public static MeterBinder ofDisk(Supplier<Map<String, Double>> metrics) {
     return ofEthereum(metrics);
   }
 

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.function.ToLongFunction;
 
 /**
@@ -33,6 +34,22 @@ public interface Disk {
    */
   default boolean isLow() throws IOException {
     return usableBytes() < 3 * reserveBytes();
+  }
+
+  /**
+   * Returns the free and total space by name, for {@code HotShotMeters.ofDisk} or another metrics
+   * library. Both are NaN while the disk cannot be measured.
+   */
+  default Map<String, Double> metrics() {
+    try {
+      return metrics((double) usableBytes(), (double) totalBytes());
+    } catch (IOException _) {
+      return metrics(Double.NaN, Double.NaN);
+    }
+  }
+
+  private static Map<String, Double> metrics(double free, double total) {
+    return Map.of("hotshot.disk.free.bytes", free, "hotshot.disk.total.bytes", total);
   }
 
   /**

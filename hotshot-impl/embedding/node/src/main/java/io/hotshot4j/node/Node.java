@@ -27,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -48,6 +49,7 @@ public final class Node implements AutoCloseable {
   private final NodeRunLifecycle.Plan plan;
   private final CloseableStack open;
   private final Events events = new Events();
+  private final Optional<Disk> space;
   private final Optional<DiskSpaceMonitor> disk;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
@@ -79,6 +81,7 @@ public final class Node implements AutoCloseable {
     this.plan = plan;
     this.genesis = genesis;
     this.open = open;
+    this.space = space;
     this.transition = new Mutex(plan.time());
     this.storageUse = new Mutex(plan.time());
     this.disk =
@@ -118,6 +121,14 @@ public final class Node implements AutoCloseable {
     return absence
         .map(why -> NodeReadiness.of(NodeReadiness.Reason.NOT_RUNNING, why))
         .orElseGet(() -> engine().readiness());
+  }
+
+  /**
+   * Returns the {@linkplain Disk#metrics metrics of the disk} that this node watches, or none if it
+   * watches no disk.
+   */
+  public Map<String, Double> metrics() {
+    return space.map(Disk::metrics).orElseGet(Map::of);
   }
 
   /**

@@ -12,7 +12,9 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.l1.L1Status;
 import io.hotshot4j.light.CertifiedStateProof;
 import io.hotshot4j.node.Node;
+import io.hotshot4j.state.internal.app.CallCounts;
 import io.hotshot4j.state.internal.backend.BackendOutageRetrier;
+import io.hotshot4j.state.internal.exec.CallResult;
 import io.hotshot4j.state.internal.exec.ExecutionVersions;
 import io.hotshot4j.state.internal.exec.UnsupportedVersionFailure;
 import io.hotshot4j.state.internal.front.ConsistentReads;
@@ -43,6 +45,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.ObjLongConsumer;
 
 /**
  * Delegates to a node's current engine and application, which are replaced whenever the node
@@ -293,14 +296,20 @@ final class CurrentRunStateNodeProxy<R> implements ReplicatedState<R>, Consisten
   @Override
   public Map<String, Double> metrics() {
     var application = runs.latest().application();
-    return new TreeMap<>(
-        Map.of(
-            "hotshot.state.rules",
-            (double) application.regime().rules(),
-            "hotshot.state.hook.failures",
-            (double) application.hookFailures().count(),
-            "hotshot.state.tolerated",
-            (double) application.switches().tolerated()));
+    ExecutionVersions regime = application.regime();
+    CallCounts calls = application.callCounts();
+    Map<String, Double> all = new TreeMap<>(node.metrics());
+    ObjLongConsumer<String> put = (name, value) -> all.put("hotshot.state." + name, (double) value);
+    put.accept("rules", regime.rules());
+    put.accept("machine.version", regime.machineVersion());
+    put.accept("upgrade.pending", application.awaitsUpgrade() ? 1 : 0);
+    put.accept("migrating", regime.isMigrating() ? 1 : 0);
+    put.accept("calls.done", calls.of(CallResult.Status.DONE));
+    put.accept("calls.refused", calls.of(CallResult.Status.REFUSED));
+    put.accept("calls.threw", calls.of(CallResult.Status.THREW));
+    put.accept("hook.failures", application.hookFailures().count());
+    put.accept("tolerated", application.switches().tolerated());
+    return all;
   }
 
   @Override

@@ -255,9 +255,10 @@ public interface ReplicatedState<R> extends AutoCloseable {
   StateSummary summary();
 
   /**
-   * Returns metrics by name, for {@code HotShotMeters.ofState} or another metrics library: the
-   * version of the state rules and, since the engine last started, the numbers of failed hooks and
-   * of applied operations that later rules would refuse.
+   * Returns metrics by name, for {@code HotShotMeters.ofState} or another metrics library: those of
+   * the {@linkplain io.hotshot4j.node.Node#metrics disk}, the versions in force, whether an upgrade
+   * or a migration is pending and, since the engine last started, the numbers of calls by outcome,
+   * of failed hooks and of applied operations that later rules would refuse.
    */
   Map<String, Double> metrics();
 

@@ -5,6 +5,7 @@ import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
 import io.hotshot4j.examples.sequencer.http.ApiServer;
+import io.hotshot4j.micrometer.HotShotMeters;
 import io.hotshot4j.node.Disk;
 import io.hotshot4j.node.Node;
 import io.hotshot4j.node.NodeExtension;
@@ -109,9 +110,9 @@ public final class Sequencer implements AutoCloseable {
       keepers.forEach(node::with);
       if (state.isPresent()) {
         NodeHome home = state.get();
-        gateway.registry().watchDisk(home.path());
         parts.add(gateway.submissions().keepIn(home.path().resolve(Identity.ACCEPTED), database));
         Disk disk = disks.apply(home.path());
+        HotShotMeters.ofDisk(disk::metrics).bindTo(gateway.registry().registry());
         node.disk(disk).with(new Reclaim(settings, home, database, disk));
         if (warmsUp && LogOutput.hideWarmUp()) {
           node.warmUp().with(new SequencerWorkload(settings));

@@ -12,6 +12,7 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
 import io.hotshot4j.micrometer.HotShotMeters;
+import io.hotshot4j.node.Disk;
 import io.hotshot4j.query.SampleChain;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,8 +52,9 @@ class MonitoringTest {
   }
 
   private String scrape() {
-    gateway.registry().watchDisk(directory);
-    HotShotMeters.ofState(() -> Map.of("hotshot.state.hook.failures", 0.0))
+    HotShotMeters.ofDisk(Disk.of(directory)::metrics).bindTo(gateway.registry().registry());
+    HotShotMeters.ofState(
+            () -> Map.of("hotshot.state.hook.failures", 0.0, "hotshot.state.upgrade.pending", 0.0))
         .bindTo(gateway.registry().registry());
     // Those that exist once something has happened.
     HotShotMeters events = new HotShotMeters(Optional::empty);

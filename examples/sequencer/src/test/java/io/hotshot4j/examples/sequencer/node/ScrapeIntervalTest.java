@@ -57,6 +57,7 @@ class ScrapeIntervalTest {
       hotshot_step_seconds_bucket{le="0.1"}  | 0+50x40 | 7x40
       hotshot_step_seconds_bucket{le="+Inf"} | 0+60x40 | 7x40
       hotshot_state_hook_failures_total | 2x40    | 0+1x40
+      hotshot_state_upgrade_pending   | 0x29 1x9  | 1x40
       hotshot_l1_active               | 1x40      | 1x40
       hotshot_l1_age_seconds          | 1150x40   | 900+60x40
       hotshot_l1_delivered            | 0+1x40    | 7x40

@@ -107,6 +107,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   private final RulesUpgradeProposer upgradeProposer = new RulesUpgradeProposer();
   private final BlockReporter reporter = new BlockReporter();
   private final HookFailures hookFailures = new HookFailures();
+  private final CallCounts callCounts = new CallCounts();
   private final DisagreementReporter disagreements = new DisagreementReporter(reporter);
   private final FailureStackLog stacks = new FailureStackLog();
   private final StateMachine<R> machine;
@@ -317,6 +318,20 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
    */
   public boolean implementsNext(ExecutionVersions current) {
     return current.next().machineVersion() <= machine.machineVersion();
+  }
+
+  /**
+   * Returns whether this node has a later machine than the one in force, or its operator has
+   * approved later state rules. Thread-safe.
+   */
+  public boolean awaitsUpgrade() {
+    ExecutionVersions current = regime();
+    return machine.machineVersion() > current.machineVersion()
+        || upgradeProposer.approvedRules() > current.rules();
+  }
+
+  public CallCounts callCounts() {
+    return callCounts;
   }
 
   public HookFailures hookFailures() {
@@ -652,6 +667,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     hookFailures.add(layer.failedHooks());
     for (ExecutedRequest<R> request : layer.executed()) {
       appliedCalls += request.results().size();
+      request.results().forEach(callCounts::add);
     }
     appliedCalls += layer.delivery().map(it -> it.batch().messages().size()).orElse(0);
     decided.remember(layer.executed());

@@ -10,8 +10,6 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import java.io.File;
-import java.nio.file.Path;
 
 /** A program's metrics registry, including JVM metrics. */
 public final class Meters implements AutoCloseable {
@@ -39,21 +37,6 @@ public final class Meters implements AutoCloseable {
   /** Returns the underlying registry. */
   public PrometheusMeterRegistry registry() {
     return registry;
-  }
-
-  /** Registers the free and total space of the disk that holds a directory. */
-  public void watchDisk(Path directory) {
-    File file = directory.toFile();
-    Gauge.builder("hotshot.disk.free", file, File::getUsableSpace)
-        .description("Usable space on the disk of the data directory.")
-        .baseUnit("bytes")
-        .strongReference(true)
-        .register(registry);
-    Gauge.builder("hotshot.disk.total", file, File::getTotalSpace)
-        .description("Total size of the disk of the data directory.")
-        .baseUnit("bytes")
-        .strongReference(true)
-        .register(registry);
   }
 
   /** Returns all metrics in the Prometheus text format. */

@@ -197,7 +197,6 @@ final class RollupNode implements AutoCloseable {
       Definition definition, RunArguments given, ApiSettings settings, PublicKey key) {
     ReplicatedState<?> node = started.state();
     Meters meters = parts.open(Meters::new);
-    meters.watchDisk(given.home);
     HotShotMeters.following(node::engine).bindTo(meters.registry());
     HotShotMeters.ofState(node::metrics).bindTo(meters.registry());
     RollupApi.Builder api =

@@ -9,12 +9,12 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Registers the metrics of the Ethereum connection or of the state rules, the library's versioned
- * rules for executing a state machine. The values come as a map by name, so that this module does
- * not depend on the modules that produce them.
+ * Registers the metrics of the disk, of a state machine or of the Ethereum connection. The values
+ * come as a map by name, so that this module does not depend on the modules that produce them.
  */
-record EthereumAndStateRuleMeters(Supplier<Map<String, Double>> metrics) implements MeterBinder {
+record NamedValueMeters(Supplier<Map<String, Double>> metrics) implements MeterBinder {
   private static final String PROBLEM = "hotshot.l1.problem";
+  private static final String CALLS = "hotshot.state.calls";
   private static final Set<String> COUNTERS =
       Set.of(
           "hotshot.l1.dropped",
@@ -30,6 +30,11 @@ record EthereumAndStateRuleMeters(Supplier<Map<String, Double>> metrics) impleme
         // alive.
         FunctionCounter.builder(name, this, self -> self.value(name))
             .description(description(name))
+            .register(registry);
+      } else if (name.startsWith(CALLS + ".")) {
+        FunctionCounter.builder(CALLS, this, self -> self.value(name))
+            .tag("outcome", name.substring(CALLS.length() + 1))
+            .description("Signed calls in applied blocks, by outcome.")
             .register(registry);
       } else if (name.startsWith(PROBLEM + ".")) {
         Gauge.builder(PROBLEM, () -> value(name))
@@ -48,6 +53,8 @@ record EthereumAndStateRuleMeters(Supplier<Map<String, Double>> metrics) impleme
 
   private static String description(String name) {
     return switch (name.substring(name.indexOf('.') + 1)) {
+      case "disk.free.bytes" -> "Usable space on the disk of the data directory.";
+      case "disk.total.bytes" -> "Total size of the disk of the data directory.";
       case "l1.following" -> "1 if this node reads an inbox on L1.";
       case "l1.active" -> "1 once the chain has an L1 position.";
       case "l1.block" -> "Number of the L1 block in the decided position.";
@@ -75,6 +82,10 @@ record EthereumAndStateRuleMeters(Supplier<Map<String, Double>> metrics) impleme
       case "settlement.writer.failing" -> "1 while states cannot be posted to L1.";
       case "settlement.writer.balance.ether" -> "Balance of this node's payer on L1.";
       case "state.rules" -> "Version of the state rules in force.";
+      case "state.machine.version" -> "Version of the state machine in force.";
+      case "state.upgrade.pending" ->
+          "1 while this node's machine or approved state rules are not yet in force.";
+      case "state.migrating" -> "1 while the state is migrated, and calls and reads wait.";
       case "state.hook.failures" -> "Failures of beginBlock and endBlock in applied blocks.";
       case "state.tolerated" -> "Applied operations that later state rules would refuse.";
       default -> "";
