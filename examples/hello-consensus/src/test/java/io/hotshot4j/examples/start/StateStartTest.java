@@ -211,7 +211,8 @@ class StateStartTest {
     close();
   }
 
-  private StateBuilder<Long> builder(Path home) {
+  private StateBuilder<Long> builder(Path path) {
+    NodeHome home = NodeHome.of(path);
     // snippet:builder
     StateBuilder<Long> builder =
         ReplicatedState.builder(machine, Backend.memory()).home(home).genesis(genesisFile);

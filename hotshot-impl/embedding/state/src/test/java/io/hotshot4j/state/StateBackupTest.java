@@ -91,12 +91,12 @@ class StateBackupTest {
     try (ReplicatedState<Long> node = builder(home).start()) {
       add(node);
       // snippet:backup
-      ChainTools.of(NodeHome.of(home)).backupWithKey(file);
+      ReplicatedState.chainTools(home).backupWithKey(file);
       // end:backup
       add(node);
     }
     // snippet:restore
-    Restored restored = ChainTools.of(NodeHome.of(newHome)).restore(file);
+    Restored restored = ReplicatedState.chainTools(newHome).restore(file);
     // end:restore
     assertTrue(restored.needsForce());
     assertContinues(newHome, 1);
