@@ -9,6 +9,7 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFileException;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.examples.sequencer.live.MemberNames;
 import io.hotshot4j.examples.sequencer.node.MemberAddresses;
 import io.hotshot4j.examples.sequencer.node.NetworkSettings;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
@@ -157,7 +158,8 @@ final class HotshotNetwork implements AutoCloseable {
             NodeBuilder.DEFAULT_CHANGE_PATIENCE,
             Optional.empty(),
             Optional.empty()),
-        follower);
+        follower,
+        MemberNames.NONE);
   }
 
   Genesis genesis() {

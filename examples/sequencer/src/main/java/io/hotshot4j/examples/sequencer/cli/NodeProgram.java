@@ -64,7 +64,8 @@ public abstract class NodeProgram extends Program {
         api.version(),
         Optional.ofNullable(arguments.queryDb).map(this::queryServer),
         arguments.epochs.get(),
-        l1());
+        l1(),
+        arguments.memberNames);
   }
 
   /** Returns whether the node warms up the JVM with a sample workload ({@code --warm-up}). */

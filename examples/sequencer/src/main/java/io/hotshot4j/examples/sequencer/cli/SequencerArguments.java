@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.sequencer.cli;
 
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
+import io.hotshot4j.examples.sequencer.live.MemberNames;
 import io.hotshot4j.program.internal.cli.Converters;
 import io.hotshot4j.program.internal.cli.DefaultDirectories;
 import io.hotshot4j.program.internal.cli.ServiceArguments;
@@ -166,6 +167,15 @@ final class SequencerArguments {
               + ". Sequencers of the same network can share a database. [default: an embedded"
               + " database in the storage directory]")
   @Nullable String queryDb;
+
+  @Option(
+      names = "--member-names",
+      paramLabel = "KEY=NAME,...",
+      converter = ToMemberNames.class,
+      description =
+          "Names that the status page shows for the members with these public keys. [default: each"
+              + " member's index]")
+  MemberNames memberNames = MemberNames.NONE;
 
   @Mixin EpochArguments epochs = new EpochArguments();
   @Mixin WarmUpArgument warmUp = new WarmUpArgument();

@@ -30,11 +30,26 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.eclipse.jetty.websocket.api.Callback;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Serves the node's status web page at {@code /}, and sends its viewers updates over a WebSocket.
  */
 final class LivePage implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(LivePage.class);
+  private static final List<String> SCRIPTS =
+      List.of(
+          "page.js",
+          "connection.js",
+          "dom.js",
+          "explorer.js",
+          "format.js",
+          "l1.js",
+          "members.js",
+          "overview.js",
+          "requests.js");
+
   private static final long PERIOD_MILLIS = 500;
   static final int MAX_WATCHERS = 100;
 
@@ -60,7 +75,9 @@ final class LivePage implements AutoCloseable {
   void register(RoutesConfig routes) {
     file(routes, "/", "index.html", "text/html; charset=utf-8");
     file(routes, "/live/page.css", "page.css", "text/css; charset=utf-8");
-    file(routes, "/live/page.js", "page.js", "text/javascript; charset=utf-8");
+    for (String script : SCRIPTS) {
+      file(routes, "/live/" + script, script, "text/javascript; charset=utf-8");
+    }
     file(routes, "/live/icon.svg", "icon.svg", "image/svg+xml");
     routes.get("/live/state", c -> Json.write(c, state()));
     routes.ws(
@@ -82,6 +99,7 @@ final class LivePage implements AutoCloseable {
                 .header("Content-Security-Policy", POLICY)
                 .header("X-Content-Type-Options", "nosniff")
                 .header("Referrer-Policy", "no-referrer")
+                .header("Cache-Control", "no-cache")
                 .contentType(type)
                 .result(content));
   }
@@ -134,9 +152,15 @@ final class LivePage implements AutoCloseable {
   }
 
   private void tell() {
-    if (!watchers.isEmpty()) {
+    if (watchers.isEmpty()) {
+      return;
+    }
+    try {
       String update = text();
       watchers.values().forEach(watcher -> watcher.tell(update));
+    } catch (RuntimeException e) {
+      // An exception would cancel all later updates. The page shows the age of its values.
+      LOG.debug("cannot update the status page", e);
     }
   }
 
@@ -148,6 +172,7 @@ final class LivePage implements AutoCloseable {
 
   record MemberState(
       String key,
+      String name,
       long stake,
       boolean present,
       String path,
@@ -158,6 +183,7 @@ final class LivePage implements AutoCloseable {
 
   record State(
       long now,
+      long since,
       boolean ready,
       String detail,
       @Nullable Long chainId,
@@ -185,6 +211,7 @@ final class LivePage implements AutoCloseable {
     Activity activity = node.activity();
     return new State(
         System.currentTimeMillis(),
+        activity.since(),
         readiness.ready(),
         readiness.detail(),
         genesis.map(Genesis::chainId).orElse(null),
@@ -218,9 +245,11 @@ final class LivePage implements AutoCloseable {
     List<MemberState> members = new ArrayList<>();
     for (int i = 0; i < seen.size(); i++) {
       MemberActivity one = seen.get(i);
+      PublicKey key = committee.member(i).key();
       members.add(
           new MemberState(
-              committee.member(i).key().toString(),
+              key.toString(),
+              node.memberNames().of(key).orElse("member " + i),
               committee.member(i).stake(),
               one.present(),
               paths.get(i).label(),

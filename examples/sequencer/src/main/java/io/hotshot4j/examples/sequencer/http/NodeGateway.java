@@ -14,6 +14,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
 import io.hotshot4j.examples.sequencer.live.Activity;
+import io.hotshot4j.examples.sequencer.live.MemberNames;
 import io.hotshot4j.examples.sequencer.live.MemberPath;
 import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.l1.L1Position;
@@ -167,6 +168,11 @@ public interface NodeGateway extends MemberGateway {
         .map(Member::key)
         .map(key -> self.equals(Optional.of(key)) ? MemberPath.SELF : pathTo(key))
         .toList();
+  }
+
+  /** Returns the names that the status web page shows for members. */
+  default MemberNames memberNames() {
+    return MemberNames.NONE;
   }
 
   /** Returns the node's recent activity. */

@@ -29,18 +29,16 @@ import org.jspecify.annotations.Nullable;
  * leader and timeouts. Keeps only a few minutes of history, however long the node runs.
  */
 public final class Activity {
-  private static final int SECONDS = 120;
-  private static final int BLOCKS = 12;
   private static final int CERTIFICATES = 40;
   private static final int LEADERS = 64;
 
   private final Clock clock;
+  private final long since;
 
   // Guarded by this.
   private @Nullable Committee committee;
   private Epoch epoch = Epoch.FIRST;
-  private final Deque<Second> seconds = new ArrayDeque<>();
-  private final Deque<Led> blocks = new ArrayDeque<>();
+  private final DecidedBlocks decided;
   private final Deque<Certificate> certificates = new ArrayDeque<>();
   private final SequencedMap<View, PublicKey> leaders = new LinkedHashMap<>();
   private final Set<PeerId> present = new HashSet<>();
@@ -59,11 +57,16 @@ public final class Activity {
 
   private record Certificate(QuorumCertificate votes, boolean isOfCommitVotes) {}
 
-  private record Led(RecentBlock block, @Nullable PublicKey leader) {}
-
   /** Creates an empty record of activity. */
   public Activity(Clock clock) {
     this.clock = clock;
+    this.since = clock.millis();
+    this.decided = new DecidedBlocks(since);
+  }
+
+  /** Returns the Unix time in milliseconds at which the record began. */
+  public long since() {
+    return since;
   }
 
   /** Sets the committee of the first epoch. Later calls have no effect. */
@@ -98,28 +101,13 @@ public final class Activity {
 
   /** Records a decided block. */
   public synchronized void decided(Block block, @Nullable CommitProof proof) {
-    long now = clock.millis();
-    RecentBlock recent =
-        new RecentBlock(
-            block.height().value(),
-            block.view().value(),
-            -1,
-            block.header().timestampMillis(),
-            Math.max(0, now - block.header().timestampMillis()),
-            block.header().transactionCount(),
-            block.header().payloadLength());
-    keep(blocks, new Led(recent, leaders.get(block.view())), BLOCKS);
-    Second last = seconds.peekLast();
-    if (last != null && last.second() == now / 1000) {
-      seconds.removeLast();
-      seconds.addLast(last.plus(recent));
-    } else {
-      keep(seconds, new Second(now / 1000, 0, 0, 0, 0).plus(recent), SECONDS);
-    }
+    decided.add(block, leaders.get(block.view()), clock.millis());
     // Blocks that were decided together have the same certificate. Commit votes count as votes.
     if (proof != null && isNew(proof.childQc())) {
-      var certificate = new Certificate(proof.childQc(), proof.commitCertificate().isPresent());
-      keep(certificates, certificate, CERTIFICATES);
+      certificates.addLast(new Certificate(proof.childQc(), proof.commitCertificate().isPresent()));
+      if (certificates.size() > CERTIFICATES) {
+        certificates.removeFirst();
+      }
     }
   }
 
@@ -132,13 +120,6 @@ public final class Activity {
     return last == null
         || !last.votes().epoch().equals(certificate.epoch())
         || certificate.view().isAfter(last.votes().view());
-  }
-
-  private static <T> void keep(Deque<T> latest, T next, int most) {
-    latest.addLast(next);
-    if (latest.size() > most) {
-      latest.removeFirst();
-    }
   }
 
   // ---------------------------------------------------------------- the node's events
@@ -178,16 +159,12 @@ public final class Activity {
 
   /** Returns the block totals for each recent second in which a block was decided, oldest first. */
   public synchronized List<Second> seconds() {
-    return List.copyOf(seconds);
+    return decided.seconds(clock.millis());
   }
 
   /** The latest blocks, the newest first. */
   public synchronized List<RecentBlock> blocks() {
-    List<RecentBlock> newestFirst = new ArrayList<>();
-    blocks
-        .descendingIterator()
-        .forEachRemaining(led -> newestFirst.add(led.block().ledBy(indexOf(led.leader()))));
-    return newestFirst;
+    return decided.blocks(this::indexOf);
   }
 
   private int indexOf(@Nullable PublicKey key) {
@@ -207,9 +184,9 @@ public final class Activity {
       PublicKey key = now.committee().member(member).key();
       StringBuilder votes = new StringBuilder();
       for (Certificate each : certificates) {
-        boolean hasSigned = each.votes().signers().contains(member);
-        if (each.votes().epoch().equals(now.epoch()) && (hasSigned || !each.isOfCommitVotes())) {
-          votes.append(hasSigned ? '1' : '0');
+        if (each.votes().epoch().equals(now.epoch())) {
+          char missed = each.isOfCommitVotes() ? '-' : '0';
+          votes.append(each.votes().signers().contains(member) ? '1' : missed);
         }
       }
       Tally tally = tallies.getOrDefault(key, new Tally());

@@ -1,5 +1,7 @@
 package io.hotshot4j.examples.sequencer.live;
 
+import java.util.Objects;
+
 /**
  * The totals of the blocks that were decided within one second.
  *
@@ -10,20 +12,14 @@ package io.hotshot4j.examples.sequencer.live;
  * @param slowestMillis longest time from a proposal with transactions to its decision; 0 if none
  */
 public record Second(long second, int blocks, long transactions, long bytes, long slowestMillis) {
-  /**
-   * The latency above which a block is assumed to have been fetched during catch-up, and is left
-   * out of {@code slowestMillis}.
-   */
-  private static final long CATCH_UP_MILLIS = 60_000;
-
   Second plus(RecentBlock block) {
     return new Second(
         second,
         blocks + 1,
         transactions + block.transactions(),
         bytes + block.bytes(),
-        block.transactions() == 0 || block.decidedAfterMillis() > CATCH_UP_MILLIS
+        block.transactions() == 0
             ? slowestMillis
-            : Math.max(slowestMillis, block.decidedAfterMillis()));
+            : Math.max(slowestMillis, Objects.requireNonNullElse(block.decidedAfterMillis(), 0L)));
   }
 }

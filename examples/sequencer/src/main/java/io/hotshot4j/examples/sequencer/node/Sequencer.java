@@ -70,6 +70,7 @@ public final class Sequencer implements AutoCloseable {
               .or(() -> settings.queryServer().map(_ -> ExternalState.QUERY_DATABASE))
               .orElse(ExternalState.NONE);
       gateway.reportsWith(new Reporter(identity.key().publicKey(), external));
+      gateway.namesMembers(settings.memberNames());
       gateway.readsL1With(settings.l1().map(Ethereum.Builder::build), execution);
       Optional<LogPayloads> payloads =
           state

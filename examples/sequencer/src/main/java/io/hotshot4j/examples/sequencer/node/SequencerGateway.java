@@ -19,6 +19,7 @@ import io.hotshot4j.ethereum.internal.types.EthereumKey;
 import io.hotshot4j.examples.sequencer.http.NodeGateway;
 import io.hotshot4j.examples.sequencer.http.NodeGateway.Readiness;
 import io.hotshot4j.examples.sequencer.live.Activity;
+import io.hotshot4j.examples.sequencer.live.MemberNames;
 import io.hotshot4j.examples.sequencer.live.MemberPath;
 import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.l1.L1Position;
@@ -52,6 +53,7 @@ public final class SequencerGateway implements NodeGateway {
 
   private final boolean retrieves;
   private final EthereumKey ethereumKey;
+  private volatile MemberNames memberNames = MemberNames.NONE;
   private volatile BooleanSupplier trustsTree = () -> false;
   private volatile Optional<Settlement> settlement = Optional.empty();
   private volatile Optional<Ethereum> ethereum = Optional.empty();
@@ -88,6 +90,15 @@ public final class SequencerGateway implements NodeGateway {
 
   Optional<Ethereum> ethereum() {
     return ethereum;
+  }
+
+  void namesMembers(MemberNames names) {
+    memberNames = names;
+  }
+
+  @Override
+  public MemberNames memberNames() {
+    return memberNames;
   }
 
   void readsL1With(Optional<Ethereum> connection, Optional<Execution> executor) {

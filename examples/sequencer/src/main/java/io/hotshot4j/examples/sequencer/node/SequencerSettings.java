@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.node;
 
+import io.hotshot4j.examples.sequencer.live.MemberNames;
 import io.hotshot4j.program.internal.http.Access;
 import io.hotshot4j.program.internal.http.ApiSettings;
 import io.hotshot4j.program.internal.http.PageOrigins;
@@ -35,6 +36,7 @@ import java.util.OptionalLong;
  * @param queryServer an external query database; empty for one in the storage directory
  * @param epochs the settings for changes of members and protocol version
  * @param l1 the contracts and the providers of a node that reads L1
+ * @param memberNames the names that the status web page shows for members
  */
 public record SequencerSettings(
     OptionalLong chainId,
@@ -55,7 +57,8 @@ public record SequencerSettings(
     String version,
     Optional<QueryServer> queryServer,
     EpochOptions epochs,
-    Optional<Ethereum.Builder> l1) {
+    Optional<Ethereum.Builder> l1,
+    MemberNames memberNames) {
 
   /** Returns a copy with this port and data directory. */
   public SequencerSettings withPlace(int port, Optional<Path> storage) {
@@ -78,7 +81,8 @@ public record SequencerSettings(
         version,
         queryServer,
         epochs,
-        l1);
+        l1,
+        memberNames);
   }
 
   /** Returns the settings of the HTTP API. */

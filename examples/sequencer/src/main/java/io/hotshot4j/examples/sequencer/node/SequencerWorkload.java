@@ -3,6 +3,7 @@ package io.hotshot4j.examples.sequencer.node;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.examples.sequencer.live.MemberNames;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.program.internal.cli.SqliteLibrary;
 import io.hotshot4j.program.internal.http.Access;
@@ -94,6 +95,7 @@ record SequencerWorkload(SequencerSettings real) implements WarmUpWorkload, Node
             epochs.changePatience(),
             Optional.empty(),
             Optional.empty()),
-        Optional.empty());
+        Optional.empty(),
+        MemberNames.NONE);
   }
 }

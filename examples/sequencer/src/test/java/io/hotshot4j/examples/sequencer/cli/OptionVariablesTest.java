@@ -95,6 +95,7 @@ class OptionVariablesTest {
           Map.entry("--retain", List.of("1000", "30d")),
           Map.entry("--retrieval", List.of("true", "false")),
           Map.entry("--round-start-delay", List.of("7s", "8s")),
+          Map.entry("--member-names", List.of("ab=alice", "cd=bob")),
           Map.entry("--spin-wait", List.of("7ms", "8ms")),
           Map.entry("--url", List.of("http://a:1", "http://b:2")),
           Map.entry("--vote-broadcast-limit", List.of("64", "128")),

@@ -17,6 +17,7 @@ import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFiles;
+import io.hotshot4j.examples.sequencer.live.MemberNames;
 import io.hotshot4j.examples.sequencer.members.SampleMembers;
 import io.hotshot4j.examples.sequencer.node.NetworkSettings;
 import io.hotshot4j.examples.sequencer.node.SampleSettings;
@@ -313,7 +314,8 @@ final class RichDirectory implements AutoCloseable {
         settings.version(),
         settings.queryServer(),
         settings.epochs(),
-        Optional.empty());
+        Optional.empty(),
+        MemberNames.NONE);
   }
 
   private boolean has(String directory, String prefix) {

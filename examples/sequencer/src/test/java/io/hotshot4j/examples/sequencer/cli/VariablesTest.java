@@ -34,6 +34,7 @@ class VariablesTest {
         --log-format=ESPRESSO_SEQUENCER_LOG_FORMAT
         --log-level=ESPRESSO_SEQUENCER_LOG_LEVEL
         --max-propose-time=ESPRESSO_SEQUENCER_MAX_PROPOSE_TIME
+        --member-names=ESPRESSO_SEQUENCER_MEMBER_NAMES
         --min-propose-time=ESPRESSO_SEQUENCER_MIN_PROPOSE_TIME
         --min-transactions=ESPRESSO_SEQUENCER_MIN_TRANSACTIONS
         --nats-allow-plaintext=ESPRESSO_SEQUENCER_NATS_ALLOW_PLAINTEXT

@@ -9,12 +9,15 @@ import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -46,8 +49,13 @@ class LivePageTest {
     }
     assertTrue(count >= 4, html);
     assertFalse(html.contains("//"), "something from elsewhere");
-    byte[] script = api.send(api.request("/live/page.js")).body();
-    assertFalse(new String(script, StandardCharsets.UTF_8).contains("fetch('/"));
+    try (Stream<Path> files = Files.list(Path.of("src/main/resources/web"))) {
+      for (Path script : files.filter(file -> file.toString().endsWith(".js")).toList()) {
+        String path = "/live/" + script.getFileName();
+        assertEquals(200, api.send(api.request(path)).statusCode(), path);
+        assertFalse(Files.readString(script).contains("from \"/"), path);
+      }
+    }
   }
 
   @Test

@@ -17,72 +17,29 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.query.SampleChain;
 import java.time.Clock;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What people see of members and blocks is what they have done. */
 class ActivityTest {
 
   private final SampleChain chain = new SampleChain();
-  private long millis = 1_700_000_000_500L;
-  private final Activity activity =
-      new Activity(
-          new Clock() {
-            @Override
-            public ZoneOffset getZone() {
-              return ZoneOffset.UTC;
-            }
-
-            @Override
-            public Clock withZone(ZoneId zone) {
-              return this;
-            }
-
-            @Override
-            public Instant instant() {
-              return Instant.ofEpochMilli(millis);
-            }
-          });
+  private final Activity activity = new Activity(Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
 
   private static PublicKey key(int member) {
     return SampleChain.GENESIS.committee().member(member).key();
   }
 
-  private DecidedBlock decide(int transactions) {
+  private void decide(int transactions) {
     DecidedBlock block =
         chain.next(
             IntStream.range(0, transactions)
                 .mapToObj(i -> SampleChain.transaction(1, "t" + i))
                 .toArray(Transaction[]::new));
     activity.decided(block.block(), block.proof());
-    return block;
-  }
-
-  @Test
-  @Tag("slow")
-  void secondsAddUpAndOldOnesGo() {
-    DecidedBlock first = decide(2);
-    decide(1);
-    millis += 1_000;
-    decide(0);
-    assertEquals(2, activity.seconds().size());
-    Second second = activity.seconds().get(0);
-    assertEquals(2, second.blocks());
-    assertEquals(3, second.transactions());
-    assertEquals(
-        1_700_000_000_500L - first.block().header().timestampMillis(), second.slowestMillis());
-    assertEquals(0, activity.seconds().get(1).slowestMillis());
-    for (int i = 0; i < 500; i++) {
-      millis += 1_000;
-      decide(0);
-    }
-    assertEquals(120, activity.seconds().size());
-    assertEquals(503, activity.blocks().getFirst().height(), "the newest first");
   }
 
   @Test
@@ -103,7 +60,7 @@ class ActivityTest {
   }
 
   @Test
-  void aMissingCommitVoteIsNoMissedVote() {
+  void aMissingCommitVoteIsAGapOfItsOwnKind() {
     activity.learn(SampleChain.GENESIS.committee());
     decide(0);
     chain.next();
@@ -119,7 +76,7 @@ class ActivityTest {
     activity.decided(block, CommitProof.of(List.of(block.leaf()), commits));
     List<MemberActivity> members = activity.members(chain.epochs().latest(), Optional.empty());
     assertEquals(
-        List.of("1", "11", "01"), members.stream().limit(3).map(MemberActivity::votes).toList());
+        List.of("1-", "11", "01"), members.stream().limit(3).map(MemberActivity::votes).toList());
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.hotshot4j.examples.sequencer.node;
 
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.SigningDomain;
+import io.hotshot4j.examples.sequencer.live.MemberNames;
 import io.hotshot4j.program.internal.http.Access;
 import io.hotshot4j.program.internal.http.PageOrigins;
 import io.hotshot4j.program.internal.http.TrustedProxies;
@@ -93,6 +94,7 @@ public final class SampleSettings {
             NodeBuilder.DEFAULT_CHANGE_PATIENCE,
             Optional.empty(),
             Optional.empty()),
-        l1);
+        l1,
+        MemberNames.NONE);
   }
 }

@@ -41,7 +41,7 @@ public final class OptionGroups {
               "protocol-version|commit-votes|change-patience|allow-uncertified-end|spin-wait|vote-broadcast-limit"),
           new Group("L1", "l1-.*|light-client|stake-table"),
           new Group("Logging", "log-.*"),
-          new Group("General", "warm-up|config|help|version"));
+          new Group("General", "member-names|warm-up|config|help|version"));
 
   private OptionGroups() {}
 
