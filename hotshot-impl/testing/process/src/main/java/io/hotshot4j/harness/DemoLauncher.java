@@ -30,6 +30,11 @@ public final class DemoLauncher implements AutoCloseable {
     Files.createSymbolicLink(machine.path(path), Files.createDirectories(directory));
   }
 
+  /** Returns the copy of {@code examples/demo}. */
+  public Path script() {
+    return machine.path("examples/demo");
+  }
+
   /** Writes a file, relative to the root of the copy. */
   public void write(String path, String text) {
     machine.write(path, text);
@@ -38,7 +43,7 @@ public final class DemoLauncher implements AutoCloseable {
   /** Starts the script with arguments that are separated by spaces, and returns at once. */
   public Program start(String arguments) {
     List<String> command = new ArrayList<>(List.of(arguments.split(" ")));
-    command.add(0, machine.path("examples/demo").toString());
+    command.add(0, script().toString());
     Program run = new Program("demo " + arguments, machine.path(runs.size() + ".log"), command);
     runs.add(run);
     run.start();

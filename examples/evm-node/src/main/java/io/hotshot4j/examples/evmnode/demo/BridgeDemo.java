@@ -81,7 +81,7 @@ public final class BridgeDemo {
   public void prepare(Path anvil) {
     Demo demo = space.demo();
     demo.say("starting anvil as L1 ...");
-    demo.start(
+    demo.startInMemory(
         "l1",
         space.l1Port(),
         anvil,

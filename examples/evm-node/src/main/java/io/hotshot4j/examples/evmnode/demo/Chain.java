@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.evmnode.demo;
 
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
@@ -7,6 +8,7 @@ import io.hotshot4j.ethereum.internal.http.JsonRpc;
 import io.hotshot4j.examples.sequencer.demo.Demo;
 import io.hotshot4j.examples.sequencer.demo.DemoException;
 import io.hotshot4j.examples.sequencer.demo.NodeClient;
+import io.hotshot4j.examples.sequencer.live.MemberNames;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.members.ChangeFile;
 import io.hotshot4j.node.members.Seat;
@@ -15,7 +17,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -37,6 +41,7 @@ public final class Chain {
   private final boolean runsClients;
   private final int founders;
   private final List<Member> members = new ArrayList<>();
+  private final Map<PublicKey, String> names = new HashMap<>();
 
   /**
    * Creates a chain without starting it.
@@ -78,9 +83,15 @@ public final class Chain {
     say("the clients are up; waiting for the first block ...");
     for (Member member : members) {
       member.node().add(options.apply(member.number()));
-      member.node().start();
+      startNode(member);
     }
     awaitEverywhere(1);
+  }
+
+  /** Starts a node whose status page uses the demo's names for the members. */
+  private void startNode(Member member) {
+    member.node().add(List.of("--member-names=" + new MemberNames(names)));
+    member.node().start();
   }
 
   /** Starts another node with an empty client, and makes it a member. */
@@ -92,7 +103,7 @@ public final class Chain {
             "change.json",
             space.run(List.of("members", "propose", url, "--add=" + entry(newcomer.number()))));
     requireEmptyClient(newcomer);
-    newcomer.node().start();
+    startNode(newcomer);
     for (int number = 1; number <= QUORUM; number++) {
       space.run(List.of("members", "approve", change.toString(), "--key=" + key(number)));
     }
@@ -169,6 +180,7 @@ public final class Chain {
         runsClients ? Optional.of(EthereumJs.service(space, clients, number)) : Optional.empty();
     client.ifPresent(Service::start);
     KeyPair pair = Ed25519.generate();
+    names.put(pair.publicKey(), "member-" + number);
     Demo.attempt(() -> {
       KeyFiles.write(key(number), pair, Optional.empty());
       if (number <= founders) {

@@ -40,7 +40,7 @@ public final class Service {
     services.forEach(service -> Objects.requireNonNull(service.process).destroyForcibly());
     for (Service service : services) {
       Objects.requireNonNull(service.process).onExit().join();
-      service.demo.remove(service.name);
+      service.demo.killed(service.name);
     }
   }
 

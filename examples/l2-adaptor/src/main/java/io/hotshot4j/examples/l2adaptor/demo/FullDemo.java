@@ -129,7 +129,7 @@ public final class FullDemo {
               .formatted(firstHeight, contract));
       changeMembers();
       process.destroyForcibly().waitFor();
-      demo.remove(first.name());
+      demo.killed(first.name());
       first.start();
       demo.say("killed rollup-1 with kill -9, and restarted it");
       force(first);

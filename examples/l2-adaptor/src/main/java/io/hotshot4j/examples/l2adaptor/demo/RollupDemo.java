@@ -106,7 +106,7 @@ public final class RollupDemo {
     List<String> arguments =
         Stream.concat(Stream.of("--host", "127.0.0.1", "--port", "" + port), options.stream())
             .toList();
-    demo.start(name, port, anvil, arguments, Map.of());
+    demo.startInMemory(name, port, anvil, arguments, Map.of());
     JsonRpc client = new JsonRpc(local(port), TIMEOUT);
     demo.await("response from " + name, () -> answers(client));
     return client;

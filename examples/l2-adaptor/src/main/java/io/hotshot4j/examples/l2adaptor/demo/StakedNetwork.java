@@ -9,6 +9,7 @@ import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.ethereum.internal.http.Http;
 import io.hotshot4j.examples.sequencer.demo.Demo;
 import io.hotshot4j.examples.sequencer.demo.NodeClient;
+import io.hotshot4j.examples.sequencer.live.MemberNames;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.program.internal.members.GenesisFile;
@@ -89,6 +90,13 @@ final class StakedNetwork {
     return "member-" + (member + 1);
   }
 
+  private MemberNames names() {
+    return new MemberNames(
+        IntStream.range(0, MEMBERS)
+            .boxed()
+            .collect(Collectors.toMap(i -> keys.get(i).publicKey(), StakedNetwork::name)));
+  }
+
   List<URI> urls() {
     return IntStream.range(0, MEMBERS).mapToObj(i -> RollupDemo.local(firstPort + i)).toList();
   }
@@ -121,6 +129,7 @@ final class StakedNetwork {
                 .collect(Collectors.joining(",", "--peers=", "")),
             "--genesis=" + directory.resolve("genesis.json"),
             "--storage=" + directory.resolve(name(member)),
+            "--member-names=" + names(),
             "--retain=" + RETAINED,
             "--min-propose-time=0s",
             "--max-propose-time=2s",
@@ -150,7 +159,7 @@ final class StakedNetwork {
 
   void kill(int member) throws InterruptedException {
     Objects.requireNonNull(running.remove(member)).destroyForcibly().waitFor();
-    demo.remove(name(member));
+    demo.killed(name(member));
   }
 
   boolean isReady(int member) {

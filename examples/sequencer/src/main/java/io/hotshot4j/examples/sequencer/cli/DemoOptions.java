@@ -2,6 +2,8 @@ package io.hotshot4j.examples.sequencer.cli;
 
 import io.hotshot4j.program.internal.cli.Converters;
 import io.hotshot4j.program.internal.cli.Removed;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -9,14 +11,23 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** The options and the subcommands that every demo has. */
-@Command(subcommands = {DemoOptions.Status.class, DemoOptions.Down.class})
+@Command(
+    subcommands = {
+      DemoOptions.Status.class,
+      DemoOptions.Stop.class,
+      DemoOptions.Start.class,
+      DemoOptions.Down.class
+    })
 @Removed(
     option = "--fast-finality",
     advice = "remove it, because a new network has the newest protocol version")
 public final class DemoOptions {
+  private static final String NAME_HELP = "A process that status lists, such as sequencer-4.";
+
   @Option(
       names = "--port",
       paramLabel = "PORT",
@@ -38,11 +49,40 @@ public final class DemoOptions {
     @Override
     public Integer call() {
       return DemoSteps.run(
-          Objects.requireNonNull(spec).commandLine(), (demo, _, _) -> demo.status());
+          Objects.requireNonNull(spec).commandLine(), (demo, _, _) -> demo.processes().status());
     }
   }
 
-  @Command(name = "down", description = "Stops only the processes that the demo started.")
+  @Command(name = "stop", description = "Stops the named processes. The others go on.")
+  static final class Stop implements Callable<Integer> {
+    @Spec private @Nullable CommandSpec spec;
+
+    @Parameters(paramLabel = "NAME", description = NAME_HELP)
+    private List<String> names = new ArrayList<>();
+
+    @Override
+    public Integer call() {
+      return DemoSteps.run(
+          Objects.requireNonNull(spec).commandLine(), (demo, _, _) -> demo.processes().stop(names));
+    }
+  }
+
+  @Command(name = "start", description = "Starts stopped processes again, with their state.")
+  static final class Start implements Callable<Integer> {
+    @Spec private @Nullable CommandSpec spec;
+
+    @Parameters(paramLabel = "NAME", description = NAME_HELP)
+    private List<String> names = new ArrayList<>();
+
+    @Override
+    public Integer call() {
+      return DemoSteps.run(
+          Objects.requireNonNull(spec).commandLine(),
+          (demo, _, _) -> demo.processes().start(names));
+    }
+  }
+
+  @Command(name = "down", description = "Stops all processes that the demo started, and no others.")
   static final class Down implements Callable<Integer> {
     @Spec private @Nullable CommandSpec spec;
 

@@ -1,24 +1,23 @@
 package io.hotshot4j.examples.sequencer.demo;
 
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.examples.sequencer.live.MemberNames;
+import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.program.internal.file.FileFaults;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.lang.ProcessBuilder.Redirect;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** A network of one CDN server and five sequencers on this machine. */
 public final class Demo {
@@ -27,15 +26,14 @@ public final class Demo {
   /** The number of ports: one for the CDN server, one per sequencer, and a spare for a rollup. */
   private static final int PORTS = NODES + 2;
 
-  private static final int TICKS_A_SECOND = 5;
-  private static final int REPORT_SECONDS = 30;
-  private static final Duration START_LIMIT = Duration.ofMinutes(2);
-  private static final Duration STOP_LIMIT = Duration.ofSeconds(10);
-
   private final Path bin;
   private final DemoFiles files;
   private final PrintWriter out;
   private final Set<String> logged = ConcurrentHashMap.newKeySet();
+
+  /** The processes that a step of the demo has killed, and that are not expected to run. */
+  private final Set<Started> killed = ConcurrentHashMap.newKeySet();
+
   private volatile boolean stopping;
 
   /**
@@ -113,8 +111,12 @@ public final class Demo {
         bin.resolve("cdn-server"),
         List.of("--port", "" + base, "--num-nodes", "" + NODES, "--start-delay", "1s"),
         Map.of());
+    Map<PublicKey, String> names = new LinkedHashMap<>();
     for (int number = 1; number <= NODES; number++) {
-      startSequencer(number, base, files.sequencer(name, number));
+      names.put(keyIn(files.sequencer(name, number)), "sequencer-" + number);
+    }
+    for (int number = 1; number <= NODES; number++) {
+      startSequencer(number, base, files.sequencer(name, number), new MemberNames(names));
     }
     List<NodeClient> nodes = sequencers();
     awaitReady(nodes);
@@ -128,7 +130,7 @@ public final class Demo {
    * @param port the first port; empty to find free ones
    */
   public int begin(Optional<Integer> port, int count) {
-    if (files.started().stream().anyMatch(process -> process.handle().isPresent())) {
+    if (files.started().stream().anyMatch(Started::isRunning)) {
       throw new DemoException("the demo is already running; stop it with: examples/demo down");
     }
     files.clear();
@@ -139,60 +141,40 @@ public final class Demo {
 
   /** Returns clients for the sequencers that were started. */
   public List<NodeClient> sequencers() {
-    return clients(files.started());
+    return files.started().stream()
+        .filter(Started::isMember)
+        .map(process -> new NodeClient(process.port()))
+        .toList();
   }
 
-  /** Submits a transaction every second and reports progress until the network stops. */
+  /** Like {@link #watch}, and also submits a transaction every second and reports progress. */
   public void follow() {
-    List<Started> processes = files.started();
-    List<NodeClient> nodes = clients(processes);
-    say("submitting one sample transaction per second; press Ctrl-C to stop the demo");
-    long submitted = 0;
-    long reported = height(nodes.getFirst());
-    for (int tick = 1; !stopping; tick++) {
-      if (tick % TICKS_A_SECOND == 0) {
-        int which = (int) (submitted % nodes.size());
-        nodes.get(which).submit(which + 1, "sample " + ++submitted + ", " + System.nanoTime());
-      }
-      if (tick % (REPORT_SECONDS * TICKS_A_SECOND) == 0) {
-        long height = height(nodes.getFirst());
-        say("height %s, %s blocks in %s s".formatted(height, height - reported, REPORT_SECONDS));
-        reported = height;
-      }
-      requireAlive(processes);
-      pause();
-    }
+    SampleLoad load = new SampleLoad(sequencers(), this::say);
+    say("submitting one sample transaction per second");
+    watch(load::tick);
   }
 
-  /** Waits until the demo is stopped, and fails if one of its processes exits first. */
+  /** Waits until the demo is stopped, and reports each process that stops or starts meanwhile. */
   public void watch() {
-    List<Started> processes = files.started();
-    say("press Ctrl-C to stop the demo");
-    while (!stopping) {
-      requireAlive(processes);
-      pause();
+    watch(_ -> {});
+  }
+
+  private void watch(Consumer<List<NodeClient>> withRunningMembers) {
+    ProcessWatch watch = new ProcessWatch(files, this::say);
+    say("press Ctrl-C to stop the demo, or stop one process with: examples/demo stop NAME");
+    while (!stopping && watch.poll()) {
+      withRunningMembers.accept(watch.members());
+      Polling.pause();
+    }
+    if (!stopping) {
+      ownsProcesses = false;
+      say("the demo was stopped");
     }
   }
 
-  /** Prints the status of each process. */
-  public void status() {
-    List<Started> processes = files.started();
-    if (processes.stream().noneMatch(process -> process.handle().isPresent())) {
-      say("the demo is not running");
-      return;
-    }
-    for (Started process : processes) {
-      String where = process.handle().isPresent() ? "pid " + process.pid() : "exited";
-      String doing =
-          isSequencer(process) || process.name().startsWith("member")
-              ? new NodeClient(process.port())
-                  .get("/v0/status/block-height")
-                  .map(answer -> ", block height " + answer.body())
-                  .orElse(", not responding")
-              : "";
-      String url = process.name().equals("cdn-server") ? "tcp" : "http";
-      say(process.name() + "  " + url + "://localhost:" + process.port() + "  " + where + doing);
-    }
+  /** Returns the commands for single processes, whichever run of the demo has started them. */
+  public ProcessCommands processes() {
+    return new ProcessCommands(files, this::say);
   }
 
   /**
@@ -210,20 +192,21 @@ public final class Demo {
     if (!ownsProcesses) {
       return 0;
     }
-    List<ProcessHandle> running =
-        files.started().stream().flatMap(process -> process.handle().stream()).toList();
-    running.forEach(ProcessHandle::destroy);
-    CompletableFuture<?>[] ends =
-        running.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new);
-    CompletableFuture.allOf(ends)
-        .completeOnTimeout(null, STOP_LIMIT.toMillis(), TimeUnit.MILLISECONDS)
-        .join();
-    running.stream().filter(ProcessHandle::isAlive).forEach(ProcessHandle::destroyForcibly);
-    files.clear();
-    return running.size();
+    return files.locked(() -> {
+      int stopped = Started.stop(files.started());
+      files.clear();
+      return stopped;
+    });
   }
 
-  private void startSequencer(int number, int base, Path storage) {
+  /** Returns the public key in a sequencer's directory, and creates the key if there is none. */
+  private static PublicKey keyIn(Path storage) {
+    try (NodeHome home = NodeHome.of(storage)) {
+      return home.key().publicKey();
+    }
+  }
+
+  private void startSequencer(int number, int base, Path storage, MemberNames names) {
     List<String> arguments =
         List.of(
             "--port",
@@ -233,51 +216,49 @@ public final class Demo {
             "--cdn-url",
             "tcp://localhost:" + base,
             "--storage",
-            storage.toString());
+            storage.toString(),
+            "--member-names",
+            names.toString());
     start("sequencer-" + number, base + number, bin.resolve("sequencer"), arguments, Map.of());
   }
 
-  /** Starts an additional process, which is logged and stopped like the others. */
-  public synchronized Process start(
+  /** Starts an additional process, which is logged, stopped and started again like the others. */
+  public Process start(
       String name,
       int port,
       Path program,
       List<String> arguments,
       Map<String, String> environment) {
+    return start(Launch.of(name, port, program, arguments, environment), true);
+  }
+
+  /** Starts a process that keeps its state only in memory, so that users cannot restart it. */
+  public Process startInMemory(
+      String name,
+      int port,
+      Path program,
+      List<String> arguments,
+      Map<String, String> environment) {
+    return start(Launch.of(name, port, program, arguments, environment), false);
+  }
+
+  private synchronized Process start(Launch launch, boolean isRestartable) {
     if (stopping) {
       throw new DemoException("the demo was stopped");
     }
-    List<String> command = new ArrayList<>();
-    // Start it in its own session, so that Ctrl-C reaches only the demo, which then stops the
-    // processes in an orderly way.
-    onPath("setsid").ifPresent(setsid -> command.add(setsid.toString()));
-    command.add(program.toString());
-    command.addAll(arguments);
-    ProcessBuilder builder = new ProcessBuilder(command);
-    // Skip the warm-up: many nodes share this machine, and run only for a short time.
-    builder.environment().putIfAbsent("ESPRESSO_SEQUENCER_WARM_UP", "false");
-    builder.environment().putAll(environment);
+    String name = launch.name();
     File log = files.log(name).toFile();
-    try {
-      Process process =
-          builder
-              .redirectInput(Redirect.from(Path.of("/dev/null").toFile()))
-              .redirectErrorStream(true)
-              .redirectOutput(logged.add(name) ? Redirect.to(log) : Redirect.appendTo(log))
-              .start();
-      files.add(Started.of(name, process, port));
+    return files.locked(() -> {
+      files.store(name, isRestartable ? Optional.of(launch) : Optional.empty());
+      Process process = launch.start(logged.add(name) ? Redirect.to(log) : Redirect.appendTo(log));
+      files.put(Started.of(name, process, launch.port()));
       return process;
-    } catch (IOException e) {
-      throw new DemoException("cannot start " + program + ": " + e.getMessage(), e);
-    }
+    });
   }
 
-  /**
-   * Removes a process that has exited from the demo's process list, so that it can be started
-   * again.
-   */
-  public synchronized void remove(String name) {
-    files.remove(name);
+  /** Records that a step has killed a process, so that later steps do not require it to run. */
+  public void killed(String name) {
+    files.started().stream().filter(process -> process.name().equals(name)).forEach(killed::add);
   }
 
   /** Returns the log of a process. A restarted process appends to it. */
@@ -287,14 +268,23 @@ public final class Demo {
 
   /** Throws if a demo process has exited, quoting the last lines of that process's log. */
   public void requireAlive() {
-    requireAlive(files.started());
+    List<Started> processes = files.started();
+    if (processes.isEmpty() && !logged.isEmpty() && !stopping) {
+      // Another command has run `down`, so any later list belongs to another run.
+      ownsProcesses = false;
+      throw new DemoException("the demo was stopped");
+    }
+    for (Started process : processes) {
+      if (!killed.contains(process) && !stopping) {
+        files.requireRunning(process);
+      }
+    }
   }
 
   private void awaitReady(List<NodeClient> nodes) {
     say("starting a CDN server and " + NODES + " sequencers ...");
-    List<Started> processes = files.started();
     String told = "";
-    long end = System.nanoTime() + START_LIMIT.toNanos();
+    long end = System.nanoTime() + Polling.LIMIT.toNanos();
     while (true) {
       long ready = nodes.stream().filter(Demo::isReady).count();
       if (ready == nodes.size()) {
@@ -311,23 +301,23 @@ public final class Demo {
         say(now);
         told = now;
       }
-      requireAlive(processes);
+      requireAlive();
       if (System.nanoTime() > end) {
         throw new DemoException(
             "the network did not start within "
-                + START_LIMIT.toSeconds()
+                + Polling.LIMIT.toSeconds()
                 + " seconds; the log of"
                 + " the first sequencer ends with:\n"
                 + files.tail("sequencer-1", 10));
       }
-      pause();
+      Polling.pause();
     }
   }
 
   private void printUrls(List<NodeClient> nodes) {
     say("watch the network at " + nodes.getFirst().base() + "/");
     for (int i = 0; i < nodes.size(); i++) {
-      say("sequencer " + (i + 1) + "  " + nodes.get(i).base() + "/");
+      say("sequencer-" + (i + 1) + "  " + nodes.get(i).base() + "/");
     }
   }
 
@@ -357,28 +347,7 @@ public final class Demo {
 
   /** Polls until a value is available. Fails if a process exits or 2 minutes pass. */
   public <T> T await(String what, Supplier<Optional<T>> source) {
-    List<Started> processes = files.started();
-    long end = System.nanoTime() + START_LIMIT.toNanos();
-    while (true) {
-      Optional<T> found = source.get();
-      if (found.isPresent()) {
-        return found.get();
-      }
-      requireAlive(processes);
-      if (System.nanoTime() > end) {
-        throw new DemoException("no " + what + " within " + START_LIMIT.toSeconds() + " seconds");
-      }
-      pause();
-    }
-  }
-
-  private void requireAlive(List<Started> processes) {
-    for (Started process : processes) {
-      if (process.handle().isEmpty() && !stopping) {
-        throw new DemoException(
-            process.name() + " has exited; its log ends with:\n" + files.tail(process.name(), 10));
-      }
-    }
+    return Polling.until(what, source, this::requireAlive);
   }
 
   private static boolean isReady(NodeClient node) {
@@ -392,38 +361,6 @@ public final class Demo {
   private static String waiting(NodeClient.Answer answer) {
     String cause = answer.body().path("message").asString("").split(";", 2)[0];
     return answer.status() == 200 ? "" : " (" + cause + ")";
-  }
-
-  private static long height(NodeClient node) {
-    return node.get("/v0/status/block-height").map(a -> a.body().longValue()).orElse(0L);
-  }
-
-  private static List<NodeClient> clients(List<Started> processes) {
-    return processes.stream()
-        .filter(Demo::isSequencer)
-        .map(process -> new NodeClient(process.port()))
-        .toList();
-  }
-
-  private static boolean isSequencer(Started process) {
-    return process.name().startsWith("sequencer");
-  }
-
-  private static Optional<Path> onPath(String program) {
-    return Stream.of(System.getenv().getOrDefault("PATH", "").split(":"))
-        .filter(directory -> !directory.isEmpty())
-        .map(directory -> Path.of(directory, program))
-        .filter(Files::isExecutable)
-        .findFirst();
-  }
-
-  private static void pause() {
-    try {
-      Thread.sleep(200);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new DemoException("interrupted", e);
-    }
   }
 
   /** Prints a progress message. */

@@ -1,16 +1,27 @@
 package io.hotshot4j.examples.sequencer.demo;
 
+import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.file.PrivateFiles;
 import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
 
-/** The demo's files: the list of its processes, their logs and their state. */
+/** The demo's files: the list of its processes, and their commands, logs and state. */
 record DemoFiles(Path state) {
+  private static final ObjectMapper JSON = new ObjectMapper();
+
   /** Returns a sequencer's data directory, which is kept between runs of the named demo. */
   Path sequencer(String demo, int number) {
     return state.resolve(demo + "-sequencer-" + number);
@@ -31,32 +42,80 @@ record DemoFiles(Path state) {
     }
   }
 
-  void add(Started process) {
+  /** Adds a process to the list, in the place of an earlier one with its name. */
+  void put(Started process) {
+    Map<String, String> lines = new LinkedHashMap<>();
+    started().forEach(each -> lines.put(each.name(), each.toLine() + "\n"));
+    lines.put(process.name(), process.toLine() + "\n");
     try {
-      Files.writeString(
-          list(), process.toLine() + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+      DurableFiles.write(list(), String.join("", lines.values()).getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
       throw new DemoException("cannot write " + list() + ": " + FailureText.describe(e), e);
     }
   }
 
-  void remove(String name) {
-    List<String> others =
-        started().stream().filter(each -> !each.name().equals(name)).map(Started::toLine).toList();
+  /** Stores the command that starts the named process again, or that there is none. */
+  void store(String name, Optional<Launch> launch) {
+    Path file = launchFile(name);
     try {
-      Files.write(list(), others);
+      if (launch.isPresent()) {
+        DurableFiles.write(file, JSON.writeValueAsBytes(launch.get()));
+      } else {
+        Files.deleteIfExists(file);
+      }
     } catch (IOException e) {
-      throw new DemoException("cannot write " + list() + ": " + FailureText.describe(e), e);
+      throw new DemoException("cannot write " + file + ": " + FailureText.describe(e), e);
+    }
+  }
+
+  /** Returns the command that starts the named process again, if it can be. */
+  Optional<Launch> launch(String name) {
+    Path file = launchFile(name);
+    try {
+      return Optional.of(JSON.readValue(Files.readAllBytes(file), Launch.class));
+    } catch (NoSuchFileException _) {
+      return Optional.empty();
+    } catch (IOException | JacksonException e) {
+      throw new DemoException("cannot read " + file + ": " + FailureText.describe(e), e);
+    }
+  }
+
+  /**
+   * Runs an action while no other command of the demo starts or stops processes. Not reentrant. An
+   * interrupted thread can use it too, because it must still stop the processes.
+   */
+  <T> T locked(Supplier<T> action) {
+    synchronized (DemoFiles.class) {
+      boolean wasInterrupted = Thread.interrupted();
+      try (FileChannel file =
+              FileChannel.open(
+                  prepared().resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+          var _ = file.lock()) {
+        return action.get();
+      } catch (IOException e) {
+        throw unusable(e);
+      } finally {
+        if (wasInterrupted) {
+          Thread.currentThread().interrupt();
+        }
+      }
     }
   }
 
   void clear() {
     try {
-      Files.createDirectories(directory());
-      PrivateFiles.restrictDirectory(directory());
+      prepared();
       Files.deleteIfExists(list());
     } catch (IOException e) {
-      throw new DemoException("cannot use " + directory() + ": " + FailureText.describe(e), e);
+      throw unusable(e);
+    }
+  }
+
+  /** Throws if a process has exited, quoting the last lines of its log. */
+  void requireRunning(Started process) {
+    if (!process.isRunning()) {
+      throw new DemoException(
+          process.name() + " has exited; its log ends with:\n" + tail(process.name(), 10));
     }
   }
 
@@ -68,6 +127,21 @@ record DemoFiles(Path state) {
     } catch (IOException e) {
       return "(no log: " + e.getMessage() + ")";
     }
+  }
+
+  private Path prepared() throws IOException {
+    Files.createDirectories(directory());
+    PrivateFiles.restrictDirectory(directory());
+    return directory();
+  }
+
+  private DemoException unusable(IOException cause) {
+    return new DemoException(
+        "cannot use " + directory() + ": " + FailureText.describe(cause), cause);
+  }
+
+  private Path launchFile(String name) {
+    return directory().resolve(name + ".json");
   }
 
   private Path directory() {

@@ -35,6 +35,13 @@ public final class NodeClient {
     return send(HttpRequest.newBuilder(URI.create(base + path)).GET());
   }
 
+  /** Returns the node's block height, or empty if it does not report one. */
+  Optional<Long> height() {
+    return get("/v0/status/block-height")
+        .filter(answer -> answer.status() == 200)
+        .map(answer -> answer.body().longValue(0));
+  }
+
   /** Submits a transaction and returns its hash. */
   public String submit(long namespace, String payload) {
     String body =

@@ -20,7 +20,7 @@ class DemoTest {
     try {
       DemoFiles files = new DemoFiles(state);
       files.clear();
-      files.add(Started.of("cdn-server", running, 20_000));
+      files.put(Started.of("cdn-server", running, 20_000));
 
       Demo second = new Demo(state, state, new PrintWriter(output));
       DemoException refusal = assertThrows(DemoException.class, () -> second.up(Optional.empty()));
