@@ -1,15 +1,16 @@
 package io.hotshot4j.examples.sequencer.demo;
 
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.hotshot4j.support.internal.file.DirectoryLock;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.file.PrivateFiles;
 import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import tools.jackson.databind.ObjectMapper;
 /** The demo's files: the list of its processes, and their commands, logs and state. */
 record DemoFiles(Path state) {
   private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Duration LOCK_POLL = Duration.ofMillis(20);
 
   /** Returns a sequencer's data directory, which is kept between runs of the named demo. */
   Path sequencer(String demo, int number) {
@@ -85,21 +87,23 @@ record DemoFiles(Path state) {
    * interrupted thread can use it too, because it must still stop the processes.
    */
   <T> T locked(Supplier<T> action) {
-    synchronized (DemoFiles.class) {
-      boolean wasInterrupted = Thread.interrupted();
-      try (FileChannel file =
-              FileChannel.open(
-                  prepared().resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-          var _ = file.lock()) {
-        return action.get();
-      } catch (IOException e) {
-        throw unusable(e);
-      } finally {
-        if (wasInterrupted) {
-          Thread.currentThread().interrupt();
-        }
-      }
+    try (var _ = awaitLock()) {
+      return action.get();
+    } catch (IOException e) {
+      throw unusable(e);
     }
+  }
+
+  private DirectoryLock awaitLock() throws IOException {
+    Path directory = prepared();
+    for (long tries = Polling.LIMIT.dividedBy(LOCK_POLL); tries > 0; tries--) {
+      Optional<DirectoryLock> lock = DirectoryLock.tryLock(directory, "lock");
+      if (lock.isPresent()) {
+        return lock.get();
+      }
+      Uninterruptibles.sleepUninterruptibly(LOCK_POLL);
+    }
+    throw new DemoException("another command of the demo does not finish; end it, and try again");
   }
 
   void clear() {

@@ -62,6 +62,18 @@ class ProcessCommandsTest {
   }
 
   @Test
+  void anInterruptedThreadStillStopsTheDemo() {
+    List<Started> processes = files.started();
+    Thread.currentThread().interrupt();
+    try {
+      demo.down();
+    } finally {
+      assertTrue(Thread.interrupted());
+    }
+    assertEquals(List.of(false, false), processes.stream().map(Started::isRunning).toList());
+  }
+
+  @Test
   void storesTheCommandForALaterStart() {
     Launch launch =
         Launch.of("rollup-1", taken.getLocalPort(), SLEEP, List.of("60"), Map.of("A", "b c"));
