@@ -3,6 +3,7 @@ package io.hotshot4j.state;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.support.internal.genesis.GenesisL1;
 import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 
 /**
@@ -22,8 +23,8 @@ public final class StateRules {
     return GenesisRulesAndMachineVersion.newest(machine.machineVersion()).applyTo(genesis);
   }
 
-  /** Returns the application data of a genesis without what {@link #newest} has added. */
+  /** Returns the application data of a genesis without the versions and L1's chain id. */
   public static Bytes applicationData(Genesis genesis) {
-    return GenesisRulesAndMachineVersion.otherData(genesis);
+    return GenesisL1.otherData(genesis);
   }
 }

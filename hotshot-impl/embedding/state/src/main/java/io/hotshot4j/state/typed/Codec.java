@@ -37,7 +37,7 @@ public final class Codec<T> {
 
   private final Type type;
 
-  /** Whether this is the codec of calls, a table or a query's answer. */
+  /** Whether this is the codec of calls or of a query's answer. */
   private final boolean isDeclared;
 
   private Codec(Shape shape, Type type, boolean isDeclared) {
@@ -55,7 +55,7 @@ public final class Codec<T> {
     return new Codec<>(SHAPES.get(type), type, false);
   }
 
-  /** Like {@link #of}, for calls and tables, which may have every type under any state rules. */
+  /** Like {@link #of}, for calls, which may have every type under any state rules. */
   static <T> Codec<T> declared(Class<T> type) {
     return new Codec<>(SHAPES.get(type), type, true);
   }
@@ -125,10 +125,10 @@ public final class Codec<T> {
    * failed on such a type, for example in an event, must fail again in a replay. Declared types
    * need no check, because a machine with an unsupported one could not start.
    */
-  private void requireAllowedByRules() {
+  void requireAllowedByRules() {
     if (!isDeclared && EarlierRules.apply() && shape.needsFourthRules()) {
       throw new UnsupportedOperationException(
-          "cannot encode %s: outside of calls and tables, BigDecimal, LocalDate, UUID and Map need state rules version 4; switch to it first"
+          "cannot encode %s: outside of calls, BigDecimal, LocalDate, UUID and Map need state rules version 4; switch to it first"
               .formatted(this));
     }
   }

@@ -37,8 +37,8 @@ public sealed class Table<K, V> permits Counters {
               + "'");
     }
     this.name = name;
-    this.keys = Codec.declared(keyType);
-    this.values = Codec.declared(valueType);
+    this.keys = Codec.of(keyType);
+    this.values = Codec.of(valueType);
     this.form = new TableKeyCodec(name, keys.shape);
   }
 
@@ -68,11 +68,13 @@ public sealed class Table<K, V> permits Counters {
 
   /** Returns an entry's key in the store, which a proof needs. It is UTF-8 text. */
   public Bytes storeKey(K key) {
+    requireAllowedByRules();
     return form.encode(Shape.present(key));
   }
 
   /** Returns what the store's keys start with if their first components have these values. */
   public Bytes storePrefix(Object... leading) {
+    requireAllowedByRules();
     return form.prefix(leading);
   }
 
@@ -130,6 +132,7 @@ public sealed class Table<K, V> permits Counters {
    */
   public Stream<Map.Entry<Bytes, Bytes>> storeEntries(
       StateView state, Bytes prefix, Optional<Bytes> bound, boolean isBackward) {
+    requireAllowedByRules();
     TableScan.ByteScan asBytes =
         (key, backward) -> backward ? state.scanBackward(prefix, key) : state.scan(prefix, key);
     if (!form.hasString() || EarlierRules.apply()) {
@@ -151,5 +154,11 @@ public sealed class Table<K, V> permits Counters {
   @SuppressWarnings("unchecked") // The form is that of K.
   public Map.Entry<K, V> entry(Map.Entry<Bytes, Bytes> stored) {
     return Map.entry((K) form.decode(stored.getKey()), values.decode(stored.getValue()));
+  }
+
+  /** Checks at each use, because a static table may first be created inside or outside a block. */
+  private void requireAllowedByRules() {
+    keys.requireAllowedByRules();
+    values.requireAllowedByRules();
   }
 }

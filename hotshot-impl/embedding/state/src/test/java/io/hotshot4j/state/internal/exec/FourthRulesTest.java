@@ -287,8 +287,9 @@ class FourthRulesTest {
           Codec<Note> notes = Codec.of(Note.class);
           assertEquals(new Note.Plain(), notes.decode(notes.encode(new Note.Plain())));
           Table<Long, Tagged> table = Table.of("tagged", Long.class, Tagged.class);
-          table.put(state, 1L, tagged);
-          assertEquals(Optional.of(tagged), table.get(state, 1L));
+          assertThrows(UnsupportedOperationException.class, () -> table.put(state, 1L, tagged));
+          assertThrows(UnsupportedOperationException.class, () -> table.get(state, 1L));
+          assertThrows(UnsupportedOperationException.class, () -> table.scan(state));
         });
   }
 
