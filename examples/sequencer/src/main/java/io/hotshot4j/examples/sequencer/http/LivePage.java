@@ -99,7 +99,6 @@ final class LivePage implements AutoCloseable {
                 .header("Content-Security-Policy", POLICY)
                 .header("X-Content-Type-Options", "nosniff")
                 .header("Referrer-Policy", "no-referrer")
-                .header("Cache-Control", "no-cache")
                 .contentType(type)
                 .result(content));
   }
