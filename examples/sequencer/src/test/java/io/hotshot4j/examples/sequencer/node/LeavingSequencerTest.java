@@ -25,6 +25,7 @@ import io.hotshot4j.transport.cdn.CdnServerOptions;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -60,6 +61,12 @@ class LeavingSequencerTest {
     @Override
     public long totalBytes() {
       return 1L << 40;
+    }
+
+    /** Only the node's watch may take the first look. */
+    @Override
+    public Map<String, Double> metrics() {
+      return Map.of();
     }
   }
 
