@@ -2,6 +2,7 @@ package io.hotshot4j.ethereum.internal.http;
 
 import io.hotshot4j.support.internal.json.Json;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -10,6 +11,8 @@ import java.util.regex.Pattern;
  */
 public final class RpcErrorException extends RpcException {
   private static final long serialVersionUID = 1L;
+  private static final Pattern OUT_OF_RANGE =
+      Pattern.compile("block height is (\\d{1,18}) but requested was (\\d{1,18})\\b");
 
   private final long code;
   private final String reason;
@@ -64,8 +67,15 @@ public final class RpcErrorException extends RpcException {
   /** Returns whether an Ethereum client no longer has the state of the requested block. */
   public boolean isMissingState() {
     return !isRevert()
-        && mentions(
-            "missing trie|historical state|no state available|archive"
-                + "|state.* (not available|unavailable|pruned)|due to pruning");
+        && (isBelowHead()
+            || mentions(
+                "missing trie|historical state|no state available|archive"
+                    + "|state.* (not available|unavailable|pruned)|due to pruning"));
+  }
+
+  /** Anvil has one text for a pruned state and a future block, so only its numbers tell which. */
+  private boolean isBelowHead() {
+    Matcher heights = OUT_OF_RANGE.matcher(reason);
+    return heights.find() && Long.parseLong(heights.group(2)) < Long.parseLong(heights.group(1));
   }
 }
