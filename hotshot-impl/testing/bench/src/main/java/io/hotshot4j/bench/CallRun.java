@@ -9,6 +9,7 @@ import io.hotshot4j.support.internal.file.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,18 +20,32 @@ import org.HdrHistogram.Histogram;
 final class CallRun implements AutoCloseable {
   static final String RATE = "calls/s";
   static final int READS_PER_SECOND = 50;
-  private static final String CPU = "CPU µs";
+  static final String CPU = "CPU µs";
+  static final String ANVIL = "anvil's CPU µs";
+  private static final String FIRST = "first minute, ";
   private static final String DISK = "disk KB";
 
   /** The figures that {@code headline} publishes. */
   static final List<String> HEADLINE =
-      List.of(RATE, "calls, p50 ms", "reads, p99 ms", CPU, DISK, CompilerShare.FIGURE);
+      List.of(
+          FIRST + RATE,
+          FIRST + "failed calls",
+          RATE,
+          "calls, p50 ms",
+          "reads, p99 ms",
+          CPU,
+          ANVIL,
+          DISK,
+          CompilerShare.FIGURE);
 
   /** Just below what the members allow one client. */
   private static final int WINDOW = 1_000;
 
-  /** Cold members would refuse a full window, and their compilers would get little CPU time. */
-  private static final int COLD_WINDOW = 64;
+  /** How long a wallet waits at most before it repeats a refused call. */
+  private static final Duration RETRY = Duration.ofMillis(500);
+
+  /** The first minute after the members are ready, which is the least warm-up. */
+  static final int COLD_SECONDS = 60;
 
   private static final int STEP_SECONDS = 10;
 
@@ -39,7 +54,7 @@ final class CallRun implements AutoCloseable {
 
   private CallRun(RollupNetwork network) {
     this.network = network;
-    this.generator = new Generator(network.targets());
+    this.generator = new Generator(network.targets(), RETRY);
   }
 
   /** Creates the homes of a network whose history is full, unless they exist. */
@@ -57,7 +72,7 @@ final class CallRun implements AutoCloseable {
           if (System.nanoTime() - deadline > 0) {
             throw new IOException("the history is not full after an hour");
           }
-          run.pass("filling the history", STEP_SECONDS, 1);
+          run.pass("filling the history", STEP_SECONDS, 0);
         } while (!run.network.hasFullHistory());
         run.generator.drain();
         run.network.stop();
@@ -76,14 +91,20 @@ final class CallRun implements AutoCloseable {
     return new CallRun(new RollupNetwork(copy, settings, jars));
   }
 
-  /** Measures a closed loop with readers. Costs are per call and member. */
+  /**
+   * Measures a closed loop from the start, and then warm with readers. Costs are per call and
+   * member.
+   */
   void measure(int warmup, int seconds, int readsPerSecond, Recorder figures)
       throws IOException, InterruptedException {
     long stored = network.transfers(0);
-    generator.closedLoop(COLD_WINDOW);
-    pass("warm-up", warmup / 3, readsPerSecond);
-    generator.closedLoop(WINDOW - COLD_WINDOW);
-    pass("warm-up", warmup - warmup / 3, readsPerSecond);
+    long start = System.nanoTime();
+    generator.closedLoop(WINDOW);
+    pass("first minute", COLD_SECONDS, 0);
+    figures.record(FIRST + RATE, generator.decidedCount() * 1e9 / (System.nanoTime() - start));
+    figures.record(FIRST + "refused calls", generator.fullCount());
+    figures.record(FIRST + "failed calls", generator.failedCount());
+    pass("warm-up", warmup - COLD_SECONDS, readsPerSecond);
     CompilerShare compilers = new CompilerShare();
     generator.takeLatencies();
     long done = generator.decidedCount();
@@ -125,7 +146,12 @@ final class CallRun implements AutoCloseable {
     Histogram reads = new Histogram(3);
     for (int left = seconds; left > 0; left -= STEP_SECONDS) {
       long done = generator.decidedCount();
-      reads.add(Trips.steady(network::read, Math.min(left, STEP_SECONDS), readsPerSecond));
+      int step = Math.min(left, STEP_SECONDS);
+      if (readsPerSecond == 0) {
+        TimeUnit.SECONDS.sleep(step);
+      } else {
+        reads.add(Trips.steady(network::read, step, readsPerSecond));
+      }
       int failed = generator.replaceFailed();
       Measurement.progress(
           "%s: %s more calls, %s failed".formatted(phase, generator.decidedCount() - done, failed));

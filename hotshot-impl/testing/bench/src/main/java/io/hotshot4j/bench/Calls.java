@@ -1,6 +1,7 @@
 package io.hotshot4j.bench;
 
 import io.hotshot4j.bench.load.Workspace;
+import io.hotshot4j.bench.rollup.AnvilTransfers;
 import io.hotshot4j.bench.rollup.RollupSettings;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,7 +15,8 @@ import picocli.CommandLine.Option;
     name = "calls",
     description = {
       "Measures four members of a RollupProgram with anvil. Wallets sign typed transfers as MetaMask"
-          + " does and send them over HTTP, while others read balances. Costs are per call and member.",
+          + " does and send them over HTTP, while others read balances. Costs are per call and member. The first minute"
+          + " of the warm-up has its own figures. A transfer on anvil alone is the reference.",
       "Each start runs on a copy of homes whose history is full. Filling them takes minutes."
     })
 final class Calls extends Series {
@@ -48,6 +50,7 @@ final class Calls extends Series {
   public Integer call() throws IOException, InterruptedException {
     checkTiming();
     require(windows == 1, "--windows must be 1; use --seconds for a longer measurement");
+    requireAtLeast("--warmup", warmup, CallRun.COLD_SECONDS);
     comparison.check(this);
     requireRange("--accounts", settings.accounts, 1, 10_000_000);
     requireRange("--returning", settings.returning, 0, 100);
@@ -72,5 +75,6 @@ final class Calls extends Series {
         CallRun run = CallRun.onCopy(homes, workspace.directory(0), settings, side.jars())) {
       run.measure(warmup, seconds, reads, side.figures());
     }
+    side.figures().record(CallRun.ANVIL, AnvilTransfers.cpuMicros(settings));
   }
 }

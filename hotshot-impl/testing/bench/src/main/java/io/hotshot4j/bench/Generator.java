@@ -3,6 +3,7 @@ package io.hotshot4j.bench;
 import io.hotshot4j.bench.load.LoadTransaction;
 import io.hotshot4j.bench.load.Outcomes;
 import io.hotshot4j.bench.load.Target;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
@@ -26,6 +27,7 @@ final class Generator implements AutoCloseable {
   private final LongAdder decided = new LongAdder();
   private final LongAdder full = new LongAdder();
   private final LongAdder failed = new LongAdder();
+  private final long tickNanos;
   private final List<Lane> lanes;
   private final Thread pacer = new Thread(this::keepPace, "bench-pacer");
   private volatile Timetable timetable = new Timetable(0, false);
@@ -56,6 +58,15 @@ final class Generator implements AutoCloseable {
   }
 
   Generator(List<Target> targets) {
+    this(targets, Duration.ofNanos(TICK_NANOS));
+  }
+
+  /**
+   * Creates a generator that replaces refused transactions, and keeps its schedule, at this
+   * interval.
+   */
+  Generator(List<Target> targets, Duration tick) {
+    tickNanos = tick.toNanos();
     lanes =
         IntStream.range(0, targets.size())
             .mapToObj(index -> new Lane(index, targets.get(index)))
@@ -139,7 +150,7 @@ final class Generator implements AutoCloseable {
     while (running) {
       catchUpWith(timetable);
       lanes.forEach(Lane::replaceRefused);
-      LockSupport.parkNanos(TICK_NANOS);
+      LockSupport.parkNanos(tickNanos);
     }
   }
 
@@ -147,7 +158,7 @@ final class Generator implements AutoCloseable {
     long now = System.nanoTime();
     long due = schedule.dueBy(now);
     if (schedule.forgetsWhatIsLate) {
-      schedule.done = Math.max(schedule.done, due - (long) (2 * TICK_NANOS * schedule.perNano));
+      schedule.done = Math.max(schedule.done, due - (long) (2 * tickNanos * schedule.perNano));
     }
     long done = schedule.done;
     if (due > done) {

@@ -3,6 +3,7 @@ package io.hotshot4j.bench;
 import io.hotshot4j.bench.http.Etcd;
 import io.hotshot4j.bench.http.Sequencers;
 import io.hotshot4j.bench.load.Workspace;
+import io.hotshot4j.bench.rollup.AnvilTransfers;
 import io.hotshot4j.bench.rollup.RollupSettings;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import java.io.IOException;
@@ -119,7 +120,7 @@ final class Headline extends Series {
   public Integer call() throws IOException, InterruptedException {
     checkTiming();
     requireAtLeast("--http-warmup", httpWarmup, 0);
-    requireAtLeast("--state-warmup", stateWarmup, 0);
+    requireAtLeast("--state-warmup", stateWarmup, CallRun.COLD_SECONDS);
     requireAtLeast("--quiet", quiet, 5);
     requireAtLeast("--minutes", minutes, 1);
     require(render == null || resume == null, "use either --render or --resume");
@@ -279,6 +280,7 @@ final class Headline extends Series {
         CallRun run = CallRun.onCopy(homes, workspace.directory(0), settings, List.of())) {
       run.measure(stateWarmup, 8 * seconds, CallRun.READS_PER_SECOND, http.figures());
     }
+    http.figures().record(CallRun.ANVIL, AnvilTransfers.cpuMicros(settings));
   }
 
   /** Returns the flags that set the size of the whole heap. */

@@ -55,7 +55,14 @@ class TransfersTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"--accounts, 0", "--returning, 101", "--reads, 0", "--windows, 2", "--base, absent"})
+  @CsvSource({
+    "--accounts, 0",
+    "--returning, 101",
+    "--reads, 0",
+    "--windows, 2",
+    "--warmup, 59",
+    "--base, absent"
+  })
   void callsRejectsBadOptions(String option, String value) {
     Outcome outcome = Programs.run(new Calls(), option, value);
     assertEquals(2, outcome.exitCode());

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -35,7 +36,10 @@ import java.util.stream.LongStream;
  */
 public final class RollupTarget implements Target {
   /** The start of one request's outcome in a response. */
-  private static final Pattern OUTCOME = Pattern.compile("\\{\"(height|status)\":");
+  private static final Pattern OUTCOME = Pattern.compile("\\{\"(?:height\":|status\":(\\d+))");
+
+  /** A node that is busy must say so within this time. A later refusal counts as a failure. */
+  private static final long REFUSAL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final Selector selector = Selector.open();
   private final Queue<long[]> unsent = new ConcurrentLinkedQueue<>();
@@ -48,6 +52,7 @@ public final class RollupTarget implements Target {
   private static final class Pending {
     final ByteBuffer received = ByteBuffer.allocate(16 << 10);
     long[] ids = {};
+    long sentNanos;
   }
 
   /**
@@ -118,7 +123,9 @@ public final class RollupTarget implements Target {
                 .configureBlocking(false)
                 .register(selector, SelectionKey.OP_READ, new Pending())
             : idle.pop();
-    ((Pending) key.attachment()).ids = ids;
+    Pending pending = (Pending) key.attachment();
+    pending.ids = ids;
+    pending.sentNanos = System.nanoTime();
     ByteBuffer[] parts = {ISO_8859_1.encode(head), body};
     while (body.hasRemaining()) {
       ((SocketChannel) key.channel()).write(parts);
@@ -140,8 +147,12 @@ public final class RollupTarget implements Target {
     Matcher outcomes = OUTCOME.matcher(response.get().body());
     LongStream.Builder done = LongStream.builder();
     for (long id : pending.ids) {
-      if (outcomes.find() && outcomes.group(1).equals("height")) {
+      String status = outcomes.find() ? outcomes.group(1) : "none";
+      if (status == null) {
         done.add(id);
+      } else if (status.matches("429|503")
+          && System.nanoTime() - pending.sentNanos < REFUSAL_NANOS) {
+        listener.full(new long[] {id});
       } else {
         listener.failed(id);
       }

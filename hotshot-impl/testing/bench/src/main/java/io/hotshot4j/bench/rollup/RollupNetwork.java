@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 public final class RollupNetwork implements AutoCloseable {
   public static final int MEMBERS = 4;
 
-  private static final long ANVIL_CHAIN_ID = 31_337;
+  static final long ANVIL_CHAIN_ID = 31_337;
 
   /** The first of anvil's public test accounts. */
   private static final String PAYER = Mnemonic.secret("test ".repeat(11) + "junk", 0).toHex();
@@ -92,9 +92,7 @@ public final class RollupNetwork implements AutoCloseable {
       }
       users =
           new Users(
-              directory.resolve("addresses"),
-              GenesisFile.read(directory.resolve("genesis.json")).hash(),
-              settings);
+              directory, GenesisFile.read(directory.resolve("genesis.json")).hash(), settings);
       for (int i = 0; i < MEMBERS; i++) {
         members.add(start(i, isNew));
       }
@@ -112,12 +110,12 @@ public final class RollupNetwork implements AutoCloseable {
     try (LoopbackClient provider = new LoopbackClient(l1.getPort())) {
       provider.awaitListening();
     }
-    Path addresses = directory.resolve("addresses");
-    Users.create(addresses, settings.accounts);
+    Users.create(directory, settings.accounts);
     List<Seat> seats =
         IntStream.range(0, MEMBERS).mapToObj(i -> Seat.of(NodeHome.of(home(i)).key())).toList();
     Genesis genesis =
-        Release8.limitRules(Rollup.genesis(seats, new Token(addresses), ANVIL_CHAIN_ID), jars);
+        Release8.limitRules(
+            Rollup.genesis(seats, new Token(Users.addresses(directory)), ANVIL_CHAIN_ID), jars);
     Files.writeString(directory.resolve("genesis.json"), GenesisFile.format(genesis));
     Files.writeString(directory.resolve("bridge"), deploy(genesis));
   }
@@ -145,7 +143,7 @@ public final class RollupNetwork implements AutoCloseable {
     List<String> arguments =
         new ArrayList<>(
             List.of(
-                directory.resolve("addresses").toString(),
+                Users.addresses(directory).toString(),
                 "run",
                 "--home=" + home(member),
                 "--genesis=" + directory.resolve("genesis.json"),

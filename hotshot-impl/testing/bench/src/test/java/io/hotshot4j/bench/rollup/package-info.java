@@ -1,0 +1,4 @@
+@NullMarked
+package io.hotshot4j.bench.rollup;
+
+import org.jspecify.annotations.NullMarked;
