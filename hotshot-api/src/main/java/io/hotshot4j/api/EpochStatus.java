@@ -1,5 +1,6 @@
 package io.hotshot4j.api;
 
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
@@ -8,18 +9,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A node's epoch at one point in time, and the pending change of members or protocol version that
- * would end that epoch.
+ * A node's epoch at one point in time, and the pending change of members, limits or protocol
+ * version that would end that epoch.
  */
 public interface EpochStatus {
 
-  /** Returns the epoch that the node is in, with its committee and protocol version. */
+  /** Returns the epoch that the node is in, with its committee, limits and protocol version. */
   Membership membership();
 
   /**
-   * Returns the pending change of members or protocol version, if any, according to the application
-   * state that this node has applied. A member without a pending change of its own returns a rise
-   * of the protocol version that only other members allow, if there is one.
+   * Returns the pending change of members, limits or protocol version, if any, according to the
+   * application state that this node has applied. A member without a pending change of its own
+   * returns a rise of the protocol version that only other members allow, if there is one.
    */
   Optional<Change> change();
 
@@ -55,7 +56,7 @@ public interface EpochStatus {
    */
   long decidedByCommitVotes();
 
-  /** A change of members or protocol version that waits for the members to be ready. */
+  /** A change of members, limits or protocol version that waits for the members to be ready. */
   interface Change {
     /**
      * Returns the committee that the application has chosen for the next epoch; it may be the
@@ -64,15 +65,24 @@ public interface EpochStatus {
     Committee committee();
 
     /**
+     * Returns the limits that the application has chosen for the next epoch; they may be the
+     * current ones.
+     */
+    BlockLimits limits();
+
+    /**
+     * Returns why this node is not ready for the change, as a clause for operators; empty if it is
+     * ready, or if it is neither a current nor a next member.
+     */
+    Optional<String> obstacle();
+
+    /**
      * Returns the highest protocol version that this node's operator allows, or that other members
      * allow if the change is pending only on them.
      */
     int protocolVersion();
 
-    /**
-     * Returns when this node first saw that this change of members or protocol version is pending,
-     * by its own clock.
-     */
+    /** Returns when this node first saw that this change is pending, by its own clock. */
     Instant dueSince();
 
     /**
@@ -80,7 +90,8 @@ public interface EpochStatus {
      * the epoch change, by its own clock. From then on, quorums of the current and of the next
      * committee are enough. Each member measures this waiting time by itself, and starts again
      * after a restart. The time may have passed. The result is empty if all members of the next
-     * committee are ready, or if the change is pending only on other members.
+     * committee are ready, or if the change is pending only on other members. A raise of the limits
+     * waits without a timeout, so the result is also empty if nothing else changes.
      */
     Optional<Instant> patienceEnds();
 
@@ -94,13 +105,13 @@ public interface EpochStatus {
 
     /**
      * Returns the members of the current and next committees that have announced that they are
-     * ready for the next epoch's committee and protocol version.
+     * ready for the next epoch's committee, limits and protocol version.
      */
     List<PublicKey> ready();
 
     /**
      * Returns the members of the current and next committees that have not announced that they are
-     * ready for the next epoch's committee and protocol version.
+     * ready for the next epoch's committee, limits and protocol version.
      */
     List<PublicKey> missing();
   }

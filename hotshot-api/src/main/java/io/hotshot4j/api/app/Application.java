@@ -1,6 +1,7 @@
 package io.hotshot4j.api.app;
 
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Hash;
@@ -23,7 +24,8 @@ import org.jspecify.annotations.NullUnmarked;
  *       #quotaKey}, {@link #screening}.
  *   <li>Durable state: {@link #onStart}, {@link #stateCommitmentAtStart}, {@link #durableHeight},
  *       {@link #oldestNeededBlock}. See also {@link DurableApplication}.
- *   <li>Members: {@link #setProposerSchedule}, {@link #setEpochHistory}, {@link #committee}.
+ *   <li>Epochs: {@link #setProposerSchedule}, {@link #setEpochHistory}, {@link #committee}, {@link
+ *       #limits}.
  *   <li>Slow blocks: {@link #validateForVote}, {@link #validationSpread}.
  *   <li>Health: {@link #unreadyReason}.
  * </ul>
@@ -92,6 +94,24 @@ public interface Application {
    * @param after the state after a block
    */
   default Optional<Committee> committee(StateRef after) {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the limits that blocks should have after a block, or empty, the default, for no change.
+   * It must be a deterministic function of the state (application rule A7), and is called wherever
+   * {@link #committee} is. While the result is above the current limits, a raise is due. The engine
+   * ends the epoch with it once every member of the next committee is ready, however long that
+   * takes. A change of the committee does not wait for that, so keep naming the limits until they
+   * are {@linkplain io.hotshot4j.api.types.Membership#limits in force}.
+   *
+   * <p>If the limits are {@linkplain io.hotshot4j.api.types.Membership#objectionToLimits
+   * impossible}, the node reports that and keeps the current ones. If the call throws, the node
+   * reports that and nothing changes.
+   *
+   * @param after the state after a block
+   */
+  default Optional<BlockLimits> limits(StateRef after) {
     return Optional.empty();
   }
 

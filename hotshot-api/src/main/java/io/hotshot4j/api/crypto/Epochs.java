@@ -123,7 +123,8 @@ public final class Epochs implements EpochHistory {
       return Optional.of("its closing leaves do not prove that the block is final");
     }
     return objectionTo(latest, end.block().leaf(), () -> isCertified(latest, end.certificate()))
-        .or(() -> latest.objectionTo(end.next()));
+        .or(() -> latest.objectionTo(end.next()))
+        .or(() -> latest.limits().objectionTo(end.block().header()));
   }
 
   @Override

@@ -13,7 +13,7 @@ import java.util.Optional;
  *     the Unix epoch
  * @param stateCommitment the application's commitment to the state after this block
  * @param application application-defined data, at most {@link #MAX_APPLICATION_BYTES} bytes
- * @param end the next epoch's committee and protocol version, if this block ends its epoch
+ * @param end the declaration of the next epoch, if this block ends its epoch
  */
 public record BlockHeader(
     Hash payloadCommitment,

@@ -9,8 +9,9 @@ package io.hotshot4j.api.types;
  *
  * @param chainId a non-negative number chosen by the network's creator
  * @param committee the members of the first epoch
- * @param maxTransactions the maximum number of transactions in a block, checked by every voter
- * @param maxBlockBytes the maximum size of an encoded payload, checked by every voter
+ * @param maxTransactions the maximum number of transactions in a block of the first epoch; {@link
+ *     Membership#limits} has that of any epoch
+ * @param maxBlockBytes the maximum size of an encoded payload, likewise in the first epoch
  * @param availability how payloads are kept available; a DA committee cannot be larger than the
  *     committee
  * @param protocolVersion the protocol version of the first epoch
@@ -35,8 +36,8 @@ public record Genesis(
   public static final int DEFAULT_MAX_BLOCK_BYTES = 4 << 20;
 
   /**
-   * The largest allowed payload size limit: 16 MiB. A node's buffers grow with the limit that its
-   * genesis names.
+   * The largest allowed payload size limit: 16 MiB. A node's buffers grow with the limit of its
+   * latest epoch.
    */
   public static final int MOST_BLOCK_BYTES = 16 << 20;
 
@@ -51,13 +52,7 @@ public record Genesis(
     if (chainId < 0) {
       throw new IllegalArgumentException("chain id " + chainId + " is negative");
     }
-    if (maxTransactions < 1) {
-      throw new IllegalArgumentException("max transactions must be at least 1: " + maxTransactions);
-    }
-    if (maxBlockBytes < 1024 || maxBlockBytes > MOST_BLOCK_BYTES) {
-      throw new IllegalArgumentException(
-          "max block bytes must be 1024 to " + MOST_BLOCK_BYTES + ": " + maxBlockBytes);
-    }
+    BlockLimits.requireInRange(maxBlockBytes, maxTransactions);
     DaCommittee.of(committee, availability); // Throws if the DA committee is too large.
     if (!isSupported(protocolVersion)) {
       throw new IllegalArgumentException(unsupported(protocolVersion));
@@ -185,6 +180,11 @@ public record Genesis(
         version,
         application,
         initialState);
+  }
+
+  /** Returns the limits of the first epoch. Later epochs may have higher ones. */
+  public BlockLimits limits() {
+    return new BlockLimits(maxBlockBytes, maxTransactions);
   }
 
   /** Returns the members that store full payloads. */

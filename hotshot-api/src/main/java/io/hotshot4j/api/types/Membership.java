@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 
 /**
- * Everything that is fixed during one epoch: its committee, protocol version and root. The root is
- * the block that the epoch builds on: the genesis block, or the last block of the previous epoch.
- * Immutable.
+ * Everything that is fixed during one epoch: its committee, protocol version, limits and root. The
+ * root is the block that the epoch builds on: the genesis block, or the last block of the previous
+ * epoch. Immutable.
  */
 public final class Membership {
   private static final int MAX_MISSED_VIEWS = 256;
@@ -16,17 +16,24 @@ public final class Membership {
   private final Epoch epoch;
   private final Committee committee;
   private final SigningDomain domain;
+  private final BlockLimits limits;
   private final Block root;
   private final QuorumCertificate rootCertificate;
   private final DaCommittee daCommittee;
   private final ProposerSchedule proposers;
 
   private Membership(
-      Genesis genesis, Epoch epoch, Committee committee, SigningDomain domain, Block root) {
+      Genesis genesis,
+      Epoch epoch,
+      Committee committee,
+      SigningDomain domain,
+      BlockLimits limits,
+      Block root) {
     this.genesis = genesis;
     this.epoch = epoch;
     this.committee = committee;
     this.domain = domain;
+    this.limits = limits;
     this.root = root;
     this.rootCertificate =
         new QuorumCertificate(root.commitment(), root.view(), epoch, SignerSet.NONE, Bytes.EMPTY);
@@ -37,7 +44,12 @@ public final class Membership {
   /** Returns the membership of a network's first epoch. */
   public static Membership of(Genesis genesis) {
     return new Membership(
-        genesis, Epoch.FIRST, genesis.committee(), genesis.domain(), genesis.block());
+        genesis,
+        Epoch.FIRST,
+        genesis.committee(),
+        genesis.domain(),
+        genesis.limits(),
+        genesis.block());
   }
 
   /**
@@ -55,7 +67,22 @@ public final class Membership {
         epoch.next(),
         next.committee(),
         new SigningDomain(next.protocolVersion(), domain.chainId(), domain.genesis()),
+        limitsAfter(next),
         ending);
+  }
+
+  /** Returns the limits of the next epoch, if this one ends with this declaration. */
+  public BlockLimits limitsAfter(NextEpoch next) {
+    return next.raisedLimits().orElse(limits);
+  }
+
+  /**
+   * Returns the declaration of a next epoch with these values. It has a raise unless the limits are
+   * this epoch's.
+   */
+  public NextEpoch nextEpoch(int protocolVersion, Committee members, BlockLimits nextLimits) {
+    NextEpoch next = NextEpoch.of(protocolVersion, members);
+    return nextLimits.equals(limits) ? next : next.raisingTo(nextLimits);
   }
 
   /**
@@ -67,8 +94,8 @@ public final class Membership {
   }
 
   /**
-   * Returns why no block may end this epoch by declaring this next committee and protocol version,
-   * or empty if one may. Does not check that the keys are valid, which depends on the crypto suite.
+   * Returns why no block may end this epoch with this declaration, or empty if one may. Does not
+   * check that the keys are valid, which depends on the crypto suite.
    */
   public Optional<String> objectionTo(NextEpoch next) {
     if (next.protocolVersion() < protocolVersion()) {
@@ -76,8 +103,11 @@ public final class Membership {
           "protocol version %d is lower than the current version %d"
               .formatted(next.protocolVersion(), protocolVersion()));
     }
+    if (next.raisedLimits().equals(Optional.of(limits))) {
+      return Optional.of("it declares a raise, but the limits stay the same");
+    }
     if (next.protocolVersion() == protocolVersion()) {
-      if (next.committee().equals(committee)) {
+      if (next.committee().equals(committee) && next.raisedLimits().isEmpty()) {
         return Optional.of("neither the committee nor the protocol version changes");
       }
       if (!next.hasKnownScheme()) {
@@ -90,15 +120,36 @@ public final class Membership {
           "the committee has %d members, but the data availability committee needs %d"
               .formatted(next.committee().size(), least));
     }
-    if (next.encodedLength() > genesis.maxBlockBytes()) {
+    if (next.encodedLength() > limits.maxBlockBytes()) {
       return Optional.of(
           "a committee of %d members takes %d bytes, but a block may have at most %d"
-              .formatted(next.committee().size(), next.encodedLength(), genesis.maxBlockBytes()));
+              .formatted(next.committee().size(), next.encodedLength(), limits.maxBlockBytes()));
     }
-    return Optional.empty();
+    return objectionToLimits(limitsAfter(next));
   }
 
-  /** Returns the network's genesis, whose rules apply in every epoch. */
+  /** Returns why the next epoch cannot have these limits, or empty if it can. */
+  public Optional<String> objectionToLimits(BlockLimits next) {
+    if (next.equals(limits)) {
+      return Optional.empty();
+    }
+    if (!next.covers(limits)) {
+      return Optional.of("limits can only rise, but %s would become %s".formatted(limits, next));
+    }
+    if (next.maxTransactions()
+        > Math.max(limits.maxTransactions(), BlockLimits.MOST_TRANSACTIONS)) {
+      return Optional.of(
+          "the limit on transactions can rise to at most %d, not %d"
+              .formatted(BlockLimits.MOST_TRANSACTIONS, next.maxTransactions()));
+    }
+    return protocolVersion() < SigningDomain.LIMITS_VERSION
+        ? Optional.of(
+            "the limits can rise only after the network has switched from protocol version %d to %d"
+                .formatted(protocolVersion(), SigningDomain.LIMITS_VERSION))
+        : Optional.empty();
+  }
+
+  /** Returns the network's genesis. Its committee, version and limits are the first epoch's. */
   public Genesis genesis() {
     return genesis;
   }
@@ -111,6 +162,11 @@ public final class Membership {
   /** Returns the epoch's members. */
   public Committee committee() {
     return committee;
+  }
+
+  /** Returns the limits of the epoch's blocks. */
+  public BlockLimits limits() {
+    return limits;
   }
 
   /** Returns the members that store full payloads of the epoch's blocks. */

@@ -4,34 +4,40 @@ import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * What the last block of an epoch declares about the next one: its committee and protocol version.
+ * What the last block of an epoch declares about the next one: its committee, its protocol version,
+ * and its limits if they rise.
  *
  * <p>The encoding also names a certificate scheme, and has room for a registration per member:
- * extra data that the scheme may need. This release uses scheme 0, which has no registrations. It
- * reads and preserves other schemes, so that it can decide the block and report that it needs an
- * upgrade.
+ * extra data that the scheme may need. This release uses scheme 0, which has no registrations, and
+ * scheme 1, whose only registration holds the raised limits. It reads and preserves other schemes,
+ * so that it can decide the block and report that it needs an upgrade.
  */
 public final class NextEpoch {
   private static final String TAG = "hotshot4j/committee";
   private static final int SIGNATURE_LISTS = 0;
+  private static final int SIGNATURE_LISTS_WITH_RAISE = 1;
   private static final int MAX_REGISTRATION_BYTES = 1024;
 
   private final int protocolVersion;
   private final Committee committee;
+  private final Optional<BlockLimits> raisedLimits;
 
   /** The encoding of the certificate scheme's number and the members. */
   private final Bytes members;
 
-  private NextEpoch(int protocolVersion, Committee committee, Bytes members) {
+  private NextEpoch(
+      int protocolVersion, Committee committee, Optional<BlockLimits> raisedLimits, Bytes members) {
     this.protocolVersion = protocolVersion;
     this.committee = committee;
+    this.raisedLimits = raisedLimits;
     this.members = members;
   }
 
   /**
-   * Returns the declaration of an epoch with this version and committee.
+   * Returns the declaration of an epoch with this version and committee, and unchanged limits.
    *
    * @throws IllegalArgumentException if the version is not positive
    */
@@ -41,7 +47,19 @@ public final class NextEpoch {
           "a protocol version must be at least 1, not " + protocolVersion);
     }
     List<Bytes> none = Collections.nCopies(committee.size(), Bytes.EMPTY);
-    return new NextEpoch(protocolVersion, committee, encode(SIGNATURE_LISTS, committee, none));
+    return new NextEpoch(
+        protocolVersion, committee, Optional.empty(), encode(SIGNATURE_LISTS, committee, none));
+  }
+
+  /** Returns the declaration of an epoch with the same version and committee, and higher limits. */
+  public NextEpoch raisingTo(BlockLimits limits) {
+    List<Bytes> registrations = new ArrayList<>(Collections.nCopies(committee.size(), Bytes.EMPTY));
+    registrations.set(0, limits.write(new CanonicalWriter(BlockLimits.ENCODED_LENGTH)).toBytes());
+    return new NextEpoch(
+        protocolVersion,
+        committee,
+        Optional.of(limits),
+        encode(SIGNATURE_LISTS_WITH_RAISE, committee, registrations));
   }
 
   private static Bytes encode(int scheme, Committee committee, List<Bytes> registrations) {
@@ -64,14 +82,19 @@ public final class NextEpoch {
     return committee;
   }
 
+  /** Returns the limits of the next epoch, or empty if they are those of the epoch that ends. */
+  public Optional<BlockLimits> raisedLimits() {
+    return raisedLimits;
+  }
+
   /** Returns whether this release implements the next epoch's certificate scheme. */
   public boolean hasKnownScheme() {
-    return members.get(0) == SIGNATURE_LISTS;
+    return members.get(0) == SIGNATURE_LISTS || raisedLimits.isPresent();
   }
 
   /**
-   * Returns the hash of the next epoch's certificate scheme and members, which a member signs to
-   * announce that it is ready for that epoch.
+   * Returns the hash of the next epoch's certificate scheme, members and raised limits, which a
+   * member signs to announce that it is ready for that epoch.
    */
   public Hash committeeHash() {
     return CanonicalWriter.tagged(TAG, members.length()).raw(members).sha256();
@@ -105,10 +128,24 @@ public final class NextEpoch {
         registrations.add(reader.bytes(registrationBytes, "length of a registration"));
       }
       Committee committee = Committee.of(members);
-      return new NextEpoch(version, committee, encode(scheme, committee, registrations));
+      Optional<BlockLimits> raised =
+          scheme == SIGNATURE_LISTS_WITH_RAISE
+              ? Optional.of(limitsIn(registrations))
+              : Optional.empty();
+      return new NextEpoch(version, committee, raised, encode(scheme, committee, registrations));
     } catch (IllegalArgumentException | ArithmeticException e) {
       throw new DecodeException("next committee: " + e.getMessage());
     }
+  }
+
+  private static BlockLimits limitsIn(List<Bytes> registrations) throws DecodeException {
+    if (!registrations.stream().skip(1).allMatch(Bytes::isEmpty)) {
+      throw new DecodeException("only the first registration of a raise may have content");
+    }
+    CanonicalReader reader = new CanonicalReader(registrations.getFirst());
+    BlockLimits limits = BlockLimits.read(reader);
+    reader.end();
+    return limits;
   }
 
   @Override
@@ -125,6 +162,9 @@ public final class NextEpoch {
 
   @Override
   public String toString() {
-    return committee + ", protocol version " + protocolVersion;
+    return committee
+        + ", protocol version "
+        + protocolVersion
+        + raisedLimits.map(it -> ", blocks of up to " + it).orElse("");
   }
 }

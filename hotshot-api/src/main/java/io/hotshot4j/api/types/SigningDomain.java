@@ -23,8 +23,11 @@ public record SigningDomain(int protocolVersion, long chainId, Hash genesis) {
    */
   public static final int DA_SETTLEMENT_VERSION = 3;
 
+  /** The protocol version in which the end of an epoch can raise the limits of a block. */
+  public static final int LIMITS_VERSION = 4;
+
   /** The newest protocol version, in which a new network starts. */
-  public static final int NEWEST_VERSION = DA_SETTLEMENT_VERSION;
+  public static final int NEWEST_VERSION = LIMITS_VERSION;
 
   /**
    * Returns the highest protocol version that this release implements. To rehearse an upgrade, the

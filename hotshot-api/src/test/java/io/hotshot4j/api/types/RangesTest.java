@@ -161,12 +161,12 @@ class RangesTest {
   void whatFollowsAGenesis() {
     Bytes plain = Fixed.GENESIS.encoded();
     assertEquals(
-        "the genesis has protocol version 4, but this release supports 1 to 3",
-        message(followed(plain, 4, "")));
+        "the genesis has protocol version 5, but this release supports 1 to 4",
+        message(followed(plain, 5, "")));
     assertEquals(
-        "the genesis has protocol version 4, but this release supports 1 to 3",
-        message(followed(plain, 4, "00".repeat(99))));
-    assertThrows(IllegalArgumentException.class, () -> Fixed.GENESIS.withProtocolVersion(4));
+        "the genesis has protocol version 5, but this release supports 1 to 4",
+        message(followed(plain, 5, "00".repeat(99))));
+    assertThrows(IllegalArgumentException.class, () -> Fixed.GENESIS.withProtocolVersion(5));
     assertEquals("32 bytes expected, 0 available", message(followed(plain, 1, "")));
     assertEquals(
         "the initial state of a genesis must be omitted if it is zero",

@@ -27,8 +27,8 @@ class RegistryTest {
     ChangingMembers.run(printed::add);
     assertEquals(
         List.of(
-            "epoch 2 (5 members, stake 5, protocol version 3)",
-            "epoch 3 (4 members, stake 4, protocol version 3)"),
+            "epoch 2 (5 members, stake 5, protocol version 4)",
+            "epoch 3 (4 members, stake 4, protocol version 4)"),
         printed);
   }
 

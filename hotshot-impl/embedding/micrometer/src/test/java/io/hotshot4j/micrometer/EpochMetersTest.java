@@ -7,6 +7,7 @@ import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
@@ -67,6 +68,16 @@ class EpochMetersTest {
       List<PublicKey> ready,
       List<PublicKey> missing)
       implements EpochStatus.Change {
+    @Override
+    public BlockLimits limits() {
+      return Genesis.of(committee).limits();
+    }
+
+    @Override
+    public Optional<String> obstacle() {
+      return Optional.empty();
+    }
+
     @Override
     public Optional<Instant> patienceEnds() {
       return Optional.empty();

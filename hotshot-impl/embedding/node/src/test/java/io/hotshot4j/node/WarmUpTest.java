@@ -88,13 +88,13 @@ class WarmUpTest {
   @Tag("slow")
   @Test
   void itFollowsADaCommitteeAndEndsWithTheNode() throws Exception {
-    Genesis dispersed = genesis.withAvailability(Availability.committee(1)).withProtocolVersion(3);
+    Genesis dispersed = genesis.withAvailability(Availability.committee(1));
     Node node = builder().genesis(dispersed).warmUp().with((Extension) this::counting).start();
     try (node) {
       decided.await();
       Genesis own = NodeHome.of(files.resolve("a")).genesis().orElseThrow();
       assertTrue(own.availability().isDispersed());
-      assertEquals(3, own.protocolVersion());
+      assertEquals(dispersed.protocolVersion(), own.protocolVersion());
     }
     assertFalse(Files.exists(files));
   }

@@ -73,7 +73,7 @@ class NetworkVersionsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 1, false", "3, 2, false", "3, 3, false", "2, 4, true"})
+  @CsvSource({"1, 1, false", "4, 2, false", "4, 3, false", "3, 4, false", "2, 4, true"})
   void olderVersionsAreRefusedUntilTheGenesisIsCorrected(
       int protocol, int rules, boolean isMarked, @TempDir Path home) throws IOException {
     PublicKey key = NodeHome.of(home).publicKey();
@@ -85,7 +85,7 @@ class NetworkVersionsTest {
         new GenesisRulesAndMachineVersion(rules, 1).applyTo(newest.withProtocolVersion(protocol));
     String refusal =
         assertThrows(HotShotException.class, builder(home).genesis(old)::start).toString();
-    assertEquals(protocol < 3, refusal.contains("\"protocolVersion\": 3"), refusal);
+    assertEquals(protocol < 4, refusal.contains("\"protocolVersion\": 4"), refusal);
     assertEquals(
         rules < 4, refusal.contains("\"stateRules\": 4 and \"machineVersion\": 1"), refusal);
     assertEquals(Optional.empty(), NodeHome.of(home).genesis());

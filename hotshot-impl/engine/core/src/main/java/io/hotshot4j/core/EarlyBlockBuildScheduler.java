@@ -96,7 +96,7 @@ final class EarlyBlockBuildScheduler {
     return !leadersWait
         && !state.ending.closesAfter(block)
         && BlockPacing.isLarge(
-            state.config.genesis(), header.transactionCount(), header.payloadLength());
+            state.membership.limits(), header.transactionCount(), header.payloadLength());
   }
 
   // ---------------------------------------------------------------- the block of the next view

@@ -136,13 +136,13 @@ final class ProposalDueTime {
    */
   private long spaced(long due) {
     boolean isExempt =
-        pacing.spacing().isZero() || BlockPacing.isLarge(state.config.genesis(), pending, 0);
+        pacing.spacing().isZero() || BlockPacing.isLarge(state.membership.limits(), pending, 0);
     return isExempt ? due : Math.max(due, rate.nextNanos());
   }
 
   private boolean isLarge(Block block) {
     return BlockPacing.isLarge(
-        state.config.genesis(), block.header().transactionCount(), block.header().payloadLength());
+        state.membership.limits(), block.header().transactionCount(), block.header().payloadLength());
   }
 
   /**

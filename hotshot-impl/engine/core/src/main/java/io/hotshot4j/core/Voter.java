@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /**
  * Votes once for the current view's proposal, as soon as every rule allows it. The consensus rules
- * V1 to V4 are in {@link VoteRule}, V5 is the size limit and the application's verdict, and V6
+ * V1 to V4 and the size limit are in {@link VoteRule}, the rest of V5 is the application's verdict, and V6
  * (data availability) is in {@link AvailabilityRule}.
  */
 final class Voter {
@@ -73,8 +73,8 @@ final class Voter {
             .rules()
             .objectionToVote(
                 new Ballot(
-                    proposal, parent.get().leaf(), state.view(), state.epoch(), state.record))
-            .or(() -> objectionToHeader(proposal.block().header(), parent.get()));
+                    proposal, parent.get().leaf(), state.view(), state.epoch(), state.record, state.membership.limits()))
+            .or(() -> state.ending.objectionToVote(proposal.block().header(), parent.get()));
     if (objection.isEmpty() && isBelowRegainedLock(proposal)) {
       objection = Optional.of("it lacks blocks that this member has found since it rejoined");
     }
@@ -107,19 +107,5 @@ final class Voter {
   private boolean isBelowRegainedLock(Proposal proposal) {
     return state.record.highQc().view().isAfter(proposal.justify().view())
         && state.isRegainingLock();
-  }
-
-  /**
-   * Returns the reason not to vote that follows from the header alone, if any. Checks the block
-   * size and the rules for ending an epoch: the part of block validity (V5) that does not need the
-   * application.
-   */
-  private Optional<String> objectionToHeader(BlockHeader header, Block parent) {
-    Genesis genesis = state.config.genesis();
-    long bytes =
-        (long) header.payloadLength() + header.end().map(NextEpoch::encodedLength).orElse(0);
-    return header.transactionCount() > genesis.maxTransactions() || bytes > genesis.maxBlockBytes()
-        ? Optional.of("V5: the block is larger than the genesis allows")
-        : state.ending.objectionToVote(header, parent);
   }
 }

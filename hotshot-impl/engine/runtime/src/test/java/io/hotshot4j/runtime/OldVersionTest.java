@@ -22,7 +22,7 @@ class OldVersionTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 2})
+  @ValueSource(ints = {1, 2, 3})
   void aFounderIsRefusedAndStoresNothing(int version) throws IOException {
     try (TestNetwork network = ofVersion(version)) {
       MemoryStorage storage = MemoryStorage.create();
@@ -30,7 +30,7 @@ class OldVersionTest {
           assertThrows(HotShotException.class, () -> network.start(0, new Ledger(), storage))
               .toString();
       assertTrue(
-          refusal.contains("\"protocolVersion\": 3") && refusal.contains("Genesis.of"), refusal);
+          refusal.contains("\"protocolVersion\": 4") && refusal.contains("Genesis.of"), refusal);
       assertEquals(Optional.empty(), storage.recover().safetyRecord());
     }
   }

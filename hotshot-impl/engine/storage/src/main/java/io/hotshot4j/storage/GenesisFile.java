@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>{@code
  * {
  *   "chainId": 0,
- *   "protocolVersion": 3,
+ *   "protocolVersion": 4,
  *   "members": [{"key": "<hex digits>", "stake": 1}],
  *   "maxTransactions": 10000,
  *   "maxBlockBytes": 4194304,

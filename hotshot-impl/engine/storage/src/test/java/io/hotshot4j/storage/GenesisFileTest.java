@@ -143,7 +143,7 @@ class GenesisFileTest {
     String field = "\"protocolVersion\" : ";
     assertEquals(second, GenesisFile.parse(text));
     assertInvalid("have hash " + GENESIS.hash(), text.replace(field + 2, field + 1));
-    assertInvalid("this release supports 1 to 3", text.replace(field + 2, field + 4));
+    assertInvalid("this release supports 1 to 4", text.replace(field + 2, field + 5));
     assertInvalid("'protocolVersion'", text.replace(field + 2, field + 0));
   }
 

@@ -234,12 +234,12 @@ class EpochsClientTest {
 
   @Test
   void deliversEverythingBeforeAnUnknownVersionAndThenAsksForAnUpgrade() throws Exception {
-    chain.end(8, 4).grow(1, MINE).end(0, 4).grow(1, MINE);
+    chain.end(8, 5).grow(1, MINE).end(0, 5).grow(1, MINE);
     try (HotShotClient client = client(node(chain));
         NamespaceStream stream = client.stream(MINE, 7)) {
       assertEquals(10, stream.next().until());
       String message = assertThrows(UpgradeRequiredException.class, stream::next).getMessage();
-      assertTrue(String.valueOf(message).contains("version 4, which this release cannot verify"));
+      assertTrue(String.valueOf(message).contains("version 5, which this release cannot verify"));
     }
     try (HotShotClient client = client(node(chain))) {
       assertThrows(UpgradeRequiredException.class, () -> client.status(hash("of block 12")));

@@ -106,7 +106,7 @@ class TransportsTest {
         String refusal =
             assertThrows(CompletionException.class, node.ended().toCompletableFuture()::join)
                 .toString();
-        assertTrue(refusal.contains("put \"protocolVersion\": 3 into its file"), refusal);
+        assertTrue(refusal.contains("put \"protocolVersion\": 4 into its file"), refusal);
         node.close();
       }
     }

@@ -8,6 +8,7 @@ import io.hotshot4j.api.Role;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.crypto.Epochs;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochHistory;
@@ -233,6 +234,16 @@ final class FakeGateway implements NodeGateway {
       List<PublicKey> ready,
       List<PublicKey> missing)
       implements EpochStatus.Change {
+    @Override
+    public BlockLimits limits() {
+      return Genesis.of(committee).limits();
+    }
+
+    @Override
+    public Optional<String> obstacle() {
+      return Optional.empty();
+    }
+
     @Override
     public Optional<Instant> patienceEnds() {
       return Optional.empty();

@@ -1,5 +1,6 @@
 package io.hotshot4j.core.internal;
 
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Genesis;
 import java.time.Duration;
 
@@ -20,8 +21,8 @@ public record BlockPacing(Duration spacing, boolean trailingBlock) {
    * have. Such a block is exempt from the limit on the block rate, because its fixed cost no longer
    * matters.
    */
-  public static boolean isLarge(Genesis genesis, int transactions, long bytes) {
-    return bytes > genesis.maxBlockBytes() / LARGE_FRACTION
-        || transactions > Math.max(1, genesis.maxTransactions() / LARGE_FRACTION);
+  public static boolean isLarge(BlockLimits limits, int transactions, long bytes) {
+    return bytes > limits.maxBlockBytes() / LARGE_FRACTION
+        || transactions > Math.max(1, limits.maxTransactions() / LARGE_FRACTION);
   }
 }

@@ -1,5 +1,6 @@
 package io.hotshot4j.core.rules;
 
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.View;
@@ -14,9 +15,10 @@ import io.hotshot4j.core.safety.SafetyRecord;
  * @param currentView the replica's view
  * @param currentEpoch the epoch of that view
  * @param record the replica's safety record
+ * @param limits the limits of that epoch's blocks
  */
 public record Ballot(
-    Proposal proposal, Leaf parent, View currentView, Epoch currentEpoch, SafetyRecord record) {
+    Proposal proposal, Leaf parent, View currentView, Epoch currentEpoch, SafetyRecord record, BlockLimits limits) {
   /** Returns the proposed leaf. */
   public Leaf leaf() {
     return proposal.block().leaf();

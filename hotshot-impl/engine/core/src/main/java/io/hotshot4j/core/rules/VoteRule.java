@@ -67,13 +67,17 @@ public interface VoteRule {
             "V4: the justification is older than the previous view allows");
       };
 
+  /** The first part of V5: the block is within the limits of its epoch. */
+  VoteRule V5_WITHIN_LIMITS =
+      ballot -> ballot.limits().objectionTo(ballot.proposal().block().header()).map(why -> "V5: " + why);
+
   /**
-   * The voting rules V1 to V4, in order: current view, no earlier vote or timeout, well-formed
-   * leaf, and safe justification. V5 (validation by the application) and V6 (availability) are
-   * separate.
+   * The voting rules, in order: current view, no earlier vote or timeout, well-formed leaf, safe
+   * justification, and size. The rest of V5 (the end of an epoch, and validation by the
+   * application) and V6 (availability) are separate.
    */
   List<VoteRule> ALL =
-      List.of(V1_CURRENT_VIEW, V2_FIRST_ACT, V3_WELL_FORMED, V4_SAFE_JUSTIFICATION);
+      List.of(V1_CURRENT_VIEW, V2_FIRST_ACT, V3_WELL_FORMED, V4_SAFE_JUSTIFICATION, V5_WITHIN_LIMITS);
 
   /** Returns the reason not to vote, or empty if this rule allows the vote. */
   Optional<String> objection(Ballot ballot);

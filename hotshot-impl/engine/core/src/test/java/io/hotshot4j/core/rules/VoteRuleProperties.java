@@ -1,5 +1,6 @@
 package io.hotshot4j.core.rules;
 
+import io.hotshot4j.api.types.BlockLimits;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotshot4j.api.types.Block;
@@ -22,6 +23,7 @@ import net.jqwik.api.Tag;
 
 /** V1 to V4 against the same conditions written down once more, without the code's helpers. */
 class VoteRuleProperties {
+  private static final BlockLimits LIMITS = new BlockLimits(1024, 10);
   private static final Fixture FIXTURE = new Fixture(1, 1, 1, 1);
   private static final BlockHeader HEADER = FIXTURE.genesis.header();
 
@@ -86,7 +88,7 @@ class VoteRuleProperties {
             || tc.isPresent() && tcView == view - 1 && justify.view().value() >= signed;
     boolean allowed =
         Ruleset.of(FIXTURE.genesis.committee())
-            .objectionToVote(new Ballot(proposal, parent, new View(current), Epoch.FIRST, record))
+            .objectionToVote(new Ballot(proposal, parent, new View(current), Epoch.FIRST, record, LIMITS))
             .isEmpty();
     assertEquals(v1 && v2 && v3 && v4, allowed, () -> proposal + " in " + current);
   }
@@ -134,7 +136,7 @@ class VoteRuleProperties {
             Optional.of(tc),
             FIXTURE.vote(3, 3, disguised.commitment()).signature());
     SafetyRecord record = SafetyRecord.initial(FIXTURE.genesis.quorumCertificate());
-    Ballot ballot = new Ballot(proposal, first.leaf(), new View(3), Epoch.FIRST, record);
+    Ballot ballot = new Ballot(proposal, first.leaf(), new View(3), Epoch.FIRST, record, LIMITS);
     assertEquals(
         Optional.of("V3: the leaf does not directly extend the certified leaf"),
         Ruleset.of(FIXTURE.genesis.committee()).objectionToVote(ballot));

@@ -49,8 +49,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class AlertsTest {
   /** Lets a program accept a protocol version that exists only in tests. */
-  private static final Map<String, String> WITH_VERSION_4 =
-      Map.of("HOTSHOT4J_JAVA_OPTS", Program.JAVA_OPTIONS + " -Dhotshot4j.test.protocolVersion=4");
+  private static final Map<String, String> WITH_NEXT_VERSION =
+      Map.of("HOTSHOT4J_JAVA_OPTS", Program.JAVA_OPTIONS + " -Dhotshot4j.test.protocolVersion=5");
 
   private static final int PACE = Integer.getInteger("alerts.pace", 20);
   private static final int MEMBERS = 4;
@@ -91,7 +91,7 @@ class AlertsTest {
       providers.add(l1.provider());
       configure(node);
     }
-    network.start(WITH_VERSION_4);
+    network.start(WITH_NEXT_VERSION);
     observer.start(); // Not sooner: the first four that connect are the members.
     l1.deploy(network.api(1).required("/v0/members/status").path("genesis").asString(""), 1);
     NodeApi api = new NodeApi(MEMBERS + 1, observerPort);
@@ -278,8 +278,8 @@ class AlertsTest {
   }
 
   private void restartWithNextVersion(int node) {
-    configure(node, "--protocol-version=4");
-    network.sequencer(node).start(WITH_VERSION_4);
+    configure(node, "--protocol-version=5");
+    network.sequencer(node).start(WITH_NEXT_VERSION);
   }
 
   @Test

@@ -268,7 +268,7 @@ class ApplicationSimulationTest {
   @Test
   void settingsThatTestNothingAreRefused() {
     assertThrows(IllegalArgumentException.class, () -> durable(Defect.NONE).nodes(3));
-    assertThrows(IllegalArgumentException.class, () -> durable(Defect.NONE).protocolVersion(4));
+    assertThrows(IllegalArgumentException.class, () -> durable(Defect.NONE).protocolVersion(5));
     assertThrows(IllegalArgumentException.class, () -> durable(Defect.NONE).seeds(1, 0));
   }
 }

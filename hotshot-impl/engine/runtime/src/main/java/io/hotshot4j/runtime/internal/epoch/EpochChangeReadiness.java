@@ -105,7 +105,8 @@ public final class EpochChangeReadiness {
     this.discounted = discounted;
   }
 
-  Membership membership() {
+  /** Returns the epoch that is to end. */
+  public Membership membership() {
     return membership;
   }
 

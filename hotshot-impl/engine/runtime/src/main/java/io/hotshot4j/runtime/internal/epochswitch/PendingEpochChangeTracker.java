@@ -2,6 +2,7 @@ package io.hotshot4j.runtime.internal.epochswitch;
 
 import io.hotshot4j.api.EpochStatus;
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
@@ -482,6 +483,8 @@ public final class PendingEpochChangeTracker {
     Instant now = Instant.ofEpochMilli(node.scheduling().wallMillis());
     return new Pending(
         next.committee(),
+        book.membership().limitsAfter(next),
+        Optional.empty(),
         next.protocolVersion(),
         change.since,
         book.timeLeft(missing).map(now::plus),
@@ -492,6 +495,8 @@ public final class PendingEpochChangeTracker {
 
   private record Pending(
       Committee committee,
+      BlockLimits limits,
+      Optional<String> obstacle,
       int protocolVersion,
       Instant dueSince,
       Optional<Instant> patienceEnds,

@@ -74,6 +74,11 @@ public interface Scheduling {
     return configured;
   }
 
+  /** Returns the maximum size of the heap. A simulation does not ask the host. */
+  default long heapBytes() {
+    return Runtime.getRuntime().maxMemory();
+  }
+
   /** Runs a task once, on a thread that ends with it. */
   void detach(String name, Runnable task);
 

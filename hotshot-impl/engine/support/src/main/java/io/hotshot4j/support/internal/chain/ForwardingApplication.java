@@ -11,6 +11,7 @@ import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.app.VoteContext;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Hash;
@@ -46,6 +47,11 @@ public abstract class ForwardingApplication implements Application {
   @Override
   public Optional<Committee> committee(StateRef after) {
     return inner.committee(after);
+  }
+
+  @Override
+  public Optional<BlockLimits> limits(StateRef after) {
+    return inner.limits(after);
   }
 
   @Override
