@@ -142,7 +142,9 @@ final class ProposalDueTime {
 
   private boolean isLarge(Block block) {
     return BlockPacing.isLarge(
-        state.membership.limits(), block.header().transactionCount(), block.header().payloadLength());
+        state.membership.limits(),
+        block.header().transactionCount(),
+        block.header().payloadLength());
   }
 
   /**

@@ -1,9 +1,6 @@
 package io.hotshot4j.core;
 
 import io.hotshot4j.api.types.Block;
-import io.hotshot4j.api.types.BlockHeader;
-import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.rules.AvailabilityRule;
 import io.hotshot4j.core.rules.Ballot;
@@ -14,8 +11,8 @@ import java.util.Optional;
 
 /**
  * Votes once for the current view's proposal, as soon as every rule allows it. The consensus rules
- * V1 to V4 and the size limit are in {@link VoteRule}, the rest of V5 is the application's verdict, and V6
- * (data availability) is in {@link AvailabilityRule}.
+ * V1 to V4 and the size limit are in {@link VoteRule}, the rest of V5 is the application's verdict,
+ * and V6 (data availability) is in {@link AvailabilityRule}.
  */
 final class Voter {
   private final ReplicaState state;
@@ -73,7 +70,12 @@ final class Voter {
             .rules()
             .objectionToVote(
                 new Ballot(
-                    proposal, parent.get().leaf(), state.view(), state.epoch(), state.record, state.membership.limits()))
+                    proposal,
+                    parent.get().leaf(),
+                    state.view(),
+                    state.epoch(),
+                    state.record,
+                    state.membership.limits()))
             .or(() -> state.ending.objectionToVote(proposal.block().header(), parent.get()));
     if (objection.isEmpty() && isBelowRegainedLock(proposal)) {
       objection = Optional.of("it lacks blocks that this member has found since it rejoined");

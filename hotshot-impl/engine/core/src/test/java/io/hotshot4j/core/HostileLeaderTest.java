@@ -289,7 +289,10 @@ class HostileLeaderTest {
       forgeToAll(cluster, EVIL, onTop(cluster, EVIL, view, header));
       cluster.run(10);
       assertEquals(
-          List.of("V5: the block has %d bytes and %d transactions, but its epoch's limits are %s".formatted(header.payloadLength(), header.transactionCount(), cluster.genesis.limits())),
+          List.of(
+              "V5: the block has %d bytes and %d transactions, but its epoch's limits are %s"
+                  .formatted(
+                      header.payloadLength(), header.transactionCount(), cluster.genesis.limits())),
           objections(view).stream().distinct().toList());
     }
     assertGoesOn(cluster, 8);

@@ -1,7 +1,6 @@
 package io.hotshot4j.core.internal;
 
 import io.hotshot4j.api.types.BlockLimits;
-import io.hotshot4j.api.types.Genesis;
 import java.time.Duration;
 
 /**

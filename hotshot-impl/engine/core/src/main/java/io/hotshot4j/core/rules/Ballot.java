@@ -18,7 +18,12 @@ import io.hotshot4j.core.safety.SafetyRecord;
  * @param limits the limits of that epoch's blocks
  */
 public record Ballot(
-    Proposal proposal, Leaf parent, View currentView, Epoch currentEpoch, SafetyRecord record, BlockLimits limits) {
+    Proposal proposal,
+    Leaf parent,
+    View currentView,
+    Epoch currentEpoch,
+    SafetyRecord record,
+    BlockLimits limits) {
   /** Returns the proposed leaf. */
   public Leaf leaf() {
     return proposal.block().leaf();

@@ -69,7 +69,8 @@ public interface VoteRule {
 
   /** The first part of V5: the block is within the limits of its epoch. */
   VoteRule V5_WITHIN_LIMITS =
-      ballot -> ballot.limits().objectionTo(ballot.proposal().block().header()).map(why -> "V5: " + why);
+      ballot ->
+          ballot.limits().objectionTo(ballot.proposal().block().header()).map(why -> "V5: " + why);
 
   /**
    * The voting rules, in order: current view, no earlier vote or timeout, well-formed leaf, safe
@@ -77,7 +78,8 @@ public interface VoteRule {
    * application) and V6 (availability) are separate.
    */
   List<VoteRule> ALL =
-      List.of(V1_CURRENT_VIEW, V2_FIRST_ACT, V3_WELL_FORMED, V4_SAFE_JUSTIFICATION, V5_WITHIN_LIMITS);
+      List.of(
+          V1_CURRENT_VIEW, V2_FIRST_ACT, V3_WELL_FORMED, V4_SAFE_JUSTIFICATION, V5_WITHIN_LIMITS);
 
   /** Returns the reason not to vote, or empty if this rule allows the vote. */
   Optional<String> objection(Ballot ballot);

@@ -252,9 +252,10 @@ public final class MessageVerifier {
   }
 
   /**
-   * Returns whether a received payload is acceptable for this header, which must be within the epoch's limits. It must match the header,
-   * except that it may be omitted if payloads are dispersed as shares. A closing block, which only
-   * makes an epoch's last block final, must have none.
+   * Returns whether a received payload is acceptable for this header, which must be within the
+   * epoch's limits. It must match the header, except that it may be omitted if payloads are
+   * dispersed as shares. A closing block, which only makes an epoch's last block final, must have
+   * none.
    */
   private boolean matches(BlockHeader header, Bytes payload) {
     if (header.isClosing()) {

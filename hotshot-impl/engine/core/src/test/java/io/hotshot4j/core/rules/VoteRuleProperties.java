@@ -1,11 +1,11 @@
 package io.hotshot4j.core.rules;
 
-import io.hotshot4j.api.types.BlockLimits;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.QuorumCertificate;
@@ -88,7 +88,8 @@ class VoteRuleProperties {
             || tc.isPresent() && tcView == view - 1 && justify.view().value() >= signed;
     boolean allowed =
         Ruleset.of(FIXTURE.genesis.committee())
-            .objectionToVote(new Ballot(proposal, parent, new View(current), Epoch.FIRST, record, LIMITS))
+            .objectionToVote(
+                new Ballot(proposal, parent, new View(current), Epoch.FIRST, record, LIMITS))
             .isEmpty();
     assertEquals(v1 && v2 && v3 && v4, allowed, () -> proposal + " in " + current);
   }

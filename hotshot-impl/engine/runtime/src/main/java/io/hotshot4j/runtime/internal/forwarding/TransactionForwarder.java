@@ -1,7 +1,7 @@
 package io.hotshot4j.runtime.internal.forwarding;
 
 import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Input;
@@ -34,7 +34,7 @@ public final class TransactionForwarder {
   private final LaterLeaderForwarder copies;
   private final PeerId self;
   private final int minTransactions;
-  private final Genesis genesis;
+  private volatile BlockLimits limits;
   private final boolean isSpaced;
   private final LongSupplier nanoTime;
   private final Runnable repeated;
@@ -75,7 +75,7 @@ public final class TransactionForwarder {
     this.copies = new LaterLeaderForwarder(membership, self, pool, network, nanoTime);
     this.self = self;
     this.minTransactions = minTransactions;
-    this.genesis = membership.genesis();
+    this.limits = membership.limits();
     this.isSpaced = isSpaced;
     this.nanoTime = nanoTime;
     this.repeated = repeated;
@@ -114,6 +114,7 @@ public final class TransactionForwarder {
    * has not been told about the pool. Runs on the replica thread.
    */
   public void onEpoch(EpochContext next) {
+    limits = next.membership().limits();
     copies.onEpoch(next.membership());
     pool.onEpoch(next.membership(), next.assignment().storesPayloads());
     pool.setLeads(next.assignment().self() >= 0);
@@ -182,8 +183,8 @@ public final class TransactionForwarder {
    * is estimated from the pool's average transaction length.
    */
   private boolean isLarge(int count) {
-    return BlockPacing.isLarge(genesis, count, 0)
-        || BlockPacing.isLarge(genesis, 0, pool.bytes() * count / Math.max(count, pool.size()));
+    return BlockPacing.isLarge(limits, count, 0)
+        || BlockPacing.isLarge(limits, 0, pool.bytes() * count / Math.max(count, pool.size()));
   }
 
   /**

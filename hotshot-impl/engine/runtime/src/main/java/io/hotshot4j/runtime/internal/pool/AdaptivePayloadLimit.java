@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal.pool;
 
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.View;
 import java.util.Map;
 import java.util.TreeMap;
@@ -14,7 +15,7 @@ public final class AdaptivePayloadLimit {
   private static final int MIN_INITIAL_BYTES = 1 << 20;
   private static final int MIN_BYTES = 8 << 10;
 
-  private final int initialBytes;
+  private int initialBytes;
 
   /** The lengths of this leader's payloads for the views that have not ended. */
   private final TreeMap<View, Integer> sent = new TreeMap<>();
@@ -28,9 +29,13 @@ public final class AdaptivePayloadLimit {
    */
   private long skippedBytes;
 
-  AdaptivePayloadLimit(int maxBlockBytes) {
-    initialBytes = Math.max(MIN_INITIAL_BYTES, maxBlockBytes / 4);
+  AdaptivePayloadLimit(BlockLimits limits) {
+    initialBytes = initialBytes(limits);
     bytes = initialBytes;
+  }
+
+  private static int initialBytes(BlockLimits limits) {
+    return Math.max(MIN_INITIAL_BYTES, limits.maxBlockBytes() / 4);
   }
 
   /**
@@ -76,10 +81,14 @@ public final class AdaptivePayloadLimit {
 
   /**
    * Forgets the payloads in flight when an epoch begins, because it reuses the view numbers above
-   * that of the block from which it starts.
+   * that of the block from which it starts. Takes the initial size from its limits.
    */
-  synchronized void onEpoch() {
+  synchronized void onEpoch(BlockLimits limits) {
     sent.clear();
+    if (bytes == initialBytes) {
+      bytes = initialBytes(limits);
+    }
+    initialBytes = initialBytes(limits);
   }
 
   synchronized int bytes() {

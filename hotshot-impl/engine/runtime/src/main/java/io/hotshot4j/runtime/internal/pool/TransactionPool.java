@@ -7,6 +7,7 @@ import io.hotshot4j.api.TransactionRefusedException;
 import io.hotshot4j.api.app.Screening;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
@@ -54,7 +55,7 @@ public final class TransactionPool {
    */
   private static final int MAX_SKIPS = 8;
 
-  private final int maxLength;
+  private final int configuredLength;
   private final ToLongFunction<Transaction> senders;
   private final Function<Transaction, Optional<String>> objections;
   private final UnretrievedPayloads unseen;
@@ -75,6 +76,7 @@ public final class TransactionPool {
   private final ForwardQueue forwards;
   private Supplier<StepTimer.Span> spans = () -> StepTimer.Span.NONE;
   private boolean seesPayloads;
+  private volatile int maxLength;
   private volatile boolean hasHeldBack;
   private volatile Consumer<Transaction> evictions = _ -> {};
   private volatile ObjLongConsumer<List<Hash>> doubts = (_, _) -> {};
@@ -101,11 +103,12 @@ public final class TransactionPool {
       LongSupplier nanoTime) {
     this.objections = objections;
     this.senders = senders;
-    maxLength = Math.min(limits.transactionBytes(), genesis.maxBlockBytes() - 8);
+    configuredLength = limits.transactionBytes();
+    maxLength = maxLength(genesis.limits());
     recent = new DuplicateFilter(remembered);
     inDoubt = new TransactionsInDoubt(Math.max(remembered, 2 * limits.transactions()));
     unseen = new UnretrievedPayloads(learnsPayloads, remembered, nanoTime);
-    window = new AdaptivePayloadLimit(genesis.maxBlockBytes());
+    window = new AdaptivePayloadLimit(genesis.limits());
     suspects = new SuspectTransactions(nanoTime);
     own = new TransactionPoolPartition(limits.transactions(), limits.bytes(), false);
     evictable = new EvictionCandidates(own, suspects);
@@ -119,6 +122,11 @@ public final class TransactionPool {
             pending, undecided, unseen, suspects, forwards, recent, inDoubt, isDispersed);
     selection =
         new TransactionSelection(pending, undecided, chain, unseen, window, suspects, forwards);
+  }
+
+  /** A payload with one transaction also holds the count and that transaction's length. */
+  private int maxLength(BlockLimits block) {
+    return Math.min(configuredLength, block.maxBlockBytes() - 2 * Integer.BYTES);
   }
 
   /** Returns how many decided transactions a pool with these limits should remember. */
@@ -187,14 +195,15 @@ public final class TransactionPool {
   }
 
   /**
-   * Switches forwarding to the leaders of a new epoch. {@code sees} says whether this node receives
+   * Switches to the leaders and limits of a new epoch. {@code sees} says whether this node receives
    * payloads with their blocks in that epoch.
    */
   public synchronized void onEpoch(Membership membership, boolean sees) {
     seesPayloads = sees;
     setHeldBack(false);
     forwards.onEpoch(membership, sees);
-    window.onEpoch();
+    maxLength = maxLength(membership.limits());
+    window.onEpoch(membership.limits());
   }
 
   /** Records whether this node leads views of the current epoch. */
