@@ -39,6 +39,16 @@ public abstract class ForwardingTransport implements ReportingTransport {
   }
 
   @Override
+  public void onBlockLimit(int maxBlockBytes) {
+    transport.onBlockLimit(maxBlockBytes);
+  }
+
+  @Override
+  public Optional<String> blockLimitProblem(int maxBlockBytes) {
+    return transport.blockLimitProblem(maxBlockBytes);
+  }
+
+  @Override
   public void subscribe(Set<Topic> topics) {
     transport.subscribe(topics);
   }

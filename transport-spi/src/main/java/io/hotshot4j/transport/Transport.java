@@ -40,8 +40,32 @@ public interface Transport extends AutoCloseable {
    */
   SendResult broadcast(Topic topic, ByteBuffer frame);
 
-  /** Returns the maximum frame length in bytes, which is at least 1 MiB. */
+  /** Returns the maximum frame length in bytes, which is at least 1 MiB and never falls. */
   int maxFrameLength();
+
+  /**
+   * Provides a limit on the size of blocks, once a raise to it is pending or final. On return,
+   * {@link #maxFrameLength} should allow for such a block with its header and certificates. A limit
+   * that is not above all earlier ones changes nothing. May be called before {@link #start}. Does
+   * not block. The default does nothing, so the node is ready only for blocks that already fit. A
+   * transport that wraps another must pass this call on.
+   *
+   * <p>A peer that is behind gets this call later than others, and meanwhile may be sent frames
+   * that are too long for it. It may drop those, but must go on receiving the sender's other
+   * frames.
+   */
+  default void onBlockLimit(int maxBlockBytes) {}
+
+  /**
+   * Returns why blocks of this size would not reach other peers although {@link #maxFrameLength}
+   * allows for them, and what to do: for example, a server needs more memory. Called after {@link
+   * #onBlockLimit}, and only for a size above that of the genesis. The node does not announce that
+   * it is ready for such blocks until the result is empty, which is the default. Any thread may
+   * call this. It does not block. A transport that wraps another must pass this call on.
+   */
+  default Optional<String> blockLimitProblem(int maxBlockBytes) {
+    return Optional.empty();
+  }
 
   /**
    * Replaces the topics given to {@link #start}, when a node's role changes with an epoch. Does not

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ForwardingTransportTest {
@@ -23,7 +24,8 @@ class ForwardingTransportTest {
     ForwardingTransport transport = wrap(ReportingTransport.class);
     for (Method method : ReportingTransport.class.getMethods()) {
       called.clear();
-      Object result = method.invoke(transport, new Object[method.getParameterCount()]);
+      Object[] arguments = Stream.of(method.getParameterTypes()).map(RESULTS::get).toArray();
+      Object result = method.invoke(transport, arguments);
       assertEquals(List.of(method), called);
       assertEquals(RESULTS.get(method.getReturnType()), result, method.toString());
     }

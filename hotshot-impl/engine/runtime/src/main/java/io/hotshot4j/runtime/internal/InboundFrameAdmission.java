@@ -18,6 +18,7 @@ import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.PeerId;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /** Admits or refuses incoming frames, on transport threads. */
@@ -31,13 +32,9 @@ record InboundFrameAdmission(
 
   @Override
   public Admission onFrame(PeerId from, ByteBuffer frame) {
-    int maxFrameBytes = net.codec().limits().frameBytes();
-    if (frame.remaining() > maxFrameBytes) {
-      net.rejections()
-          .add(
-              from,
-              "frame of " + frame.remaining() + " bytes, at most " + maxFrameBytes + " allowed");
-      return Admission.BANNED;
+    Optional<Admission> dropped = net.dropIfTooLong(from, frame);
+    if (dropped.isPresent()) {
+      return dropped.get();
     }
     Bytes bytes = Bytes.wrap(frame);
     if (WireCodec.isOfLaterKind(bytes)

@@ -16,7 +16,11 @@ import io.hotshot4j.runtime.internal.range.RangeResponseVerifier;
 import io.hotshot4j.runtime.internal.verify.PendingRequests;
 import io.hotshot4j.runtime.internal.verify.RejectedFrameCounter;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
+import io.hotshot4j.runtime.internal.wire.WireLimits;
+import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.PeerId;
+import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /** A node's knowledge of its peers, and its means of exchanging frames with them. */
@@ -73,6 +77,28 @@ public record NetworkComponents(
         new RoundTripProbe(
             self, () -> epochs.history().latest(), peers::isPresent, outbound::send, nanoTime),
         submitterPolicy);
+  }
+
+  /**
+   * Returns the answer to a frame that is longer than the present limit, or empty if it fits. Its
+   * sender may be honest and in a later epoch, so it is banned only for a length that no epoch
+   * allows. Thread-safe.
+   */
+  public Optional<Admission> dropIfTooLong(PeerId from, ByteBuffer frame) {
+    int limit = codec.limits().frameBytes();
+    if (frame.remaining() <= limit) {
+      return Optional.empty();
+    }
+    String reason = "frame of " + frame.remaining() + " bytes, at most " + limit + " allowed";
+    if (frame.remaining() > WireLimits.MOST_FRAME_BYTES) {
+      rejections.add(from, reason);
+      return Optional.of(Admission.BANNED);
+    }
+    rejections.add(
+        from,
+        reason,
+        "This node may be behind. If this continues after it has caught up, check that peer");
+    return Optional.of(Admission.ACCEPTED);
   }
 
   /**

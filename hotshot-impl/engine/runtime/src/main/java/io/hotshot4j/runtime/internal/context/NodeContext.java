@@ -92,7 +92,11 @@ public record NodeContext(
 
   private void onEnd(EpochEnd end) {
     Committee next = end.next().committee();
-    allowFramesOf(next);
+    int maxBlockBytes = components.genesis().maxBlockBytes();
+    allowFramesOf(next, maxBlockBytes);
+    frameLengthProblem(next, maxBlockBytes)
+        .ifPresent(why ->
+            reporter.warn("this node may miss blocks of epoch " + end.epoch().next() + ": " + why));
     leavers.onEnd(
         epochs.history().membership(end.epoch()).orElseThrow().committee(),
         next,
@@ -135,11 +139,37 @@ public record NodeContext(
   }
 
   /**
-   * Raises the codec's size limits for this next committee, so that the block that names it and the
-   * messages of its epoch are accepted.
+   * Raises the size limits of the codec, the queues and the transport for a next committee and its
+   * blocks, so that the block that names it and the messages of its epoch are accepted.
    */
-  public void allowFramesOf(Committee next) {
-    net.codec().allow(components.wireLimits(next));
+  public void allowFramesOf(Committee next, int maxBlockBytes) {
+    components.transport().onBlockLimit(maxBlockBytes);
+    if (net.codec().allow(components.wireLimits(next).allowingBlocksOf(maxBlockBytes))) {
+      net.members().tellListeners();
+    }
+  }
+
+  /**
+   * Returns why the transport or its server cannot carry the frames of a next committee with blocks
+   * of this size, and what to do. Call {@link #allowFramesOf} first. The answer may change at any
+   * time.
+   */
+  public Optional<String> frameProblem(Committee next, int maxBlockBytes) {
+    boolean isRaised = maxBlockBytes > components.genesis().maxBlockBytes();
+    return frameLengthProblem(next, maxBlockBytes)
+        .or(() ->
+            isRaised ? components.transport().blockLimitProblem(maxBlockBytes) : Optional.empty());
+  }
+
+  private Optional<String> frameLengthProblem(Committee next, int maxBlockBytes) {
+    int needed = components.wireLimits(next).allowingBlocksOf(maxBlockBytes).frameBytes();
+    int carried = components.transport().maxFrameLength();
+    return carried >= needed
+        ? Optional.empty()
+        : Optional.of(
+            ("its transport does not carry frames of %d bytes, only of %d; restart the node with a"
+                    + " transport that does")
+                .formatted(needed, carried));
   }
 
   /** Returns whether this node is a member of the replica's epoch. */

@@ -41,7 +41,7 @@ public final class PeersTreatedAsMembers {
     return namedSet.contains(peer);
   }
 
-  /** Calls the listener now, and whenever the peers change. */
+  /** Calls the listener now, and whenever the peers or the limits on their frames change. */
   public void follow(Consumer<List<PeerId>> listener) {
     listeners.add(listener);
     listener.accept(peers);
@@ -74,7 +74,11 @@ public final class PeersTreatedAsMembers {
     if (!now.equals(peers)) {
       peers = now;
       peerSet = Set.copyOf(now);
-      listeners.forEach(listener -> listener.accept(now));
+      tellListeners();
     }
+  }
+
+  void tellListeners() {
+    listeners.forEach(listener -> listener.accept(peers));
   }
 }

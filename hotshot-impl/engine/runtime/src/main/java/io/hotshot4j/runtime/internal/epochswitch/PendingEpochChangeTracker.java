@@ -240,7 +240,8 @@ public final class PendingEpochChangeTracker {
     Due now = next.map(Due::new).orElse(null);
     due = now;
     book.setDue(next);
-    next.ifPresent(each -> node.allowFramesOf(each.committee()));
+    next.ifPresent(
+        each -> node.allowFramesOf(each.committee(), node.components().genesis().maxBlockBytes()));
     node.net().members().setNamed(next.map(NextEpoch::committee));
     Set<PeerId> peers = now == null ? Set.of() : Collections.unmodifiableSet(now.peers);
     node.components().transport().onMembersNamed(peers);
@@ -305,11 +306,9 @@ public final class PendingEpochChangeTracker {
    */
   private Optional<String> obstacle(Due change) {
     ReplicaStatus status = loop.status();
-    int frameBytes = node.components().wireLimits(change.next.committee()).frameBytes();
-    if (node.components().transport().maxFrameLength() < frameBytes) {
-      return Optional.of("its transport does not carry frames of " + frameBytes + " bytes");
-    }
-    Optional<String> problem = unfitness(change);
+    Optional<String> problem =
+        node.frameProblem(change.next.committee(), node.components().genesis().maxBlockBytes())
+            .or(() -> unfitness(change));
     if (problem.isPresent()) {
       return problem;
     }

@@ -62,8 +62,7 @@ public final class OutboundSender {
       pendingRequests.onReportRequest(request);
     }
     if (!(to instanceof Recipients.Only only)) {
-      ByteBuffer frame = codec.frame(message);
-      return fits(message, frame) ? transport.broadcast(TOPIC, frame) : SendResult.UNREACHABLE;
+      return broadcast(TOPIC, message);
     }
     PeerId peer = only.peer();
     boolean isNonMember = nonMembers.appliesTo(peer);
@@ -132,9 +131,14 @@ public final class OutboundSender {
     inTransit.forget(peer);
   }
 
-  /** Returns the limit on payload bytes in one message, which is lower if blocks are small. */
-  int maxPayloadBytes() {
-    return codec.limits().payloadBytes();
+  /** Returns the payload bytes that every peer accepts in one message, however far it is behind. */
+  int maxBatchBytes() {
+    return codec.limits().firstPayloadBytes();
+  }
+
+  private SendResult broadcast(Topic topic, Message message) {
+    ByteBuffer frame = codec.frame(message);
+    return fits(message, frame) ? transport.broadcast(topic, frame) : SendResult.UNREACHABLE;
   }
 
   private boolean fits(Object message, ByteBuffer frame) {
@@ -153,7 +157,7 @@ public final class OutboundSender {
 
   /** Sends a payload to the DA committee. */
   public SendResult sendToKeepers(Message message) {
-    return closed ? SendResult.CLOSED : transport.broadcast(KEEPERS, codec.frame(message));
+    return closed ? SendResult.CLOSED : broadcast(KEEPERS, message);
   }
 
   /**

@@ -189,7 +189,7 @@ public final class RequestServer {
     }
     Optional<ResponseBuilder.Answer> answer;
     try {
-      answer = answers.answer(request.message(), Math.min(rangeBytes, outbound.maxPayloadBytes()));
+      answer = answers.answer(request.message(), Math.min(rangeBytes, outbound.maxBatchBytes()));
     } catch (UncheckedIOException e) {
       LOG.get()
           .warn(

@@ -124,8 +124,9 @@ final class StartupLoop implements InboundHandler {
     if (frames != null) {
       return frames.onFrame(from, frame);
     }
-    if (frame.remaining() > node.net().codec().limits().frameBytes()) {
-      return Admission.BANNED;
+    Optional<Admission> dropped = node.net().dropIfTooLong(from, frame);
+    if (dropped.isPresent()) {
+      return dropped.get();
     }
     Bytes bytes = Bytes.wrap(frame);
     if (WireCodec.isOfLaterKind(bytes)) {

@@ -31,13 +31,13 @@ public final class WireCodec {
   }
 
   /**
-   * Raises the frame limits to those of a larger committee; smaller limits are ignored. Must not be
-   * called concurrently.
+   * Raises the frame limits for a larger committee or larger blocks, and returns whether any has
+   * risen. No limit falls. Must not be called concurrently.
    */
-  public void allow(WireLimits larger) {
-    if (larger.frameBytes() > limits.frameBytes()) {
-      limits = larger;
-    }
+  public boolean allow(WireLimits other) {
+    WireLimits before = limits;
+    limits = before.allowing(other);
+    return !limits.equals(before);
   }
 
   /** The frame of a message. The payload, if it has one, is copied once. */

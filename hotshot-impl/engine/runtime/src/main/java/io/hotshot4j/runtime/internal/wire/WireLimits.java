@@ -11,8 +11,10 @@ import io.hotshot4j.transport.PeerId;
  *
  * @param payloadBytes the limit for the payloads in a frame together
  * @param controlBytes the limit for a header and the certificates that go with it
+ * @param firstPayloadBytes the limit for payloads in the first epoch. Every peer accepts that much,
+ *     however far it is behind.
  */
-public record WireLimits(int payloadBytes, int controlBytes) {
+public record WireLimits(int payloadBytes, int controlBytes, int firstPayloadBytes) {
   /**
    * The length of a frame's fixed header, which precedes the envelope (the encoded fields of the
    * message).
@@ -27,6 +29,14 @@ public record WireLimits(int payloadBytes, int controlBytes) {
 
   private static final int MIN_CONTROL_BYTES = 64 * 1024;
   private static final int MAX_CONTROL_BYTES = 8 << 20;
+
+  /** The length that no frame exceeds, whatever the limits and the committee of its epoch are. */
+  public static final int MOST_FRAME_BYTES = Genesis.MOST_BLOCK_BYTES + MAX_CONTROL_BYTES;
+
+  /** Creates the limits of a first epoch. */
+  public WireLimits(int payloadBytes, int controlBytes) {
+    this(payloadBytes, controlBytes, payloadBytes);
+  }
 
   /** Returns the limits for a genesis and a certificate scheme. */
   public static WireLimits of(Genesis genesis, QuorumScheme quorums) {
@@ -53,6 +63,19 @@ public record WireLimits(int payloadBytes, int controlBytes) {
         (int) Math.min(control, MAX_CONTROL_BYTES));
   }
 
+  /** Returns these limits, raised as far as blocks of this size need. */
+  public WireLimits allowingBlocksOf(int maxBlockBytes) {
+    return new WireLimits(Math.max(payloadBytes, maxBlockBytes), controlBytes, firstPayloadBytes);
+  }
+
+  /** Returns the lowest limits that allow all frames of these and of the other limits. */
+  WireLimits allowing(WireLimits other) {
+    return new WireLimits(
+        Math.max(payloadBytes, other.payloadBytes),
+        Math.max(controlBytes, other.controlBytes),
+        firstPayloadBytes);
+  }
+
   /** Returns the maximum length of a frame. */
   public int frameBytes() {
     return payloadBytes + controlBytes;
@@ -60,10 +83,10 @@ public record WireLimits(int payloadBytes, int controlBytes) {
 
   /**
    * Returns the size in bytes of a snapshot chunk. Each frame carries one chunk, and only the last
-   * may be shorter.
+   * may be shorter. The size never changes, because both ends must agree on it.
    */
   public int chunkBytes() {
-    return Math.min(SnapshotResponse.MAX_CHUNK_BYTES, payloadBytes);
+    return Math.min(SnapshotResponse.MAX_CHUNK_BYTES, firstPayloadBytes);
   }
 
   int envelopeBytes(FrameKind kind) {
