@@ -48,6 +48,22 @@ public abstract class TransportFixture {
     return false;
   }
 
+  /**
+   * Returns whether the transport carries blocks of up to 16 MiB after {@link
+   * Transport#onBlockLimit}, which is optional.
+   */
+  protected boolean followsBlockLimit() {
+    return false;
+  }
+
+  /**
+   * Raises the limit on blocks at one transport; that of peer 0 is first. Override this if a server
+   * must learn of the limit too.
+   */
+  protected void raiseBlockLimit(Transport transport, int maxBlockBytes) {
+    transport.onBlockLimit(maxBlockBytes);
+  }
+
   /** Returns a size greater than the total that all queues can hold for one receiver, in bytes. */
   protected long maxQueuedBytes() {
     return 256L << 20;

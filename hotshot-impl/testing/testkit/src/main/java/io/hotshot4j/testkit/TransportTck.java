@@ -27,6 +27,9 @@ import org.junit.jupiter.api.Test;
 public abstract class TransportTck extends TransportFixture {
   private static final int MANY = 500;
 
+  /** What the engine adds to a block in a small committee. */
+  private static final int HEADER_BYTES = 64 << 10;
+
   @Test
   @DisplayName("a frame of any length arrives unaltered and with the sender's identity")
   void framesArriveUnaltered() {
@@ -40,6 +43,62 @@ public abstract class TransportTck extends TransportFixture {
       deliver(a, b, bytes);
     }
     assertTrue(a.maxFrameLength() >= 1 << 20, "maxFrameLength must be at least 1 MiB");
+  }
+
+  @Test
+  @DisplayName("blocks of 8 and 16 MiB arrive after a raise, if the transport follows the limit")
+  void raisedBlocksArrive() {
+    Endpoint a = started(0);
+    Endpoint b = started(1);
+    meet(a, b);
+    for (int blockBytes : followsBlockLimit() ? List.of(8 << 20, 16 << 20) : List.<Integer>of()) {
+      raise(a, blockBytes);
+      raise(b, blockBytes);
+      deliver(a, b, block(blockBytes));
+    }
+    int longest = a.maxFrameLength();
+    a.transport().onBlockLimit(1024);
+    assertEquals(longest, a.maxFrameLength(), "a lower limit has changed maxFrameLength");
+  }
+
+  @Test
+  @DisplayName("a peer that learns of a raise late stays connected, and then gets large blocks")
+  void laggingPeersAreNotCutOff() {
+    Endpoint a = started(0);
+    Endpoint late = started(1);
+    meet(a, late);
+    if (!followsBlockLimit()) {
+      return;
+    }
+    int blockBytes = 8 << 20;
+    byte[] block = block(blockBytes);
+    raise(a, blockBytes);
+    waiting()
+        .until(
+            "sending a large block",
+            () -> a.transport().send(late.peer(), ByteBuffer.wrap(block)) == SendResult.SENT);
+    // A fence that is long enough to take the same connection as the block.
+    deliver(a, late, new byte[100_000]);
+    assertEquals(List.of(true), late.inbox().notices(a.peer()), "the sender was disconnected");
+    raise(late, blockBytes);
+    deliver(a, late, block);
+  }
+
+  private void raise(Endpoint endpoint, int blockBytes) {
+    raiseBlockLimit(endpoint.transport(), blockBytes);
+    assertTrue(
+        endpoint.maxFrameLength() >= blockBytes + HEADER_BYTES,
+        "maxFrameLength does not allow for blocks of " + blockBytes + " bytes");
+    waiting()
+        .until(
+            "the end of the blockLimitProblem",
+            () -> endpoint.transport().blockLimitProblem(blockBytes).isEmpty());
+  }
+
+  private static byte[] block(int blockBytes) {
+    byte[] frame = new byte[blockBytes + HEADER_BYTES];
+    new Random(blockBytes).nextBytes(frame);
+    return frame;
   }
 
   @Test

@@ -66,6 +66,11 @@ class BrokenTransportTest {
     }
 
     @Override
+    protected boolean followsBlockLimit() {
+      return defect != TransportDefect.KEEPS_THE_DEFAULT_BLOCK_LIMIT;
+    }
+
+    @Override
     protected boolean keepsOrder() {
       return true;
     }

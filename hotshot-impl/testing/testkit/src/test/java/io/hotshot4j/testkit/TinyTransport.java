@@ -26,8 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A correct transport inside one JVM, with defects to choose from. */
 final class TinyTransport implements Transport {
-  private static final int MAX_FRAME = 2 << 20;
-  private static final long MAX_QUEUED = 8 << 20;
+  private static final int QUEUED_FRAMES = 4;
 
   private final TinyNetwork network;
   private final PeerId self;
@@ -41,6 +40,7 @@ final class TinyTransport implements Transport {
   private final byte[] reused = new byte[64];
   private volatile Set<Topic> topics = Set.of();
   private volatile @Nullable InboundHandler handler;
+  private volatile int maxFrame = 2 << 20;
   private volatile boolean closed;
   private volatile boolean stuck;
   private final List<Thread> threads = new CopyOnWriteArrayList<>();
@@ -170,7 +170,7 @@ final class TinyTransport implements Transport {
 
   private void check(ByteBuffer frame) {
     boolean tooLong =
-        frame.remaining() > MAX_FRAME && !has(TransportDefect.TAKES_FRAMES_OF_ANY_LENGTH);
+        frame.remaining() > maxFrame && !has(TransportDefect.TAKES_FRAMES_OF_ANY_LENGTH);
     if (!frame.hasArray() || tooLong) {
       throw new IllegalArgumentException("no frame");
     }
@@ -194,7 +194,15 @@ final class TinyTransport implements Transport {
   }
 
   private SendResult offer(BlockingQueue<Runnable> lane, PeerId from, ByteBuffer frame) {
-    while (queued.get() + frame.remaining() > MAX_QUEUED && !has(TransportDefect.HAS_NO_BOUND)) {
+    if (frame.remaining() > maxFrame) {
+      if (has(TransportDefect.CUTS_OFF_FOR_A_LONG_FRAME)) {
+        note(from, false);
+        note(from, true);
+      }
+      return SendResult.SENT;
+    }
+    while (queued.get() + frame.remaining() > QUEUED_FRAMES * maxFrame
+        && !has(TransportDefect.HAS_NO_BOUND)) {
       if (!has(TransportDefect.WAITS_FOR_ROOM)) {
         return SendResult.BACK_PRESSURED;
       }
@@ -233,7 +241,16 @@ final class TinyTransport implements Transport {
 
   @Override
   public int maxFrameLength() {
-    return MAX_FRAME;
+    return maxFrame;
+  }
+
+  @Override
+  public void onBlockLimit(int maxBlockBytes) {
+    int needed = maxBlockBytes + (1 << 20);
+    if (!has(TransportDefect.KEEPS_ITS_BLOCK_LIMIT)
+        && !has(TransportDefect.KEEPS_THE_DEFAULT_BLOCK_LIMIT)) {
+      maxFrame = has(TransportDefect.LOWERS_ITS_BLOCK_LIMIT) ? needed : Math.max(maxFrame, needed);
+    }
   }
 
   @Override

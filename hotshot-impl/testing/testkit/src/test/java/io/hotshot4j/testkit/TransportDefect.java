@@ -7,7 +7,12 @@ enum TransportDefect implements Defect {
   NONE,
   /** Allowed, if the kit is told. */
   KEEPS_THE_DEFAULT_SUBSCRIBE,
-  ALTERS_LONG_FRAMES("framesArriveUnaltered"),
+  /** Allowed, if the kit is told. */
+  KEEPS_THE_DEFAULT_BLOCK_LIMIT,
+  ALTERS_LONG_FRAMES("framesArriveUnaltered", "raisedBlocksArrive", "laggingPeersAreNotCutOff"),
+  KEEPS_ITS_BLOCK_LIMIT("raisedBlocksArrive", "laggingPeersAreNotCutOff"),
+  LOWERS_ITS_BLOCK_LIMIT("raisedBlocksArrive"),
+  CUTS_OFF_FOR_A_LONG_FRAME("laggingPeersAreNotCutOff"),
   SENDS_THE_WHOLE_ARRAY("onlyTheReadableBytesAreSent"),
   CONSUMES_THE_SENDERS_BUFFER("onlyTheReadableBytesAreSent"),
   REUSES_ITS_BUFFER("receivedFramesStayWhatTheyAre"),

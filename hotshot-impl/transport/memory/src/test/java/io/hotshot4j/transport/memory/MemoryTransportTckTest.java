@@ -12,6 +12,11 @@ class MemoryTransportTckTest extends TransportTck {
   }
 
   @Override
+  protected boolean followsBlockLimit() {
+    return true;
+  }
+
+  @Override
   protected boolean changesTopics() {
     return true;
   }

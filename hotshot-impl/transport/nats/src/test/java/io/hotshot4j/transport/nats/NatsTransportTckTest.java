@@ -21,6 +21,11 @@ class NatsTransportTckTest extends TransportTck {
   }
 
   @Override
+  protected boolean followsBlockLimit() {
+    return true;
+  }
+
+  @Override
   protected boolean changesTopics() {
     return true;
   }

@@ -40,6 +40,9 @@ import org.jspecify.annotations.Nullable;
 public final class FallbackTransport implements ReportingTransport {
   private static final WarmUpAwareLog LOG = new WarmUpAwareLog(FallbackTransport.class);
 
+  /** The least that a frame needs in addition to a block's payload. */
+  private static final int HEADER_BYTES = 64 << 10;
+
   /** How a peer is reached. */
   public enum Path {
     /** Over the first transport. */
@@ -156,6 +159,24 @@ public final class FallbackTransport implements ReportingTransport {
   @Override
   public int maxFrameLength() {
     return first.maxFrameLength();
+  }
+
+  @Override
+  public void onBlockLimit(int maxBlockBytes) {
+    first.onBlockLimit(maxBlockBytes);
+    second.onBlockLimit(maxBlockBytes);
+  }
+
+  /** Returns why either transport cannot carry such blocks. A member may come to depend on each. */
+  @Override
+  public Optional<String> blockLimitProblem(int maxBlockBytes) {
+    if (second.maxFrameLength() < maxBlockBytes + HEADER_BYTES) {
+      return Optional.of(
+          ("its fallback transport carries frames of only %d bytes; restart the node with one that"
+                  + " carries blocks of %d bytes")
+              .formatted(second.maxFrameLength(), maxBlockBytes));
+    }
+    return first.blockLimitProblem(maxBlockBytes).or(() -> second.blockLimitProblem(maxBlockBytes));
   }
 
   @Override

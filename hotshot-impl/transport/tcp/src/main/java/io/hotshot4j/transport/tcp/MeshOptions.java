@@ -7,7 +7,6 @@ import io.hotshot4j.support.internal.file.FileDescriptorBudget;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import io.hotshot4j.transport.tcp.internal.address.AddressRecord;
 import io.hotshot4j.transport.tcp.internal.mesh.MeshTransportSettings;
-import io.hotshot4j.transport.tcp.internal.wire.MeshWireFormat;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -177,7 +176,7 @@ public final class MeshOptions {
         values.addressFile,
         observers,
         files.forHandshakes() - 2 * observers,
-        8L * MeshWireFormat.maxPayload(genesis),
+        longestFrame -> 8L * longestFrame,
         values.piecesFrom,
         InetAddress::getAllByName);
   }

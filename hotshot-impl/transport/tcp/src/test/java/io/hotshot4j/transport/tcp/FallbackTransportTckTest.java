@@ -19,6 +19,11 @@ class FallbackTransportTckTest extends TransportTck {
   }
 
   @Override
+  protected boolean followsBlockLimit() {
+    return true;
+  }
+
+  @Override
   protected boolean changesTopics() {
     return true;
   }

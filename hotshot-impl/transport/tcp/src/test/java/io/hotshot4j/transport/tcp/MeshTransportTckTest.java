@@ -18,6 +18,11 @@ class MeshTransportTckTest extends TransportTck {
   }
 
   @Override
+  protected boolean followsBlockLimit() {
+    return true;
+  }
+
+  @Override
   protected boolean changesTopics() {
     return true;
   }

@@ -88,7 +88,7 @@ final class Networks implements AutoCloseable {
                     s.addressFile(),
                     s.observers(),
                     s.handshakes(),
-                    observersBytes,
+                    _ -> observersBytes,
                     s.piecesFrom(),
                     resolver)));
     closers.add(mesh::close);

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -24,7 +25,7 @@ final class AuthenticatingReceiver {
   private static final int MAX_BANNED = 1_024;
 
   private final PeerId self;
-  private final int maxFrame;
+  private final IntSupplier maxFrame;
   private final PeerSessionTable peers;
   private final Handshakes handshakes;
   private final BiFunction<PeerId, ByteBuffer, Admission> handler;
@@ -35,7 +36,7 @@ final class AuthenticatingReceiver {
 
   AuthenticatingReceiver(
       PeerId self,
-      int maxFrame,
+      IntSupplier maxFrame,
       PeerSessionTable peers,
       Handshakes handshakes,
       BiFunction<PeerId, ByteBuffer, Admission> handler,
@@ -53,7 +54,9 @@ final class AuthenticatingReceiver {
     NatsEnvelope envelope =
         NatsEnvelope.decode(
             message,
-            lane == NatsTrafficLane.CONTROL ? NatsTrafficLane.MAX_CONTROL_FRAME : maxFrame);
+            lane == NatsTrafficLane.CONTROL
+                ? NatsTrafficLane.MAX_CONTROL_FRAME
+                : maxFrame.getAsInt());
     NatsEnvelope.Header header = envelope.header();
     PeerSession session = peers.session(header.session());
     if (header.kind() == NatsEnvelope.Kind.HANDSHAKE

@@ -16,8 +16,8 @@ final class NatsOutbox {
 
   private final Queue<OutgoingItem> members = new ArrayDeque<>();
   private final Queue<OutgoingItem> observers = new ArrayDeque<>();
-  private final long membersRoom;
-  private final long observersRoom;
+  private long membersRoom;
+  private long observersRoom;
   private @Nullable OutgoingItem current;
   private long membersBytes;
   private long observersBytes;
@@ -28,6 +28,12 @@ final class NatsOutbox {
   NatsOutbox(long membersRoom, long observersRoom) {
     this.membersRoom = membersRoom;
     this.observersRoom = observersRoom;
+  }
+
+  /** Raises the capacities to these, where they are lower. */
+  synchronized void growTo(long forMembers, long forObservers) {
+    membersRoom = Math.max(membersRoom, forMembers);
+    observersRoom = Math.max(observersRoom, forObservers);
   }
 
   synchronized boolean add(OutgoingItem item) {

@@ -11,6 +11,7 @@ import io.hotshot4j.transport.Topic;
 import java.nio.ByteBuffer;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 
 /** One node's side of the protocol, without connections, threads or clocks. */
@@ -52,7 +53,7 @@ final class NatsSessionProtocol {
       Predicate<SessionCertificate> isGenuine,
       Subjects subjects,
       PeerSessionTable peers,
-      int maxFrame,
+      IntSupplier maxFrame,
       Host host) {
     this.self = localSessionKeys.certificate().key().toPeerId();
     this.process = localSessionKeys.session();

@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.time.LongWaitLogger;
+import io.hotshot4j.support.internal.transport.FrameLimit;
 import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.PeerId;
@@ -47,7 +48,8 @@ public final class NatsTransportClient implements ReportingTransport {
   private final CryptoSuite crypto;
   private final SigningDomain domain;
   private final PeerId self;
-  private final int maxFrame;
+  private final FrameLimit frameLimit;
+  private final NatsOutbox bulkOutbox = new NatsOutbox(64 << 20, 24 << 20);
   private final Subjects subjects;
   private final PeerAdmission admission;
   private final PeerSessionTable peers;
@@ -92,16 +94,16 @@ public final class NatsTransportClient implements ReportingTransport {
     this.crypto = crypto;
     domain = genesis.domain();
     self = crypto.signer().publicKey().toPeerId();
-    maxFrame = Math.max(genesis.maxBlockBytes(), 1 << 20) + (4 << 20);
+    frameLimit = new FrameLimit(genesis);
     subjects = new Subjects(prefix, genesis.hash());
     admission = new PeerAdmission(self, observers);
-    peers = new PeerSessionTable(maxFrame, PeerSessionTable.MAX_OBSERVERS, admission, wiring::wake);
+    peers =
+        new PeerSessionTable(
+            frameLimit::bytes, PeerSessionTable.MAX_OBSERVERS, admission, wiring::wake);
     peers.follow(genesis.committee());
     dialer = new NatsDialer(self, access, threads);
-    long frame = Math.max(maxFrame, 8 << 20);
-    bulk =
-        new PublishingChannel(
-            NatsTrafficLane.BULK, dialer, new NatsOutbox(8 * frame, 3 * frame), wiring, null);
+    fitFrameLimit();
+    bulk = new PublishingChannel(NatsTrafficLane.BULK, dialer, bulkOutbox, wiring, null);
     control =
         new PublishingChannel(
             NatsTrafficLane.CONTROL, dialer, new NatsOutbox(8 << 20, 4 << 20), wiring, bulk);
@@ -236,6 +238,7 @@ public final class NatsTransportClient implements ReportingTransport {
   }
 
   private Bytes checked(ByteBuffer frame) {
+    int maxFrame = frameLimit.bytes();
     if (!frame.hasArray() || frame.remaining() > maxFrame) {
       throw new IllegalArgumentException(
           "a frame must be a writable heap buffer of at most " + maxFrame + " bytes, not " + frame);
@@ -245,7 +248,19 @@ public final class NatsTransportClient implements ReportingTransport {
 
   @Override
   public int maxFrameLength() {
-    return maxFrame;
+    return frameLimit.bytes();
+  }
+
+  @Override
+  public void onBlockLimit(int maxBlockBytes) {
+    if (frameLimit.allowBlocksOf(maxBlockBytes)) {
+      fitFrameLimit();
+    }
+  }
+
+  private void fitFrameLimit() {
+    bulkOutbox.growTo(8L * frameLimit.bytes(), 3L * frameLimit.bytes());
+    peers.fitFrameLimit();
   }
 
   @Override
@@ -340,7 +355,7 @@ public final class NatsTransportClient implements ReportingTransport {
         LocalSessionKeys localSessionKeys = pending.join();
         protocol =
             new NatsSessionProtocol(
-                localSessionKeys, this::isGenuine, subjects, peers, maxFrame, wiring);
+                localSessionKeys, this::isGenuine, subjects, peers, frameLimit::bytes, wiring);
         signerProblem = Optional.empty();
         route();
       } catch (CompletionException e) {

@@ -1,6 +1,7 @@
 package io.hotshot4j.transport.nats.internal;
 
 import java.util.concurrent.Semaphore;
+import java.util.function.IntSupplier;
 
 /**
  * The session with a remote process that has completed the handshake, and the state of the messages
@@ -44,7 +45,7 @@ final class PeerSession {
       VerifiedPeer contact,
       HandshakePayload proof,
       Object delivery,
-      int maxFrame,
+      IntSupplier maxFrame,
       Semaphore sharedRoom) {
     this.contact = contact;
     this.delivery = delivery;
@@ -54,7 +55,7 @@ final class PeerSession {
         };
     unfinished =
         new Reassembly[] {
-          new Reassembly(NatsTrafficLane.MAX_CONTROL_FRAME, sharedRoom),
+          new Reassembly(() -> NatsTrafficLane.MAX_CONTROL_FRAME, sharedRoom),
           new Reassembly(maxFrame, sharedRoom)
         };
   }

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +76,7 @@ final class PeerSessionTable {
   private final Map<PeerId, Entry> entries = new ConcurrentHashMap<>();
   private final Map<SessionId, PeerSession> sessions = new ConcurrentHashMap<>();
   private final Set<PeerId> changed = new LinkedHashSet<>();
-  private final int maxFrame;
+  private final IntSupplier maxFrame;
   private final int maxObservers;
   private final Semaphore observersRoom;
   private final PeerAdmission admission;
@@ -86,13 +87,23 @@ final class PeerSessionTable {
   private volatile Audience audience = new Audience(List.of(), false);
   private volatile long tick;
   private long stamp;
+  private int observersRoomBytes;
 
-  PeerSessionTable(int maxFrame, int maxObservers, PeerAdmission admission, Runnable onChange) {
+  PeerSessionTable(
+      IntSupplier maxFrame, int maxObservers, PeerAdmission admission, Runnable onChange) {
     this.admission = admission;
     this.maxFrame = maxFrame;
     this.maxObservers = maxObservers;
-    this.observersRoom = new Semaphore(4 * maxFrame);
+    this.observersRoom = new Semaphore(0);
     this.onChange = onChange;
+    fitFrameLimit();
+  }
+
+  /** Sizes the memory for the incomplete frames of non-members for the maximum frame length. */
+  synchronized void fitFrameLimit() {
+    int bytes = 4 * maxFrame.getAsInt();
+    observersRoom.release(bytes - observersRoomBytes);
+    observersRoomBytes = bytes;
   }
 
   synchronized void follow(Committee next) {

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +36,7 @@ final class Reassembly {
   }
 
   private final TreeMap<Long, Partial> frames = new TreeMap<>();
-  private final int maxFrame;
+  private final IntSupplier maxFrame;
   private final Semaphore sharedRoom;
   private boolean closed;
 
@@ -43,7 +44,7 @@ final class Reassembly {
    * Creates a reassembly buffer for one sender. {@code sharedRoom} is the memory budget, in bytes,
    * for the incomplete frames of all non-members.
    */
-  Reassembly(int maxFrame, Semaphore sharedRoom) {
+  Reassembly(IntSupplier maxFrame, Semaphore sharedRoom) {
     this.maxFrame = maxFrame;
     this.sharedRoom = sharedRoom;
   }
@@ -75,7 +76,7 @@ final class Reassembly {
       frame.parts.forEach((offset, each) -> each.copyTo(whole, offset));
       return Bytes.wrap(whole);
     }
-    while (frames.size() > MAX_FRAMES || bytes() > maxFrame) {
+    while (frames.size() > MAX_FRAMES || bytes() > maxFrame.getAsInt()) {
       drop(frames.firstKey());
     }
     return null;

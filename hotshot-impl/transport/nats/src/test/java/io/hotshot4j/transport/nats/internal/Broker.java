@@ -53,7 +53,7 @@ final class Broker {
       identity =
           LocalSessionKeys.create(crypto.signer(), genesis.domain()).toCompletableFuture().join();
       admission = new PeerAdmission(id, key -> isListed.test(key.toPeerId()));
-      peers = new PeerSessionTable(MAX_FRAME, maxObservers, admission, () -> {});
+      peers = new PeerSessionTable(() -> MAX_FRAME, maxObservers, admission, () -> {});
       peers.follow(genesis.committee());
       Predicate<SessionCertificate> isGenuine =
           certificate -> {
@@ -65,7 +65,8 @@ final class Broker {
                     certificate.statement(genesis.domain()),
                     certificate.signature());
           };
-      protocol = new NatsSessionProtocol(identity, isGenuine, subjects, peers, MAX_FRAME, this);
+      protocol =
+          new NatsSessionProtocol(identity, isGenuine, subjects, peers, () -> MAX_FRAME, this);
     }
 
     @Override

@@ -18,7 +18,7 @@ class RoomTest {
   private final Semaphore shared = new Semaphore(3 * PART);
 
   private Reassembly reassembly() {
-    return new Reassembly(FRAME.length(), shared);
+    return new Reassembly(FRAME::length, shared);
   }
 
   private static NatsEnvelope part(long frame, int offset) {

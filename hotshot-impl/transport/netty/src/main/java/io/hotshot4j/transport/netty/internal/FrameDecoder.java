@@ -37,6 +37,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
   private final LongSupplier nanoClock;
   private volatile InboundFrameAllocatorAndLimits nextRoom;
   private IntSupplier limit;
+  private int skipLimit;
   private boolean discarding;
   private @Nullable ChannelHandlerContext context;
 
@@ -48,6 +49,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
   private int held;
   private int missing;
   private long begun;
+  private boolean isSkipped;
 
   /** The number of frames completed in the current read loop. */
   private int frames;
@@ -67,6 +69,14 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
   /** Sets the maximum frame length, once the peer is authenticated. */
   public void trust(IntSupplier longest) {
     limit = longest;
+  }
+
+  /**
+   * Skips a frame above the maximum length instead of refusing it, if it is at most this long. Such
+   * a frame takes no memory. For a peer that may know of a higher limit than this end.
+   */
+  public void skipUpTo(int longest) {
+    skipLimit = longest;
   }
 
   /** Switches the memory source for frames that begin from now on. Thread-safe. */
@@ -220,14 +230,16 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
     if (headerBytes < LENGTH_BYTES) {
       return false;
     }
-    int longest = limit.getAsInt();
+    int kept = limit.getAsInt();
+    int longest = Math.max(kept, skipLimit);
     if (length < 1 || length > longest) {
       String why = "invalid frame length of %s bytes; the allowed range is 1 to %s";
       refuse(context, MALFORMED, why.formatted(Integer.toUnsignedString(length), longest));
       return false;
     }
     room = nextRoom;
-    missing = LENGTH_BYTES + length;
+    isSkipped = length > kept;
+    missing = isSkipped ? length : LENGTH_BYTES + length;
     begun = nanoClock.getAsLong();
     return true;
   }
@@ -243,6 +255,10 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
    * if it must wait for memory.
    */
   private boolean fill(ChannelHandlerContext context, ByteBuf input) {
+    if (isSkipped) {
+      skip(input);
+      return true;
+    }
     while (missing > 0 && input.isReadable()) {
       ByteBuf part = parts.isEmpty() ? null : parts.getLast();
       if (part == null || !part.isWritable()) {
@@ -263,6 +279,15 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
       room.time().take(nanoClock.getAsLong() - begin);
     }
     return true;
+  }
+
+  private void skip(ByteBuf input) {
+    int arrived = Math.min(missing, input.readableBytes());
+    input.skipBytes(arrived);
+    missing -= arrived;
+    if (missing == 0) {
+      forget();
+    }
   }
 
   /** Memory for more of the frame, or null if there is none now. */

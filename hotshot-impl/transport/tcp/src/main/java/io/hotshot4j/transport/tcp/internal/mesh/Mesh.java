@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.support.internal.transport.FrameLimit;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.ReportingTransport;
@@ -24,7 +25,6 @@ import io.hotshot4j.transport.tcp.internal.pieces.AsyncErasureCoder;
 import io.hotshot4j.transport.tcp.internal.pieces.ErasureCodedBroadcastSender;
 import io.hotshot4j.transport.tcp.internal.pieces.PieceExchangeMeshAccess;
 import io.hotshot4j.transport.tcp.internal.relay.DiffieHellmanKey;
-import io.hotshot4j.transport.tcp.internal.wire.MeshWireFormat;
 import io.hotshot4j.transport.tcp.internal.wire.OutgoingFrame;
 import io.hotshot4j.transport.tcp.internal.wire.TopicSubscriptionFrame;
 import io.netty.channel.EventLoop;
@@ -74,7 +74,7 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
       ErasureCodedBroadcastSender splitter,
       Counters counters,
       DisconnectReasonHolder problem,
-      int longestFrame,
+      FrameLimit frameLimit,
       Predicate<PeerId> hasFallback,
       BooleanSupplier isClosed) {}
 
@@ -153,7 +153,7 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
         new ErasureCodedBroadcastSender(identity.self, members, coder, settings.piecesFrom()),
         counters,
         new DisconnectReasonHolder(),
-        MeshWireFormat.maxPayload(settings.genesis()),
+        new FrameLimit(settings.genesis()),
         member -> hasFallback.test(member),
         () -> isClosed);
   }
@@ -299,7 +299,7 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
 
   @Override
   public SendResult send(PeerId to, ByteBuffer frame) {
-    OutboundFrameChecks.check(frame, components.longestFrame());
+    OutboundFrameChecks.check(frame, maxFrameLength());
     if (!isRunning()) {
       return SendResult.CLOSED;
     }
@@ -330,7 +330,7 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
 
   @Override
   public SendResult broadcast(Topic topic, ByteBuffer frame) {
-    OutboundFrameChecks.check(frame, components.longestFrame());
+    OutboundFrameChecks.check(frame, maxFrameLength());
     return isRunning()
         ? components.outbox().broadcast(topic, frame, components.splitter())
         : SendResult.CLOSED;
@@ -374,7 +374,14 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
 
   @Override
   public int maxFrameLength() {
-    return components.longestFrame();
+    return components.frameLimit().bytes();
+  }
+
+  @Override
+  public void onBlockLimit(int maxBlockBytes) {
+    if (components.frameLimit().allowBlocksOf(maxBlockBytes)) {
+      onLoop(() -> ifStarted(PeerLinkManager::fitFrameLimit));
+    }
   }
 
   public Endpoint endpoint() {

@@ -3,6 +3,7 @@ package io.hotshot4j.transport.tcp.internal.mesh;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.support.internal.transport.FrameLimit;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.netty.internal.CloseConnectionException;
@@ -68,7 +69,7 @@ final class MeshLink extends ChannelInboundHandlerAdapter implements ConnectionL
       KeyAndAddressSignerVerifier.Credentials credentials,
       TlsSocketFactory sockets,
       Executor handshakes,
-      int longestFrame,
+      FrameLimit frameLimit,
       Owner owner) {}
 
   interface Owner {
@@ -328,15 +329,19 @@ final class MeshLink extends ChannelInboundHandlerAdapter implements ConnectionL
 
   private void accept(Hello hello, MeshTrafficLane lane, long statedEpoch) {
     boolean isControl = lane == MeshTrafficLane.CONTROL;
-    int longest = isControl ? MeshWireFormat.CONTROL_BYTES : shared.longestFrame();
-    int queued = isControl ? CONTROL_QUEUE_BYTES : BULK_QUEUE_FRAMES * longest;
+    int queued = queueBytes(lane);
     identified =
         new Identified(
             hello.key(),
             lane,
             new SendQueue(socket, queued, isControl ? SHORTCUT_BYTES : -1, System::nanoTime),
             new SendQueue(socket, queued, -1, System::nanoTime));
-    decoder.trust(() -> longest + MeshWireFormat.PREFIX_BYTES);
+    if (isControl) {
+      decoder.trust(() -> MeshWireFormat.CONTROL_BYTES + MeshWireFormat.PREFIX_BYTES);
+    } else {
+      decoder.trust(() -> shared.frameLimit().bytes() + MeshWireFormat.PREFIX_BYTES);
+      decoder.skipUpTo(FrameLimit.MOST_BYTES + MeshWireFormat.PREFIX_BYTES);
+    }
     if (purpose.isEmpty()) {
       sayHello(lane, Optional.of(hello.key()), statedEpoch);
     }
@@ -345,6 +350,18 @@ final class MeshLink extends ChannelInboundHandlerAdapter implements ConnectionL
           MeshWireFormat.HEADER_BYTES + MeshWireFormat.PREFIX_BYTES + SHORTCUT_BYTES);
     }
     socket.pipeline().addFirst(heartbeat, pingDetector);
+  }
+
+  private int queueBytes(MeshTrafficLane lane) {
+    return lane == MeshTrafficLane.CONTROL
+        ? CONTROL_QUEUE_BYTES
+        : BULK_QUEUE_FRAMES * shared.frameLimit().bytes();
+  }
+
+  /** Grows the send queues after the maximum frame length has risen. */
+  void fitFrameLimit() {
+    identified().own().growTo(queueBytes(lane()));
+    identified().relayed().growTo(queueBytes(lane()));
   }
 
   void readInto(InboundFrameAllocatorAndLimits room) {

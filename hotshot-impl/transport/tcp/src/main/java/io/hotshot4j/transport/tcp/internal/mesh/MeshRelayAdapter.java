@@ -48,7 +48,7 @@ final class MeshRelayAdapter implements RelayPathMeshAccess, RelayQueues.Links {
     this.parts = parts;
     this.self = parts.identity().self;
     this.owner = owner;
-    this.queues = new RelayQueues(self, this, parts.onLoop(), parts.longestFrame());
+    this.queues = new RelayQueues(self, this, parts.onLoop(), parts.frameLimit()::bytes);
     this.relayPaths =
         new RelayPathManager(
             self,

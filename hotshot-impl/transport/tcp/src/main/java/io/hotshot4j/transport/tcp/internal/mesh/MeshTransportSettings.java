@@ -7,12 +7,14 @@ import io.hotshot4j.transport.tcp.internal.address.Endpoint;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntToLongFunction;
 
 /**
  * The options of a mesh; {@code MeshOptions} describes them.
  *
  * @param handshakes the most unfinished handshakes that the limit on open files allows
- * @param observersBytes the memory for the frames of all non-members, in each direction
+ * @param observersBytes the memory for the frames of all non-members, in each direction, for a
+ *     maximum frame length
  */
 public record MeshTransportSettings(
     Genesis genesis,
@@ -25,6 +27,6 @@ public record MeshTransportSettings(
     Optional<Path> addressFile,
     int observers,
     int handshakes,
-    long observersBytes,
+    IntToLongFunction observersBytes,
     long piecesFrom,
     Dialer.Resolver resolver) {}

@@ -60,7 +60,6 @@ final class PeerLinkManager implements MeshLink.Owner, MeshRelayAdapter.Owner {
   private final InboundFrameAllocatorAndLimits memberRoom =
       InboundFrameAllocatorAndLimits.of(MeshLink.HEAP, Integer.MAX_VALUE);
   private final InboundFrameAllocatorAndLimits observerRoom;
-  private final long observersBytes;
   private final LogBudget logBudget = new LogBudget(System::nanoTime);
   private final SequencedMap<PeerId, Long> bannedUntil = new LinkedHashMap<>();
 
@@ -99,13 +98,12 @@ final class PeerLinkManager implements MeshLink.Owner, MeshRelayAdapter.Owner {
     this.meshMembers = meshMembers;
     this.topics = topics;
     this.handler = handler;
-    this.observersBytes = parts.settings().observersBytes();
     this.observerRoom =
         InboundFrameAllocatorAndLimits.of(
             MeshLink.HEAP,
             OBSERVER_PART_BYTES,
             new ConnectionGroupCpuLimiter(OBSERVERS_TIME, System.nanoTime()));
-    observerRoom.unfinished().limit(observersBytes);
+    fitFrameLimit();
     EventLoop loop = parts.loop();
     MeshLink.Shared shared =
         new MeshLink.Shared(
@@ -113,7 +111,7 @@ final class PeerLinkManager implements MeshLink.Owner, MeshRelayAdapter.Owner {
             credentials,
             parts.sockets(),
             parts.handshakes(),
-            parts.longestFrame(),
+            parts.frameLimit(),
             this);
     this.assembler =
         new BroadcastAssembler(
@@ -121,7 +119,7 @@ final class PeerLinkManager implements MeshLink.Owner, MeshRelayAdapter.Owner {
             parts.members(),
             parts.coder(),
             parts.onLoop(),
-            parts.longestFrame());
+            parts.frameLimit()::bytes);
     this.relayAdapter = new MeshRelayAdapter(parts, credentials, this);
     this.peerDialer =
         new PeerDialer(shared, loop, peers, parts.settings().resolver(), parts.listener());
@@ -129,6 +127,16 @@ final class PeerLinkManager implements MeshLink.Owner, MeshRelayAdapter.Owner {
     parts.listener().accept(shared);
     loop.scheduleWithFixedDelay(this::tick, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
     report();
+  }
+
+  /** Sizes the memory for non-members and the send queues for the maximum frame length. */
+  void fitFrameLimit() {
+    observerRoom.unfinished().limit(observersBytes());
+    peers.values().forEach(peer -> peer.links().forEach(MeshLink::fitFrameLimit));
+  }
+
+  private long observersBytes() {
+    return parts.settings().observersBytes().applyAsLong(parts.frameLimit().bytes());
   }
 
   private void tick() {
@@ -156,6 +164,7 @@ final class PeerLinkManager implements MeshLink.Owner, MeshRelayAdapter.Owner {
    * Each queue is bounded, but a thousand non-members may stop reading.
    */
   private void dropSlowestObservers() {
+    long observersBytes = observersBytes();
     List<Peer> others = peers.values().stream().filter(peer -> !peer.isMember).toList();
     if (others.stream().mapToLong(Peer::heldBytes).sum() > observersBytes) {
       // Sending threads change the sizes, so they are read once for sorting.

@@ -3,6 +3,7 @@ package io.hotshot4j.transport.tcp.internal.pieces;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.support.internal.transport.FrameLimit;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.tcp.internal.wire.MeshWireFormat;
 import io.hotshot4j.transport.tcp.internal.wire.OutgoingFrame;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import java.util.function.IntSupplier;
 
 /**
  * The recipients' side of a large broadcast: forwards this node's erasure-coded piece and restores
@@ -54,7 +56,7 @@ public final class BroadcastAssembler {
   private final PieceExchangeMeshAccess pieceTransport;
   private final AsyncErasureCoder coder;
   private final Executor loop;
-  private final int longestFrame;
+  private final IntSupplier longestFrame;
   private final Map<PeerId, Sender> senders = new HashMap<>();
   private long now;
 
@@ -111,7 +113,7 @@ public final class BroadcastAssembler {
       PieceExchangeMeshAccess pieceTransport,
       AsyncErasureCoder coder,
       Executor loop,
-      int longestFrame) {
+      IntSupplier longestFrame) {
     this.self = self;
     this.pieceTransport = pieceTransport;
     this.coder = coder;
@@ -143,9 +145,12 @@ public final class BroadcastAssembler {
   }
 
   public void onManifest(PeerId origin, Bytes body) throws DecodeException {
-    BroadcastManifest manifest = BroadcastManifest.decode(body, longestFrame);
+    BroadcastManifest manifest = BroadcastManifest.decode(body, FrameLimit.MOST_BYTES);
     if (!manifest.recipients().contains(self)) {
       throw new DecodeException("a manifest does not name its recipient");
+    }
+    if (!fits(manifest)) {
+      return;
     }
     Assembly assembly = new Assembly(manifest, now);
     add(heardFrom(origin).assemblies, assembly);
@@ -169,7 +174,15 @@ public final class BroadcastAssembler {
    * Used when this node does not know the sender as a member.
    */
   public void decline(PeerId origin, Bytes body) throws DecodeException {
-    askForWhole(origin, BroadcastManifest.decode(body, longestFrame));
+    BroadcastManifest manifest = BroadcastManifest.decode(body, FrameLimit.MOST_BYTES);
+    if (fits(manifest)) {
+      askForWhole(origin, manifest);
+    }
+  }
+
+  /** Returns false for a frame whose length only a later epoch than this node's can allow. */
+  private boolean fits(BroadcastManifest manifest) {
+    return manifest.length() <= longestFrame.getAsInt();
   }
 
   private void askForWhole(PeerId origin, BroadcastManifest manifest) {
@@ -189,7 +202,7 @@ public final class BroadcastAssembler {
     long bytes = 0;
     for (Assembly each : assemblies) {
       bytes += each.isCollecting ? each.manifest.length() : 0;
-      if (bytes > 2L * longestFrame) {
+      if (bytes > 2L * longestFrame.getAsInt()) {
         each.stop();
       }
     }
@@ -209,7 +222,7 @@ public final class BroadcastAssembler {
     Deque<ErasureCodedPiece> early = heardFrom(from).early;
     early.add(piece);
     while (early.size() > EARLY
-        || early.stream().mapToLong(each -> each.data().length()).sum() > longestFrame) {
+        || early.stream().mapToLong(each -> each.data().length()).sum() > longestFrame.getAsInt()) {
       early.remove();
     }
   }

@@ -3,6 +3,7 @@ package io.hotshot4j.transport.tcp.internal.relay;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.support.internal.transport.FrameLimit;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.tcp.internal.wire.MeshTrafficLane;
 import io.hotshot4j.transport.tcp.internal.wire.MeshWireFormat;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -154,7 +156,7 @@ public final class RelayQueues {
   private final PeerId self;
   private final Links links;
   private final Executor loop;
-  private final int longestFrame;
+  private final IntSupplier longestFrame;
 
   // The queue of each outgoing connection. One that exhausts a sender's rate limit moves to the
   // end, so that the next tick serves it last. Guarded by this.
@@ -163,7 +165,7 @@ public final class RelayQueues {
   private final Map<PeerId, ControlRateLimiter> ownBudgets = new HashMap<>();
   private long arrivals;
 
-  public RelayQueues(PeerId self, Links links, Executor loop, int longestFrame) {
+  public RelayQueues(PeerId self, Links links, Executor loop, IntSupplier longestFrame) {
     this.self = self;
     this.links = links;
     this.loop = loop;
@@ -195,7 +197,8 @@ public final class RelayQueues {
   }
 
   /**
-   * Passes an envelope on, in the lane that it came in.
+   * Passes an envelope on, in the lane that it came in. Drops it if only a later epoch allows its
+   * length.
    *
    * @throws DecodeException if it is so long that the target might close the connection for it
    */
@@ -203,10 +206,14 @@ public final class RelayQueues {
       throws DecodeException {
     int longest =
         RelayEnvelope.HEADER_BYTES
-            + (lane == MeshTrafficLane.BULK ? longestFrame : MeshWireFormat.CONTROL_BYTES);
+            + (lane == MeshTrafficLane.BULK ? FrameLimit.MOST_BYTES : MeshWireFormat.CONTROL_BYTES);
     if (envelope.length() > longest) {
       throw new DecodeException(
           "an envelope has " + envelope.length() + " bytes, and at most " + longest + " fit");
+    }
+    if (envelope.length() > RelayEnvelope.HEADER_BYTES + longestFrame.getAsInt()) {
+      links.onDropped();
+      return;
     }
     OutgoingFrame frame =
         new OutgoingFrame(
@@ -230,7 +237,7 @@ public final class RelayQueues {
     backlog.add(frame, ++arrivals);
     long share =
         hop.lane() == MeshTrafficLane.BULK
-            ? BULK_FRAMES * ((long) longestFrame + MIN_BYTES)
+            ? BULK_FRAMES * ((long) longestFrame.getAsInt() + MIN_BYTES)
             : CONTROL_BYTES;
     while (account.bytes > share * (ends.origin().equals(self) ? OWN_SHARES : 1)) {
       Collections.min(account.backlogs, FIRST_TO_LOSE).remove();

@@ -3,7 +3,6 @@ package io.hotshot4j.transport.tcp.internal.wire;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.DecodeException;
-import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.transport.PeerId;
 import io.netty.buffer.ByteBuf;
@@ -41,18 +40,7 @@ public final class MeshWireFormat {
   /** The bytes that the length field may count in addition to a payload. */
   public static final int PREFIX_BYTES = 128;
 
-  /**
-   * The bytes that a payload may have in addition to a block's content: enough for the header and
-   * the certificates of the largest committee.
-   */
-  private static final int ENVELOPE_BYTES = 4 << 20;
-
   private MeshWireFormat() {}
-
-  /** Returns the longest payload in a network. */
-  public static int maxPayload(Genesis genesis) {
-    return Math.max(genesis.maxBlockBytes(), 1 << 20) + ENVELOPE_BYTES;
-  }
 
   /** Returns a whole frame. */
   public static ByteBuf frame(int type, Bytes body) {

@@ -49,7 +49,8 @@ class PiecesTest {
 
   PiecesTest() {
     RECIPIENTS.forEach(id ->
-        assemblers.put(id, new BroadcastAssembler(id, members(id), coder, Runnable::run, LONGEST)));
+        assemblers.put(
+            id, new BroadcastAssembler(id, members(id), coder, Runnable::run, () -> LONGEST)));
     splitter.send(frame.toFrame(), RECIPIENTS);
   }
 
@@ -133,7 +134,7 @@ class PiecesTest {
     underWay.clear();
     RECIPIENTS.forEach(id ->
         assemblers.put(
-            id, new BroadcastAssembler(id, members(id), coder, Runnable::run, 20 << 20)));
+            id, new BroadcastAssembler(id, members(id), coder, Runnable::run, () -> 20 << 20)));
     splitter.send(ByteBuffer.wrap(block), RECIPIENTS);
     carry(sent -> sent.from().equals(ORIGIN) || sent.to().equals(LAST));
     assertEquals(0, wholeFrames);

@@ -28,7 +28,8 @@ class RelayQueuesTest implements RelayQueues.Links {
   private static final Bytes BLOCK = Bytes.wrap(new byte[LONGEST]);
 
   private final Deque<Runnable> tasks = new ArrayDeque<>();
-  private final RelayQueues queues = new RelayQueues(id(0), this, tasks::add, LONGEST);
+  private int longest = LONGEST;
+  private final RelayQueues queues = new RelayQueues(id(0), this, tasks::add, () -> longest);
   private final List<OutgoingFrame> written = new ArrayList<>();
   private final Set<PeerId> notReading = new HashSet<>();
   private int dropped;

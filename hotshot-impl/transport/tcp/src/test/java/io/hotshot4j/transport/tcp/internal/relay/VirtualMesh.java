@@ -131,7 +131,7 @@ public final class VirtualMesh {
       Hash process = Sha256.hash(key.encoded());
       Signature signature = sign(self, DiffieHellmanCertificate.subject(process, key.encoded()));
       this.certificate = new DiffieHellmanCertificate(process, key.encoded(), signature);
-      this.queues = new RelayQueues(id(self), this, tasks::add, 1 << 20);
+      this.queues = new RelayQueues(id(self), this, tasks::add, () -> 1 << 20);
       this.relayPaths = new RelayPathManager(id(self), key, certificate, this, queues, random);
     }
 
