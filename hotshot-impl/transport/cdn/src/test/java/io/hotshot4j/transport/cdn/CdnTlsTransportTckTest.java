@@ -20,6 +20,16 @@ class CdnTlsTransportTckTest extends TransportTck {
   }
 
   @Override
+  protected boolean followsBlockLimit() {
+    return true;
+  }
+
+  @Override
+  protected void raiseBlockLimit(Transport transport, int maxBlockBytes) {
+    network.raise(transport, maxBlockBytes);
+  }
+
+  @Override
   protected boolean changesTopics() {
     return true;
   }

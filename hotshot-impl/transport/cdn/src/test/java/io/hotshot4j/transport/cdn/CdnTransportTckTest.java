@@ -18,6 +18,16 @@ class CdnTransportTckTest extends TransportTck {
   }
 
   @Override
+  protected boolean followsBlockLimit() {
+    return true;
+  }
+
+  @Override
+  protected void raiseBlockLimit(Transport transport, int maxBlockBytes) {
+    network.raise(transport, maxBlockBytes);
+  }
+
+  @Override
   protected boolean changesTopics() {
     return true;
   }

@@ -40,6 +40,12 @@ public final class Ends {
     latest = Membership.of(Genesis.of(committee(seeds)));
   }
 
+  /** Starts with a genesis whose members have these seeds, and which exists already. */
+  public Ends(Genesis genesis, int... seeds) {
+    committee(seeds);
+    latest = Membership.of(genesis);
+  }
+
   public Genesis genesis() {
     return latest.genesis();
   }
@@ -59,7 +65,17 @@ public final class Ends {
 
   /** The same with a protocol version, and with this many closing leaves. */
   public Ends then(int version, int closingLeaves, int[] seeds) {
-    Block ending = child(latest.root(), PLAIN.ending(NextEpoch.of(version, committee(seeds))));
+    return then(NextEpoch.of(version, committee(seeds)), closingLeaves);
+  }
+
+  /** Ends the latest epoch with a raise of the block size. */
+  public Ends raise(int maxBlockBytes) {
+    NextEpoch same = NextEpoch.of(latest.protocolVersion(), latest.committee());
+    return then(same.raisingTo(latest.limits().withMaxBlockBytes(maxBlockBytes)), 1);
+  }
+
+  private Ends then(NextEpoch next, int closingLeaves) {
+    Block ending = child(latest.root(), PLAIN.ending(next));
     List<Leaf> closing = new ArrayList<>();
     Block last = ending;
     for (int i = 0; i < closingLeaves; i++) {

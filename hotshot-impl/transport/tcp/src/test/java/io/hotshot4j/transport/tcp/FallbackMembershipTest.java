@@ -1,6 +1,7 @@
 package io.hotshot4j.transport.tcp;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.transport.Transport;
 import java.lang.reflect.Proxy;
@@ -13,7 +14,7 @@ class FallbackMembershipTest {
         Proxy.newProxyInstance(
             Transport.class.getClassLoader(),
             new Class<?>[] {Transport.class},
-            (_, _, _) -> problem);
+            (_, method, _) -> method.getReturnType() == int.class ? (Object) (9 << 20) : problem);
   }
 
   private static Optional<String> problemOf(Optional<String> first, Optional<String> second) {
@@ -41,5 +42,20 @@ class FallbackMembershipTest {
     assertEquals(denied, problemOf(denied, Optional.empty()));
     assertEquals(denied, problemOf(Optional.empty(), denied));
     assertEquals(Optional.empty(), problemOf(Optional.empty(), Optional.empty()));
+  }
+
+  @Test
+  void eitherTransportCanHoldUpLargerBlocks() {
+    Transport small = with(Optional.of("a small server"));
+    Transport able = with(Optional.empty());
+    try (FallbackTransport first = FallbackTransport.of(small, able);
+        FallbackTransport second = FallbackTransport.of(able, small);
+        FallbackTransport neither = FallbackTransport.of(able, able)) {
+      assertEquals(Optional.of("a small server"), first.blockLimitProblem(8 << 20));
+      assertEquals(Optional.of("a small server"), second.blockLimitProblem(8 << 20));
+      assertEquals(Optional.empty(), neither.blockLimitProblem(8 << 20));
+      String tooShort = neither.blockLimitProblem(9 << 20).orElseThrow();
+      assertTrue(tooShort.contains("carries frames of only 9437184 bytes"), tooShort);
+    }
   }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.testkit.FreePorts;
 import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.tcp.internal.wire.MeshTrafficLane;
@@ -70,6 +71,20 @@ class MeshRelayTest {
     Inbox.of(restarted).awaitPeers(0, 2, 3, 4, 5);
     restarted.send(peer(0), VOTE);
     atZero.awaitFrame(1, VOTE);
+  }
+
+  @Test
+  void theLargestBlockPassesARelayAfterARaise() throws Exception {
+    MeshTransport zero = hidden(0);
+    MeshTransport one = hidden(1);
+    Inbox atOne = Inbox.of(one);
+    Inbox.of(zero).awaitPeers(1, 2);
+    atOne.awaitPeers(0, 2);
+    List.of(zero, one, relay).forEach(each -> each.onBlockLimit(Genesis.MOST_BLOCK_BYTES));
+    ByteBuffer block = ByteBuffer.allocate(zero.maxFrameLength()).put(17 << 20, (byte) 7);
+    assertTrue(zero.isRelayed(peer(1)));
+    assertEquals(SendResult.SENT, zero.send(peer(1), block));
+    atOne.awaitFrame(0, block);
   }
 
   @Test

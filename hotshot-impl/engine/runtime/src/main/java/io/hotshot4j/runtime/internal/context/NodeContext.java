@@ -92,7 +92,7 @@ public record NodeContext(
 
   private void onEnd(EpochEnd end) {
     Committee next = end.next().committee();
-    int maxBlockBytes = components.genesis().maxBlockBytes();
+    int maxBlockBytes = epochs.history().latest().limits().maxBlockBytes();
     allowFramesOf(next, maxBlockBytes);
     frameLengthProblem(next, maxBlockBytes)
         .ifPresent(why ->

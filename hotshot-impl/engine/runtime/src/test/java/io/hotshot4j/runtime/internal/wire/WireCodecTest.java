@@ -123,6 +123,15 @@ class WireCodecTest {
   }
 
   @Test
+  void eachLimitOnlyRisesAndTheChunkSizeStays() {
+    assertTrue(codec.allow(limits.allowingBlocksOf(1 << 20)));
+    assertTrue(codec.allow(new WireLimits(65_536, 70_000)));
+    assertFalse(codec.allow(limits));
+    assertEquals(new WireLimits(1 << 20, 70_000, 65_536), codec.limits());
+    assertEquals(limits.chunkBytes(), codec.limits().chunkBytes());
+  }
+
+  @Test
   void aFrameLongerThanAllowedIsRefused() {
     assertRefused(new byte[limits.frameBytes() + 1], "frame of 131073 bytes; the limit is 131072");
   }

@@ -200,4 +200,21 @@ class FrameDecoderTest {
     assertEquals(5, frame.readableBytes());
     frame.release();
   }
+
+  @Test
+  void aFrameThatOnlyAHigherLimitAllowsIsSkippedWithoutMemory() {
+    decoder.trust(() -> 2);
+    decoder.skipUpTo(TRUSTED);
+    channel.writeInbound(Unpooled.copyInt(TRUSTED));
+    receive(new byte[TRUSTED - 1]);
+    assertEquals(0, held());
+    assertEquals(0, decoder.rest().remaining());
+    receive(new byte[] {9, 0, 0, 0, 3, 9, 9, 9, 0, 0, 0, 2, 7, 8});
+    ByteBuf next = channel.readInbound();
+    assertEquals(Unpooled.wrappedBuffer(new byte[] {0, 0, 0, 2, 7, 8}), next);
+    next.release();
+    assertEquals(0, channel.inboundMessages().size());
+    assertThrows(
+        CloseConnectionException.class, () -> channel.writeInbound(Unpooled.copyInt(TRUSTED + 1)));
+  }
 }

@@ -74,6 +74,8 @@ public final class CdnMessagesFuzz {
           canonical(body, 64, EpochMessages.Resume::decode, EpochMessages.Resume::encoded);
       case CdnWireFormat.NAMES ->
           canonical(body, 64, EpochMessages.Names::decode, EpochMessages.Names::encoded);
+      case CdnWireFormat.LIMITS ->
+          canonical(body, 64, EpochMessages.Limits::decode, EpochMessages.Limits::encoded);
       case CdnWireFormat.IDENTITY ->
           canonical(body, 64, ServerIdentity::decode, ServerIdentity::encoded);
       case CdnWireFormat.CLOSE ->

@@ -175,6 +175,9 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
       long given = ControlMessages.Accepted.decode(CdnWireFormat.body(frame)).session();
       accepted = true;
       decoder.trust(owner::longestFrame);
+      if (lane == CdnTrafficLane.BULK) {
+        decoder.skipUpTo(CdnWireFormat.limitAfter(CdnWireFormat.MOST_PAYLOAD));
+      }
       owner.onAccepted(this, given);
     } else {
       throw new DecodeException("frame of type " + type + " is not expected now");

@@ -1,5 +1,6 @@
 package io.hotshot4j.transport.cdn.internal.client;
 
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.EpochEnd;
@@ -88,6 +89,7 @@ public final class RelayClient implements AutoCloseable {
   private final Dialer dialer;
   private final RelayTransport transport;
   private final Hash instance = Nonces.next();
+  private final BlockSizes sizes = new BlockSizes();
   private final Owner owner = new Owner();
   private volatile boolean closed;
 
@@ -121,8 +123,8 @@ public final class RelayClient implements AutoCloseable {
     this.loops = new EventLoops(1, "hotshot-cdn-client");
     this.loop = loops.next();
     this.dialer = sockets.dialer(loop, resolver);
-    this.transport = new RelayTransport(this, options.signer().publicKey().toPeerId());
-    transport.carry(CdnWireFormat.maxPayload(CdnWireFormat.blockBytes(genesis)));
+    this.transport = new RelayTransport(this, options.signer().publicKey().toPeerId(), sizes);
+    genesis.ifPresent(sizes::onGenesis);
   }
 
   /** Begins to connect in the background. */
@@ -171,8 +173,27 @@ public final class RelayClient implements AutoCloseable {
         if (control != null) {
           announceEpoch(control);
         }
+        end.next().raisedLimits().ifPresent(this::onRaise);
       }
     });
+  }
+
+  private void onRaise(BlockLimits limits) {
+    sizes.onEpoch(limits.maxBlockBytes());
+    growBulkQueue();
+    warnOfServer();
+  }
+
+  /** Warns if the server cannot relay the latest epoch's blocks, as after a downgrade. */
+  private void warnOfServer() {
+    sizes
+        .presentProblem()
+        .ifPresent(why -> listener.onNotice(Notice.OTHER, "this node may miss blocks: " + why));
+  }
+
+  /** Called when the transport has begun to carry larger blocks. */
+  void onLargerBlocks() {
+    onLoop(this::growBulkQueue);
   }
 
   /** Changes the keys that this node asks the server to admit. */
@@ -269,7 +290,6 @@ public final class RelayClient implements AutoCloseable {
         session = given;
         subscribed = null;
         sentNames = null;
-        carry();
         announceEpoch(link);
         if (!options.memberData().isEmpty()) {
           link.send(CdnWireFormat.PING, options.memberData());
@@ -279,7 +299,7 @@ public final class RelayClient implements AutoCloseable {
       } else {
         bulk = link;
         bulkBackoff.reset();
-        carry();
+        growBulkQueue();
         transport.connected(CdnTrafficLane.BULK, link.queue());
       }
     }
@@ -316,22 +336,17 @@ public final class RelayClient implements AutoCloseable {
     }
   }
 
-  /**
-   * Sets the maximum frame length and the capacity of the queue for large frames, from the genesis,
-   * if that is known.
-   */
-  private void carry() {
-    int blockBytes = CdnWireFormat.blockBytes(genesis);
-    transport.carry(CdnWireFormat.maxPayload(blockBytes));
-    if (bulk != null && blockBytes > Genesis.DEFAULT_MAX_BLOCK_BYTES) {
-      // Make the queue hold as many blocks as it does with the default block size: a leader may
-      // queue a payload and all its erasure-coded shares at once.
-      bulk.queue().growTo(8 * blockBytes);
+  private void growBulkQueue() {
+    if (bulk != null) {
+      bulk.queue().growTo(options.link().bulkBytesFor(sizes.carried()));
     }
   }
 
   private void deliver(ClientLink link, ByteBuf frame) throws DecodeException {
-    RelayHeader header = RelayHeader.of(frame, transport.maxFrameLength());
+    RelayHeader header = RelayHeader.of(frame, CdnWireFormat.MOST_PAYLOAD);
+    if (header.payloadLength() > transport.maxFrameLength()) {
+      return; // Only a later epoch than this node's allows it.
+    }
     Admission admission = transport.deliver(frame, header);
     // If the engine is overloaded, pause reading the bulk connection, but only for a member's
     // frame: a pause delays every sender, so a non-member must not be able to cause one.
@@ -364,6 +379,8 @@ public final class RelayClient implements AutoCloseable {
         link.requireRoomForAnswer();
         sendNames(link);
       }
+      case CdnWireFormat.LIMITS ->
+          sizes.onStated(EpochMessages.Limits.decode(CdnWireFormat.body(frame)));
       case CdnWireFormat.PEERS ->
           transport.notePeers(ControlMessages.Peers.decode(CdnWireFormat.body(frame)).present());
       case CdnWireFormat.PEER -> {
@@ -377,6 +394,7 @@ public final class RelayClient implements AutoCloseable {
   private void onProgress(ClientLink link, ControlMessages.Progress progress) {
     if (!registered) {
       registered = true;
+      sizes.onRegistered();
       backoff.reset();
       lastNotice = "";
       // Subscribe first, or the server would drop the answers to what the engine sends next.
@@ -386,6 +404,7 @@ public final class RelayClient implements AutoCloseable {
       transport.unadmitted(Optional.empty());
       connectBulk(session);
       listener.onConnected();
+      warnOfServer();
     }
     if (!started) {
       listener.onProgress(progress.connected(), progress.expected());
@@ -412,7 +431,8 @@ public final class RelayClient implements AutoCloseable {
       started = true;
       genesis = Optional.of(offered);
       named.begin(offered.committee());
-      carry();
+      sizes.onGenesis(offered);
+      growBulkQueue();
       hasRun = true;
       listener.onStart(start);
     }
@@ -433,6 +453,7 @@ public final class RelayClient implements AutoCloseable {
     boolean wasRegistered = registered;
     control = null;
     registered = false;
+    sizes.onDisconnected();
     if (bulk != null) {
       bulk.close(reason);
     }

@@ -52,6 +52,7 @@ final class RelayTransport implements ReportingTransport {
 
   private final RelayClient client;
   private final PeerId self;
+  private final BlockSizes sizes;
   private final byte[] key;
   private final CompletableFuture<Void> subscribed = new CompletableFuture<>();
   private final Set<PeerId> present = ConcurrentHashMap.newKeySet();
@@ -61,13 +62,13 @@ final class RelayTransport implements ReportingTransport {
   private volatile List<Topic> topics = List.of();
   private Optional<String> problem = Optional.of("not connected yet"); // Guarded by this.
   private @Nullable Consumer<Optional<String>> reports; // Guarded by this.
-  private volatile int maxPayload = CdnWireFormat.MAX_PAYLOAD;
   private volatile boolean closed;
   private volatile Optional<String> unadmitted = Optional.empty();
   private volatile @Nullable SendQueue control;
   private volatile @Nullable SendQueue bulk;
 
-  RelayTransport(RelayClient client, PeerId self) {
+  RelayTransport(RelayClient client, PeerId self, BlockSizes sizes) {
+    this.sizes = sizes;
     this.client = client;
     this.self = self;
     this.key = self.toByteArray();
@@ -143,7 +144,7 @@ final class RelayTransport implements ReportingTransport {
 
   @Override
   public SendResult send(PeerId to, ByteBuffer frame) {
-    OutboundFrameChecks.check(frame, maxPayload);
+    OutboundFrameChecks.check(frame, maxFrameLength());
     if (closed || handler == null) {
       return SendResult.CLOSED;
     }
@@ -154,7 +155,7 @@ final class RelayTransport implements ReportingTransport {
 
   @Override
   public SendResult broadcast(Topic topic, ByteBuffer frame) {
-    OutboundFrameChecks.check(frame, maxPayload);
+    OutboundFrameChecks.check(frame, maxFrameLength());
     if (closed || handler == null) {
       return SendResult.CLOSED;
     }
@@ -163,7 +164,7 @@ final class RelayTransport implements ReportingTransport {
 
   private SendResult queue(int type, byte[] target, ByteBuffer frame) {
     SendQueue queue = queueFor(frame);
-    if (queue == null) {
+    if (queue == null || !sizes.isRelayed(frame.remaining())) {
       return SendResult.UNREACHABLE;
     }
     Outgoing outgoing = new Outgoing(type, key, target, frame.duplicate());
@@ -186,7 +187,19 @@ final class RelayTransport implements ReportingTransport {
 
   @Override
   public int maxFrameLength() {
-    return maxPayload;
+    return sizes.maxPayload();
+  }
+
+  @Override
+  public void onBlockLimit(int maxBlockBytes) {
+    if (sizes.carry(maxBlockBytes)) {
+      client.onLargerBlocks();
+    }
+  }
+
+  @Override
+  public Optional<String> blockLimitProblem(int maxBlockBytes) {
+    return sizes.problem(maxBlockBytes);
   }
 
   @Override
@@ -207,11 +220,6 @@ final class RelayTransport implements ReportingTransport {
         reports.accept(now);
       }
     }
-  }
-
-  /** Raises the maximum payload length. The limit reported to the engine never decreases. */
-  void carry(int bytes) {
-    maxPayload = Math.max(maxPayload, bytes);
   }
 
   /** Records the server's refusal of this node's key, or empty once it is admitted. */

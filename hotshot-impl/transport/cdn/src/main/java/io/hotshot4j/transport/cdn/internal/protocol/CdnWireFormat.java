@@ -7,17 +7,19 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.transport.netty.internal.FrameDecoder;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import java.util.Optional;
 
 /** The constants and framing of the wire format. A frame is {@code [u32 length][u8 type][body]}. */
 public final class CdnWireFormat {
   /**
    * The highest supported protocol version. A connection uses the lower of its two ends' versions.
    */
-  public static final int VERSION = 3;
+  public static final int VERSION = 4;
 
   /** The first version with TLS, and in which members name the keys that the server admits. */
   public static final int ADMISSION_VERSION = 3;
+
+  /** The first version in which the server follows a raised block limit, and states its limits. */
+  public static final int LIMITS_VERSION = 4;
 
   /** The maximum number of bytes that a member may contribute to the application's genesis data. */
   public static final int MAX_MEMBER_DATA = 1024;
@@ -38,6 +40,15 @@ public final class CdnWireFormat {
    * The maximum value of a frame's length field after authentication, unless a network needs more.
    */
   public static final int LIMIT_AFTER = limitAfter(MAX_PAYLOAD);
+
+  /** The maximum payload length for the largest blocks that an epoch can allow. */
+  public static final int MOST_PAYLOAD = maxPayload(Genesis.MOST_BLOCK_BYTES);
+
+  /**
+   * The number of full blocks that a server's direct memory should hold. With less, the pool for
+   * members' frames is too small.
+   */
+  public static final int SERVER_BLOCKS = 8;
 
   /** The size of the length field, which precedes the frame's type. */
   public static final int LENGTH_BYTES = FrameDecoder.LENGTH_BYTES;
@@ -65,6 +76,7 @@ public final class CdnWireFormat {
   public static final int IDENTITY = 18;
   public static final int NAMES_REQUEST = 19;
   public static final int NAMES = 20;
+  public static final int LIMITS = 21;
 
   private CdnWireFormat() {}
 
@@ -78,11 +90,6 @@ public final class CdnWireFormat {
     int certificates = 4 * (64 * members + 128) + members * (members / 8 + 32);
     int envelope = certificates + BlockHeader.MAX_APPLICATION_BYTES;
     return Math.max(MAX_PAYLOAD, blockBytes + envelope);
-  }
-
-  /** Returns the block size that buffers are made for: the default, or the network's if larger. */
-  public static int blockBytes(Optional<Genesis> genesis) {
-    return Math.max(Genesis.DEFAULT_MAX_BLOCK_BYTES, genesis.map(Genesis::maxBlockBytes).orElse(0));
   }
 
   /**

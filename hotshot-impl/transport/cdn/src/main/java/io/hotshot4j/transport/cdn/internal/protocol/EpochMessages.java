@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import java.util.ArrayList;
@@ -149,6 +150,29 @@ public final class EpochMessages {
       }
       reader.end();
       return new Names(epoch, keys);
+    }
+  }
+
+  /**
+   * The block sizes that a server relays.
+   *
+   * @param blockBytes the size whose frames it accepts now
+   * @param mostBlockBytes the size up to which its memory lets it follow a raise, or 0 if it cannot
+   *     verify the end of the latest epoch
+   */
+  public record Limits(int blockBytes, int mostBlockBytes) {
+    public Bytes encoded() {
+      return new CanonicalWriter(8).i32(blockBytes).i32(mostBlockBytes).toBytes();
+    }
+
+    public static Limits decode(Bytes body) throws DecodeException {
+      CanonicalReader reader = new CanonicalReader(body);
+      Limits limits =
+          new Limits(
+              reader.count(Genesis.MOST_BLOCK_BYTES, "block size"),
+              reader.count(Genesis.MOST_BLOCK_BYTES, "largest block size"));
+      reader.end();
+      return limits;
     }
   }
 

@@ -10,6 +10,7 @@ import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
 import io.hotshot4j.transport.cdn.internal.protocol.ConnectionRefusal;
 import io.hotshot4j.transport.cdn.internal.protocol.ControlMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.EpochMessages;
+import io.hotshot4j.transport.cdn.internal.protocol.LinkSettings;
 import io.hotshot4j.transport.cdn.internal.protocol.Nonces;
 import io.hotshot4j.transport.cdn.internal.protocol.TlsKeys;
 import io.hotshot4j.transport.netty.internal.CloseConnectionException;
@@ -289,8 +290,7 @@ final class AcceptedClientConnection extends ChannelInboundHandlerAdapter
     hello = claim;
     version = claim.version();
     lane = claim.lane();
-    int queue = hub.options().link().queueBytes(lane);
-    channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(queue - queue / 8, queue));
+    sizeQueue(hub.blockBytes());
     if (lane == CdnTrafficLane.BULK) {
       attach(claim);
       return;
@@ -300,6 +300,13 @@ final class AcceptedClientConnection extends ChannelInboundHandlerAdapter
     sessionId = Nonces.next().prefix();
     state = State.REGISTER;
     post(CdnWireFormat.ACCEPTED, new ControlMessages.Accepted(sessionId).encoded());
+  }
+
+  /** Sets the capacity of the send queue for blocks of this size. Thread-safe. */
+  void sizeQueue(int blockBytes) {
+    LinkSettings link = hub.options().link();
+    int queue = lane == CdnTrafficLane.BULK ? link.bulkBytesFor(blockBytes) : link.controlBytes();
+    channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(queue - queue / 8, queue));
   }
 
   private void attach(ControlMessages.Hello claim) {
@@ -384,6 +391,11 @@ final class AcceptedClientConnection extends ChannelInboundHandlerAdapter
   /** Returns whether the client's protocol version has frames about admission. */
   boolean hasAdmission() {
     return version >= CdnWireFormat.ADMISSION_VERSION;
+  }
+
+  /** Returns whether the client's protocol version has the frame with the server's limits. */
+  boolean hasLimits() {
+    return version >= CdnWireFormat.LIMITS_VERSION;
   }
 
   /**

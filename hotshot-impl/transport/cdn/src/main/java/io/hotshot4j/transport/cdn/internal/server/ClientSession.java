@@ -7,6 +7,7 @@ import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.cdn.internal.protocol.CdnTrafficLane;
 import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
+import io.hotshot4j.transport.cdn.internal.protocol.EpochMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.RelayHeader;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
@@ -89,6 +90,17 @@ final class ClientSession {
     bulk = connection;
     if (connection != null) {
       connection.serve(isMember());
+    }
+  }
+
+  /** Sizes the queue for the server's limits, and tells the client of them. */
+  void setLimits(EpochMessages.Limits limits) {
+    AcceptedClientConnection second = bulk;
+    if (second != null) {
+      second.sizeQueue(limits.blockBytes());
+    }
+    if (control.hasLimits()) {
+      control.post(CdnWireFormat.LIMITS, limits.encoded());
     }
   }
 

@@ -1,5 +1,6 @@
 package io.hotshot4j.transport.cdn.internal.server;
 
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
 import io.hotshot4j.transport.netty.internal.BoundedBufferPool;
 import io.hotshot4j.transport.netty.internal.ConnectionGroupCpuLimiter;
@@ -21,12 +22,6 @@ import java.util.function.ToLongFunction;
 public final class FrameMemory {
   /** The bytes that each member adds to the size of the memory pool for members' frames. */
   public static final long BYTES_PER_MEMBER = 2L << 20;
-
-  /**
-   * The number of full blocks that direct memory should hold. With less, the pool for members'
-   * frames is too small.
-   */
-  private static final long MIN_BLOCKS = 8;
 
   /** How long members wait for memory held by a stalled member before it is disconnected. */
   static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -77,7 +72,7 @@ public final class FrameMemory {
 
   /** Returns a message for the operator if the JVM has too little direct memory for full blocks. */
   static Optional<String> shortage(long directBytes, int blockBytes) {
-    long min = MIN_BLOCKS * blockBytes;
+    long min = (long) CdnWireFormat.SERVER_BLOCKS * blockBytes;
     return directBytes >= min
         ? Optional.empty()
         : Optional.of(
@@ -108,6 +103,12 @@ public final class FrameMemory {
         Math.min(maxMemberBytes, firstMemberBytes + Math.max(0, members) * BYTES_PER_MEMBER);
     memberPool.limit(bytes);
     memberRoom.unfinished().limit(bytes / 2);
+  }
+
+  /** Returns the largest block size for which there is no {@link #shortage}. */
+  int mostBlockBytes() {
+    long directBytes = firstMemberBytes / 5 * 8;
+    return (int) Math.min(Genesis.MOST_BLOCK_BYTES, directBytes / CdnWireFormat.SERVER_BLOCKS);
   }
 
   /** Returns the pool of Netty's socket buffers for members, or that for other clients. */

@@ -63,7 +63,7 @@ final class SharedServerState {
   private volatile RoutingTable routingTable = RoutingTable.NONE;
   private volatile @Nullable EpochChainSummary chain;
   private volatile int members;
-  private volatile int blockBytes;
+  private volatile EpochMessages.Limits limits = new EpochMessages.Limits(0, 0);
 
   // Guarded by this.
   private final Map<PublicKey, ClientSession> sessions = new LinkedHashMap<>();
@@ -131,12 +131,14 @@ final class SharedServerState {
 
   /** Returns the longest payload that a client sends and accepts. */
   int maxPayload() {
-    return CdnWireFormat.maxPayload(blockBytes);
+    return CdnWireFormat.maxPayload(blockBytes());
   }
 
-  /** Returns the block size that buffers are made for. */
+  /**
+   * Returns the block size that buffers are made for: the default, or the latest epoch's if larger.
+   */
   int blockBytes() {
-    return blockBytes;
+    return limits.blockBytes();
   }
 
   /** Returns the size of the present committee. */
@@ -284,6 +286,7 @@ final class SharedServerState {
           .displacedBy(session)
           .ifPresent(one -> evict(one.registrant().key(), admission.full()));
     }
+    session.setLimits(limits);
     session.control().post(CdnWireFormat.PROGRESS, progress().encoded());
     if (bootstrap.started()) {
       note("{} joined", registrant);
@@ -380,14 +383,31 @@ final class SharedServerState {
   private void assignRoles() {
     chain = bootstrap.chain();
     members = bootstrap.expected();
-    if (blockBytes != CdnWireFormat.blockBytes(bootstrap.genesis())) {
-      blockBytes = CdnWireFormat.blockBytes(bootstrap.genesis());
-      FrameMemory.shortage(PlatformDependent.maxDirectMemory(), blockBytes)
-          .ifPresent(LOG.get()::warn);
-    }
+    followLimits();
     connectionLimiter.limit(options.limits(members));
     memory.growBy(members - options.nodes());
     sessions.values().forEach(this::assignRole);
+  }
+
+  /**
+   * Takes the block size from the latest epoch, and tells the clients if the limits have changed.
+   */
+  private void followLimits() {
+    EpochChainSummary followed = chain;
+    int blockBytes =
+        Math.max(
+            Genesis.DEFAULT_MAX_BLOCK_BYTES,
+            followed == null ? 0 : followed.latest().limits().maxBlockBytes());
+    if (blockBytes != blockBytes()) {
+      FrameMemory.shortage(PlatformDependent.maxDirectMemory(), blockBytes)
+          .ifPresent(LOG.get()::warn);
+    }
+    boolean canFollow = followed == null || followed.isSupported();
+    var now = new EpochMessages.Limits(blockBytes, canFollow ? memory.mostBlockBytes() : 0);
+    if (!now.equals(limits)) {
+      limits = now;
+      sessions.values().forEach(session -> session.setLimits(now));
+    }
   }
 
   private void assignRole(ClientSession session) {
@@ -491,6 +511,7 @@ final class SharedServerState {
       return null;
     }
     AcceptedClientConnection older = session.bulk();
+    bulk.sizeQueue(blockBytes());
     session.bulk(bulk);
     if (older != null) {
       older.close();

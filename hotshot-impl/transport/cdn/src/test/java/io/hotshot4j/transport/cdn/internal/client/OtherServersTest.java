@@ -10,9 +10,11 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.Topic;
+import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.cdn.Await;
 import io.hotshot4j.transport.cdn.CdnClient;
 import io.hotshot4j.transport.cdn.CdnClientListener;
+import io.hotshot4j.transport.cdn.Ends;
 import io.hotshot4j.transport.cdn.Inbox;
 import io.hotshot4j.transport.cdn.TestServer;
 import io.hotshot4j.transport.cdn.internal.protocol.Burst;
@@ -147,6 +149,31 @@ class OtherServersTest {
       Await.until("the control connection", () -> sends(Burst.vote()));
       read(control, CdnWireFormat.BROADCAST);
       assertEquals(Burst.FORWARDS, aheadOfAVote(control));
+    }
+  }
+
+  @Test
+  void aServerOfVersion3HoldsUpARaiseAndGetsNoFrameAboveItsLimit()
+      throws IOException, DecodeException {
+    Transport transport = client.transport();
+    transport.start(Set.of(TOPIC), new Inbox());
+    int before = transport.maxFrameLength();
+    transport.onBlockLimit(8 << 20);
+    assertTrue(transport.blockLimitProblem(8 << 20).orElseThrow().contains("not connected"));
+    try (Socket control = accept(3)) {
+      register(control);
+      try (Socket _ = accept(3)) {
+        Await.until("the bulk connection", () -> sends(new byte[before]));
+        assertFalse(sends(new byte[before + 1]));
+        assertTrue(
+            transport.blockLimitProblem(8 << 20).orElseThrow().contains("upgrade the server"));
+        assertEquals(Optional.empty(), transport.blockLimitProblem(4 << 20));
+        assertEquals(List.of(), notices);
+
+        transport.onEpochEnd(new Ends(1).raise(8 << 20).last().encoded().toFrame());
+        Await.until(
+            "a warning", () -> notices.stream().anyMatch(it -> it.contains("may miss blocks")));
+      }
     }
   }
 

@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.support.internal.transport.FrameLimit;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.tcp.internal.wire.MeshWireFormat;
 import io.hotshot4j.transport.tcp.internal.wire.OutgoingFrame;
@@ -46,11 +47,12 @@ class PiecesTest {
       new ErasureCodedBroadcastSender(ORIGIN, members(ORIGIN), coder, 0);
   private final Map<PeerId, BroadcastAssembler> assemblers = new HashMap<>();
   private int wholeFrames;
+  private int longest = LONGEST;
 
   PiecesTest() {
     RECIPIENTS.forEach(id ->
         assemblers.put(
-            id, new BroadcastAssembler(id, members(id), coder, Runnable::run, () -> LONGEST)));
+            id, new BroadcastAssembler(id, members(id), coder, Runnable::run, () -> longest)));
     splitter.send(frame.toFrame(), RECIPIENTS);
   }
 
@@ -132,13 +134,23 @@ class PiecesTest {
     byte[] block = new byte[Genesis.MOST_BLOCK_BYTES];
     new Random(0).nextBytes(block);
     underWay.clear();
-    RECIPIENTS.forEach(id ->
-        assemblers.put(
-            id, new BroadcastAssembler(id, members(id), coder, Runnable::run, () -> 20 << 20)));
+    longest = FrameLimit.MOST_BYTES;
     splitter.send(ByteBuffer.wrap(block), RECIPIENTS);
     carry(sent -> sent.from().equals(ORIGIN) || sent.to().equals(LAST));
     assertEquals(0, wholeFrames);
     assertEquals(Bytes.wrap(block), delivered.get(LAST));
+  }
+
+  @Test
+  void aRecipientWithALowerLimitIgnoresTheBroadcastUntilItsLimitRises() throws DecodeException {
+    longest = frame.length() - 1;
+    assembler(LAST).decline(ORIGIN, Bytes.wrap(underWay.getFirst().body()));
+    carry(_ -> true);
+    assertEquals(Map.of(), delivered);
+    longest = frame.length();
+    splitter.send(frame.toFrame(), RECIPIENTS);
+    carry(_ -> true);
+    expectAll(0);
   }
 
   @Test

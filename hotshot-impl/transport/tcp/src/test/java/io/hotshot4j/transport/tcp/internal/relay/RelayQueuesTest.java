@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.support.internal.transport.FrameLimit;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.tcp.internal.wire.MeshTrafficLane;
 import io.hotshot4j.transport.tcp.internal.wire.MeshWireFormat;
@@ -142,5 +143,18 @@ class RelayQueuesTest implements RelayQueues.Links {
     assertThrows(
         DecodeException.class,
         () -> pass(1, 2, MeshTrafficLane.CONTROL, BLOCK.slice(0, longest + 1), 1));
+  }
+
+  @Test
+  void anEnvelopeAboveTheRelaysLimitIsDroppedUntilThatRises() throws Exception {
+    longest = LONGEST / 2;
+    pass(1, 2, MeshTrafficLane.BULK, BLOCK, 1);
+    assertEquals(List.of(), lengths());
+    assertEquals(1, dropped);
+    longest = LONGEST;
+    pass(1, 2, MeshTrafficLane.BULK, BLOCK, 1);
+    assertEquals(List.of(LONGEST), lengths());
+    Bytes impossible = Bytes.wrap(new byte[FrameLimit.MOST_BYTES + RelayEnvelope.HEADER_BYTES + 1]);
+    assertThrows(DecodeException.class, () -> pass(1, 2, MeshTrafficLane.BULK, impossible, 1));
   }
 }
