@@ -82,6 +82,7 @@
     <logback.version>1.6.10</logback.version>
     <jackson.version>3.3.1</jackson.version>
     <sqlite.version>3.55.0.0</sqlite.version>
+    <secp256k1.version>0.23.0</secp256k1.version>
     <postgresql.version>42.7.15</postgresql.version>
     <hikari.version>7.1.0</hikari.version>
     <h2.version>2.6.260</h2.version>

@@ -25,6 +25,7 @@ open module io.hotshot4j.program {
   requires org.eclipse.jetty.websocket.core.server;
   requires org.slf4j;
   requires org.xerial.sqlitejdbc;
+  requires secp256k1.kmp.jni.common;
 
   exports io.hotshot4j.program.internal to
       io.hotshot4j.server;

@@ -9,6 +9,7 @@ import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.ethereum.internal.types.EthereumTransaction;
 import io.hotshot4j.ethereum.internal.types.Keccak;
 import io.hotshot4j.ethereum.internal.types.SignedTransaction;
+import io.hotshot4j.program.internal.cli.Libsecp256k1;
 import java.math.BigInteger;
 import java.util.Optional;
 
@@ -102,7 +103,8 @@ public final class Rules {
     }
     Hash hash = Keccak.hash(raw);
     SignedTransaction transaction =
-        SignedTransaction.decode(raw, Optional.ofNullable(senders.getIfPresent(hash)));
+        SignedTransaction.decode(
+            raw, Optional.ofNullable(senders.getIfPresent(hash)), Libsecp256k1.orJava());
     senders.put(hash, transaction.sender());
     EthereumTransaction content = transaction.transaction();
     if (content.chainId() != chainId) {

@@ -46,9 +46,10 @@ class DependenciesTest {
   @EnumSource(
       names = {"PROGRAM_SUPPORT", "SERVER"},
       mode = EnumSource.Mode.EXCLUDE)
-  void onlyProgramsBringAWebServerOrALogger(Part part) {
+  void onlyProgramsBringAWebServerALoggerOrLibsecp256k1(Part part) {
     Set<String> needed = needed(part.artifact(), POMS);
-    needed.removeIf(name -> !name.matches(".*(server|javalin|jetty|logback|picocli|databind).*"));
+    needed.removeIf(
+        name -> !name.matches(".*(server|javalin|jetty|logback|picocli|databind|secp256k1).*"));
     assertEquals(Set.of(), needed);
   }
 

@@ -159,6 +159,7 @@ enum Part {
           "com.fasterxml.jackson.annotation..",
           "tools.jackson..",
           "com.google.common..",
+          "fr.acinq.secp256k1",
           "io.javalin..",
           "io.micrometer..",
           "jakarta.servlet..",

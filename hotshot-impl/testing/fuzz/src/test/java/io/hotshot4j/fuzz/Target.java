@@ -65,7 +65,8 @@ enum Target {
       ExecutionBlocksFuzz::seeds),
   SETTLEMENT(SettlementFuzz.class, SettlementFuzz::fuzzerTestOneInput, SettlementFuzz::seeds),
   ADAPTOR(AdaptorFuzz.class, AdaptorFuzz::fuzzerTestOneInput, AdaptorFuzz::seeds),
-  VID(VidFuzz.class, VidFuzz::fuzzerTestOneInput, VidFuzz::seeds);
+  VID(VidFuzz.class, VidFuzz::fuzzerTestOneInput, VidFuzz::seeds),
+  KEY_RECOVERY(KeyRecoveryFuzz.class, KeyRecoveryFuzz::fuzzerTestOneInput, KeyRecoveryFuzz::seeds);
 
   private final Class<?> type;
   private final Consumer<byte[]> action;

@@ -7,6 +7,8 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.ethereum.internal.types.KeyRecovery;
+import io.hotshot4j.ethereum.internal.types.RecoveringVerifier;
 import io.hotshot4j.ethereum.internal.types.SignerCache;
 import io.hotshot4j.state.internal.app.RequestAdmission.AdmissionState;
 import io.hotshot4j.state.internal.store.LruCache;
@@ -41,8 +43,7 @@ public final class RequestSignatureCache {
       Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 64);
 
   private final Verifier clients;
-  private final SignerCache wallets =
-      new SignerCache((int) (WALLET_BYTES / SignerCache.BYTES_PER_ACCOUNT));
+  private final KeyRecovery wallets;
   private final SigningDomain domain;
   private final Consumer<SignedRequest> onVerified;
   private final LruCache<Hash, AdmissionState> valid = new LruCache<>(REMEMBERED, _ -> 1);
@@ -54,6 +55,10 @@ public final class RequestSignatureCache {
     this.onVerified = onVerified;
     this.domain = genesis.domain();
     this.clients = verifier.forClients();
+    this.wallets =
+        verifier instanceof RecoveringVerifier own
+            ? own.recovery()
+            : new SignerCache((int) (WALLET_BYTES / SignerCache.BYTES_PER_ACCOUNT));
   }
 
   /** Returns the request in a transaction, if its client has signed it for this network. */

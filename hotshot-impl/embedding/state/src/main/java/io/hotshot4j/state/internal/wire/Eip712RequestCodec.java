@@ -11,7 +11,7 @@ import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
 import io.hotshot4j.ethereum.internal.types.EthereumSignature;
 import io.hotshot4j.ethereum.internal.types.Keccak;
-import io.hotshot4j.ethereum.internal.types.SignerCache;
+import io.hotshot4j.ethereum.internal.types.KeyRecovery;
 import io.hotshot4j.ethereum.internal.types.TypedData;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -80,7 +80,7 @@ public final class Eip712RequestCodec {
   }
 
   /** Returns whether the client has signed a request of this form for a network. */
-  public static boolean isSigned(Hash genesis, SignedRequest request, SignerCache signers) {
+  public static boolean isSigned(Hash genesis, SignedRequest request, KeyRecovery signers) {
     var account = new EthereumAddress(request.client().encoded());
     Hash hash =
         signingHash(

@@ -15,12 +15,16 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
 import io.hotshot4j.ethereum.internal.types.EthereumSignature;
+import io.hotshot4j.ethereum.internal.types.KeyRecovery;
+import io.hotshot4j.ethereum.internal.types.RecoveringVerifier;
 import io.hotshot4j.state.internal.exec.MemberUpgradeOrSkipConsent;
 import io.hotshot4j.state.internal.wire.Eip712RequestCodec;
 import io.hotshot4j.state.internal.wire.SignedRequest;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -100,6 +104,24 @@ class EthereumRequestsTest {
       requireRefused(node, sign(GENESIS.withChainId(1), -1, call.utf8()).encoded(), "not signed");
       assertEquals(Optional.empty(), node.application.objectionTo(real.encoded()));
     }
+  }
+
+  @Test
+  void theRecoveryOfAProgramsVerifierChecksTheSignatures() throws DecodeException {
+    List<EthereumSignature> asked = new ArrayList<>();
+    KeyRecovery recovery =
+        (hash, given) -> {
+          asked.add(given);
+          return given.signer(hash);
+        };
+    var signatures =
+        new RequestSignatureCache(
+            GENESIS, new RecoveringVerifier(Ed25519.verifier(), recovery), _ -> {});
+    Transaction flipped = resigned(signature.slice(32, 32), 55 - signature.get(64));
+
+    assertTrue(signatures.verifyAll(List.of(real)));
+    assertEquals(List.of(EthereumSignature.decode(signature)), asked);
+    assertFalse(signatures.verifyAll(List.of(SignedRequest.decode(flipped))));
   }
 
   @Test

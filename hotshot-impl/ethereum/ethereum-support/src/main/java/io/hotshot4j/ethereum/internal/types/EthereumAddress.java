@@ -65,7 +65,7 @@ public record EthereumAddress(Bytes bytes) implements Comparable<EthereumAddress
   }
 
   /** Returns the address of a public key, given its uncompressed coordinates. */
-  static EthereumAddress ofPublicKey(Bytes coordinates) {
+  public static EthereumAddress ofPublicKey(Bytes coordinates) {
     byte[] hash = Keccak.hash(coordinates).toByteArray();
     return new EthereumAddress(Bytes.wrap(hash, Hash.LENGTH - LENGTH, LENGTH));
   }

@@ -24,7 +24,7 @@ public record SignedTransaction(
    * @throws DecodeException if it is malformed or of an unsupported type
    */
   public static SignedTransaction decode(Bytes encoded) throws DecodeException {
-    return decode(encoded, Optional.empty());
+    return decode(encoded, Optional.empty(), KeyRecovery.JAVA);
   }
 
   /**
@@ -33,9 +33,10 @@ public record SignedTransaction(
    * @param sender the sender that was recovered from the same bytes earlier; it is not verified
    * @throws DecodeException if it is malformed or of an unsupported type
    */
-  public static SignedTransaction decode(Bytes encoded, Optional<EthereumAddress> sender)
+  public static SignedTransaction decode(
+      Bytes encoded, Optional<EthereumAddress> sender, KeyRecovery recovery)
       throws DecodeException {
-    return new TransactionDecoder(encoded, sender).decode();
+    return new TransactionDecoder(encoded, sender, recovery).decode();
   }
 
   /** Returns the transaction hash. */

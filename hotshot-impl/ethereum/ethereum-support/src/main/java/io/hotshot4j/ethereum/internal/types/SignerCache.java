@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Checks signatures with the same results as {@link EthereumSignature#signer}, and faster for
  * accounts that sign often. Only successful recoveries add an account to the cache. Thread-safe.
  */
-public final class SignerCache {
+public final class SignerCache implements KeyRecovery {
   /** The maximum memory that one cached account takes, in bytes. */
   public static final int BYTES_PER_ACCOUNT = 4_400;
 
@@ -45,7 +45,12 @@ public final class SignerCache {
     this.capacity = capacity;
   }
 
-  /** Returns whether public key recovery from this hash and signature yields {@code account}. */
+  @Override
+  public Optional<EthereumAddress> signer(Hash hash, EthereumSignature signature) {
+    return signature.signer(hash);
+  }
+
+  @Override
   public boolean isSigner(EthereumAddress account, Hash hash, EthereumSignature signature) {
     Comb table = table(account);
     if (table != null && recovers(table, hash, signature)) {

@@ -17,8 +17,10 @@ final class TransactionDecoder {
 
   private final Bytes encoded;
   private final Optional<EthereumAddress> knownSender;
+  private final KeyRecovery recovery;
 
-  TransactionDecoder(Bytes encoded, Optional<EthereumAddress> knownSender) {
+  TransactionDecoder(Bytes encoded, Optional<EthereumAddress> knownSender, KeyRecovery recovery) {
+    this.recovery = recovery;
     this.knownSender = knownSender;
     this.encoded = encoded;
   }
@@ -98,7 +100,7 @@ final class TransactionDecoder {
     }
     EthereumAddress sender =
         knownSender
-            .or(() -> signature.signer(transaction.signingHash()))
+            .or(() -> recovery.signer(transaction.signingHash(), signature))
             .orElseThrow(
                 () -> new DecodeException("invalid sender: cannot recover it from the signature"));
     return new SignedTransaction(transaction, signature, encoded, sender);

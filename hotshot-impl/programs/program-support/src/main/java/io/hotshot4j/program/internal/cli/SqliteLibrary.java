@@ -59,6 +59,11 @@ public final class SqliteLibrary {
     }
   }
 
+  /** Returns the directory for native libraries, which {@link #place} may have changed. */
+  static synchronized Path directory() {
+    return Path.of(directory(System.getProperties()));
+  }
+
   private static String directory(Properties properties) {
     return properties.getProperty(DIRECTORY, properties.getProperty("java.io.tmpdir"));
   }

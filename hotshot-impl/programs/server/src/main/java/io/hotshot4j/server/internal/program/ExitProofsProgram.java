@@ -123,7 +123,7 @@ final class ExitProofsProgram extends Subcommand {
       throw new ProgramException("--page: " + page + " is not a directory");
     }
     LogLevel.ERROR.apply();
-    StateReplay replay = StateReplay.of(source, rollup.machine());
+    StateReplay replay = ReplayProgram.replayOf(source, rollup.machine());
     ExitProofWriter writer =
         ExitProofWriter.of(replay, balances)
             .progress(new ProgressLines(program().getErr(), System::nanoTime));

@@ -1,9 +1,11 @@
 package io.hotshot4j.server.internal.program;
 
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.node.chain.ReplayReport;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.program.internal.ProgramException;
+import io.hotshot4j.program.internal.cli.Libsecp256k1;
 import io.hotshot4j.program.internal.cli.LogLevel;
 import io.hotshot4j.program.internal.cli.Subcommand;
 import io.hotshot4j.program.internal.commands.ProgressLines;
@@ -52,6 +54,12 @@ final class ReplayProgram extends Subcommand {
     this.machine = machine;
   }
 
+  /** Returns a replay that checks the wallets' signatures as fast as a node does. */
+  static StateReplay replayOf(Path source, StateMachine<?> machine) {
+    return StateReplay.of(source, machine)
+        .crypto(Libsecp256k1.addTo(Ed25519.verifier()), Ed25519.quorumScheme());
+  }
+
   @Override
   protected void run() throws IOException {
     if (to != null && to < 1) {
@@ -59,7 +67,7 @@ final class ReplayProgram extends Subcommand {
     }
     LogLevel.ERROR.apply();
     StateReplay replay =
-        StateReplay.of(Objects.requireNonNull(source), machine)
+        replayOf(Objects.requireNonNull(source), machine)
             .members(Members.create())
             .progress(new ProgressLines(program().getErr(), System::nanoTime));
     Optional.ofNullable(to).map(BlockHeight::new).ifPresent(replay::to);

@@ -8,6 +8,7 @@ import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.micrometer.HotShotMeters;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.program.internal.ProgramException;
+import io.hotshot4j.program.internal.cli.Libsecp256k1;
 import io.hotshot4j.program.internal.cli.Program;
 import io.hotshot4j.program.internal.cli.SqliteLibrary;
 import io.hotshot4j.program.internal.commands.MemberKey;
@@ -173,7 +174,7 @@ final class RollupNode implements AutoCloseable {
     return node.home(home)
         .readAhead(given.simulates)
         .engine(it -> it.workerThreads(given.workerThreads))
-        .crypto(Ed25519.suite(key))
+        .crypto(Libsecp256k1.addTo(Ed25519.suite(key)))
         .transport(local -> MeshTransport.open(mesh.options(local)))
         .options(it -> it.withTiming(timing))
         .engine(given.epochs.get()::applyTo)

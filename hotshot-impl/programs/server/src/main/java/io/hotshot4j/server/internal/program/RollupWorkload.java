@@ -1,7 +1,10 @@
 package io.hotshot4j.server.internal.program;
 
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.node.NodeExtension;
+import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.program.internal.cli.Libsecp256k1;
 import io.hotshot4j.program.internal.cli.Version;
 import io.hotshot4j.program.internal.http.ApiSettings;
 import io.hotshot4j.program.internal.http.PageOrigins;
@@ -35,6 +38,7 @@ final class RollupWorkload implements WarmUpWorkload, NodeExtension {
           network.own(
               ReplicatedState.builder(new SampleMachine(), Backend.memory())
                   .home(home)
+                  .crypto(Libsecp256k1.addTo(Ed25519.suite(NodeHome.of(home).key())))
                   .genesis(genesis)
                   .transport(network::connect)
                   .start());

@@ -8,6 +8,7 @@ import io.hotshot4j.ethereum.internal.http.RpcException;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
 import io.hotshot4j.ethereum.internal.types.EthereumTransaction;
 import io.hotshot4j.ethereum.internal.types.Keccak;
+import io.hotshot4j.ethereum.internal.types.KeyRecovery;
 import io.hotshot4j.ethereum.internal.types.SignedTransaction;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.time.Scheduler;
@@ -196,7 +197,9 @@ final class UnreliableGateway implements Rpc {
   private void replace(Bytes raw) {
     EthereumTransaction old;
     try {
-      old = SignedTransaction.decode(raw, Optional.of(owner.address())).transaction();
+      old =
+          SignedTransaction.decode(raw, Optional.of(owner.address()), KeyRecovery.JAVA)
+              .transaction();
     } catch (DecodeException e) {
       throw new AssertionError(e);
     }
