@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** What must hold in every state and on every step across a boundary. */
+/** The invariants of every state and step across a boundary. */
 final class BoundaryProperties {
   private static final int NONE = BoundaryStep.NONE;
 

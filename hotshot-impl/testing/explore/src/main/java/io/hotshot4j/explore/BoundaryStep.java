@@ -23,9 +23,10 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What one honest node does on either side of a boundary: asks a real replica, as {@link LocalStep}
- * does. The node restarts before every step, so its record passes through {@code SafetyGuard.enter}
- * and {@code Recovered.in} each time, and its first statement in the second epoch replaces it.
+ * The step of one honest node on either side of a boundary: asks a real replica, as {@link
+ * LocalStep} does. The node restarts before every step, so its record passes through {@code
+ * SafetyGuard.enter} and {@code Recovered.in} each time, and its first statement in the second
+ * epoch replaces it.
  *
  * <p>An epoch is named by its root: {@link Leaves#GENESIS} for the first.
  */
@@ -36,7 +37,7 @@ final class BoundaryStep {
   private static final long ENTER = Act.of(Act.CRASH, 0, 0, 0, 0, 0, 0);
 
   /**
-   * What the certificate of a leaf proves.
+   * The conclusions from the certificate of a leaf.
    *
    * @param decided the highest leaf that a replica or light client decides, or {@link #NONE}
    * @param root the leaf on which the second epoch may begin, or {@link #NONE}

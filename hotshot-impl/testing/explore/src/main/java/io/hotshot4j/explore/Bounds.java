@@ -4,7 +4,7 @@ import io.hotshot4j.api.types.SigningDomain;
 import java.util.Optional;
 
 /**
- * What is explored.
+ * The bounds of an exploration.
  *
  * @param views the last view anybody acts in, 1 to 7
  * @param variants leaves with the same parent that a Byzantine leader may propose in a view: 1 or 2
@@ -29,7 +29,7 @@ public record Bounds(
     Budget budget,
     Optional<Change> change,
     int version) {
-  /** What counts as a violation. */
+  /** The kinds of violation to look for. */
   public enum Aim {
     /** A fork, or any statement or certificate that a fork could be made of. */
     ANYTHING,

@@ -125,7 +125,7 @@ final class Canonicalizer {
     return kept;
   }
 
-  /** Who voted matters to nobody, and neither does a leaf that can no longer be certified. */
+  /** Drops the voters' identities, and each leaf that can no longer be certified. */
   private void forgetVotes(State state, int view) {
     for (int slot = State.SLOTS - 1; slot >= 0; slot--) {
       int leaf = state.leaf(view, slot);

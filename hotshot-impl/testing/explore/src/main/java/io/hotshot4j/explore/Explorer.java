@@ -139,7 +139,7 @@ public final class Explorer {
     /** Accepts every state. */
     StateCheck NONE = _ -> Optional.empty();
 
-    /** What is wrong, if anything; the state is valid during the call only. */
+    /** Returns the violation, if any. The state is valid during the call only. */
     Optional<String> violation(State state);
   }
 
@@ -147,7 +147,7 @@ public final class Explorer {
     boolean test(int depth, long act);
   }
 
-  /** What the states mean. */
+  /** Returns the model that interprets the states. */
   Model model() {
     return model;
   }

@@ -1,7 +1,7 @@
 package io.hotshot4j.explore;
 
 /**
- * What a member might still sign, never less than what it can: a leaf or timeout that waits for
+ * An upper bound on the statements that a member can still sign: a leaf or timeout that waits for
  * nobody any more may be forgotten.
  */
 final class Future {
@@ -48,7 +48,7 @@ final class Future {
     };
   }
 
-  /** Who founds the network gives up the first two views, whatever its floor. */
+  /** A member that bootstraps the network times out in the first two views, whatever its floor. */
   private boolean mayFound(State state, int member, int view) {
     int status = state.field(member, MemberBits.STATUS);
     return bounds.wipes() == 1

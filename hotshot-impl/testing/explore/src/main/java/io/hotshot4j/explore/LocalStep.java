@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * What one honest member does: asks a real replica. It is made from the member's record in the
+ * The step of one honest member: asks a real replica. It is made from the member's record in the
  * member's view, is fed what the adversary delivers, and what it attests is the answer. Each
  * question is asked once and the answer remembered.
  *
@@ -46,7 +46,7 @@ final class LocalStep {
     return memo.size();
   }
 
-  /** What must never happen inside one replica and did. */
+  /** Returns the violations that have occurred inside a replica. */
   List<String> complaints() {
     return complaints;
   }

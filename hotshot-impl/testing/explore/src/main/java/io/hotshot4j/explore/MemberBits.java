@@ -1,8 +1,8 @@
 package io.hotshot4j.explore;
 
 /**
- * What one honest member is: its durable record, the view it is in, and its way back if its disk
- * was wiped. Packed into a long, four bits a field.
+ * The state of one honest member: its durable record, the view it is in, and its way back if its
+ * disk was wiped. Packed into a long, four bits a field.
  */
 final class MemberBits {
   static final int VIEW = 0;
@@ -25,7 +25,7 @@ final class MemberBits {
   /** The highest view reported so far. */
   static final int REPORTED = 32;
 
-  /** Who has reported, by bit. */
+  /** The members that have reported, by bit. */
   static final int REPORTERS = 36;
 
   /** Highest reported quorum certificate. */

@@ -4,7 +4,7 @@ import io.hotshot4j.sim.kit.FakeCrypto;
 import java.util.Arrays;
 import java.util.function.LongSupplier;
 
-/** What the real replica answered, by question: two longs and a leaf. Open addressing. */
+/** A cache of the real replica's answers, by question: two longs and a leaf. Open addressing. */
 final class Memo {
   private static final long NONE = Long.MIN_VALUE;
 

@@ -1,8 +1,8 @@
 package io.hotshot4j.explore;
 
 /**
- * What one honest node is across a boundary, packed into a long: its durable record, and the last
- * statement that it has ever signed in each epoch. The node itself never sees the latter.
+ * The state of one honest node across a boundary, packed into a long: its durable record, and the
+ * last statement that it has ever signed in each epoch. The node itself never sees the latter.
  *
  * <p>Statements are ordered by <i>rank</i>: twice their view, plus one for a timeout.
  */

@@ -3,7 +3,7 @@ package io.hotshot4j.explore;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** What must hold in every state and on every step. */
+/** The invariants of every state and step. */
 final class Properties {
   private final Bounds bounds;
   private final Evidence evidence;
@@ -20,7 +20,7 @@ final class Properties {
     this.canonicalizer = canonicalizer;
   }
 
-  /** What is wrong with a state, if anything. */
+  /** Returns the violation in a state, if any. */
   Optional<String> violation(State state) {
     int[] certified = canonicalizer.certified(state);
     for (int leaf : certified) {
@@ -98,7 +98,7 @@ final class Properties {
     return decides[leaf] == 2;
   }
 
-  /** What is wrong with a step, if anything; members keep their numbers only before it. */
+  /** Returns the violation in a step, if any. Members keep their numbers only before it. */
   Optional<String> violation(State before, int member, long act) {
     if (bounds.aim() != Bounds.Aim.ANYTHING) {
       return Optional.empty();
@@ -137,7 +137,7 @@ final class Properties {
       }
     }
     boolean timeout = kind >= Act.TIMEOUT && kind <= Act.JOIN;
-    // Who founds the network says again what it may have said before: genesis is all there was.
+    // A member that bootstraps may repeat its statements, because only the genesis existed.
     boolean repeats =
         before.field(member, MemberBits.STATUS) == MemberBits.FOUNDER
             && before.field(member, MemberBits.HIGH_QC) == 0

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What an exploration saw.
+ * The result of an exploration.
  *
  * @param bounds what was asked for
  * @param complete whether every state within the bounds was seen

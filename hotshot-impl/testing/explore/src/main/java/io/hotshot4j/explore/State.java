@@ -69,7 +69,7 @@ final class State {
     cells[slot(view, slot) + 1] = (short) voters;
   }
 
-  /** What a member signed when it gave up a view, plus one; 0 if it has not. */
+  /** Returns the lock in a member's timeout of a view, plus one; 0 if it has not. */
   int timeout(int view, int member) {
     return cells[timeouts(view) + member];
   }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** What the tests of this package ask of an exploration. */
+/** The assertions about explorations that the tests share. */
 final class Exploration {
   private static final Path COUNTEREXAMPLES = Path.of("src/test/resources/counterexamples");
 

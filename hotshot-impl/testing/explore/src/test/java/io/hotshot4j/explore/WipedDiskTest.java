@@ -28,7 +28,7 @@ class WipedDiskTest {
     Exploration.violated(bounds(3, Mutant.FLOOR_WITHOUT_PLUS_ONE, 1), "fork");
   }
 
-  /** What it signed in the view is not known, and a low timeout hides a lock. */
+  /** The member's earlier statement in the view is unknown, and a low timeout hides a lock. */
   @Test
   void p9TimeoutsAtOrBelowTheFloorLetACertificateStandBesideADecidedLeaf() {
     Exploration.violated(

@@ -84,7 +84,9 @@ public final class KeyFilesFuzz {
     }
   }
 
-  /** What the file asks for; 0 if that cannot be read, so that the decoder has to say so. */
+  /**
+   * Returns the file's number of rounds, or 0 if it is unreadable, which the decoder must report.
+   */
   private static long rounds(byte[] der) {
     try {
       EncryptedPrivateKeyInfo info =
@@ -119,7 +121,7 @@ public final class KeyFilesFuzz {
     return Samples.selected(selector, Bytes.wrap(body));
   }
 
-  /** What the library writes, but with a salt and rounds that suit a fuzzer. */
+  /** Returns a file in the library's format, with a salt and rounds that suit a fuzzer. */
   private static byte[] encrypted(byte[] der, byte[] salt) {
     byte[] iv = new byte[16];
     AlgorithmIdentifier hmac =

@@ -85,7 +85,7 @@ public final class CertificatesFuzz {
         Committee committee, Statement statement, SignerSet signers, Bytes proof) {
       List<Integer> indices = new ArrayList<>();
       for (int index : signers.indices()) {
-        require(index < committee.size(), "the scheme is asked about a stranger");
+        require(index < committee.size(), "the scheme is asked about a non-member");
         indices.add(index);
       }
       return proof.equals(proof(committee, statement, indices));

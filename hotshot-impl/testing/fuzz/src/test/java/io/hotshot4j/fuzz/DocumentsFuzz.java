@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What the verify program reads: a document or a reason, and then a verdict, whatever it is. */
+/** The input of the verify program, which must give a reason or a verdict for any bytes. */
 public final class DocumentsFuzz {
   private static final ProofChecker CHECKER =
       new ProofChecker(

@@ -19,7 +19,7 @@ final class Fuzzer {
   private Fuzzer() {}
 
   /**
-   * What came of a run.
+   * The result of a run.
    *
    * @param exitCode 0 if there was no finding
    * @param executions inputs tried

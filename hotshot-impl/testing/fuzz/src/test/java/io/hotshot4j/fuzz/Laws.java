@@ -9,9 +9,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** What has to hold for a decoder, whatever it is given. A broken law is an {@link Error}. */
+/** The laws that a decoder must keep for any input. A broken law is an {@link Error}. */
 public final class Laws {
-  /** What decoding may allocate besides a multiple of its input. */
+  /** The bytes that decoding may allocate besides a multiple of its input. */
   private static final long FIXED_BYTES = 64 * 1024;
 
   private static final com.sun.management.ThreadMXBean THREADS =

@@ -212,7 +212,7 @@ public final class Samples {
     return Hash.of(bytes);
   }
 
-  /** What a part writes. */
+  /** Returns the bytes that a part writes. */
   public static Bytes written(UnaryOperator<CanonicalWriter> part) {
     return part.apply(new CanonicalWriter(64)).toBytes();
   }

@@ -3,7 +3,7 @@ package io.hotshot4j.runtimesim;
 import io.hotshot4j.runtimesim.mutant.RuntimeMutant;
 
 /**
- * What to simulate.
+ * The configuration of a simulation.
  *
  * @param seed everything random follows from its absolute value; a negative seed selects protocol
  *     version 2

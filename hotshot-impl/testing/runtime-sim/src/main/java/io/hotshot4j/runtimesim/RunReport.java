@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What came of a simulation.
+ * The result of a simulation.
  *
  * @param config what was simulated
  * @param violation what went wrong, if anything did

@@ -412,7 +412,7 @@ public final class RuntimeSimulation {
     return !host.isBack() && hosts.stream().anyMatch(Host::isBack);
   }
 
-  /** What follows a height is pruned everywhere: it takes a snapshot, and nobody may make any. */
+  /** Returns whether all nodes have pruned the block after a height, and none takes snapshots. */
   private boolean isBehindAllHistory(long height) {
     if (world.options().snapshotEvery() > 0) {
       return false;

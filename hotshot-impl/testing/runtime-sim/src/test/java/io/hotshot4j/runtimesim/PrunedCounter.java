@@ -59,7 +59,7 @@ class PrunedCounter implements Application {
     }
   }
 
-  /** What survives a restart. */
+  /** The state that survives a restart. */
   static final class Database {
     long height;
     long count;

@@ -53,7 +53,7 @@ class CheckedApplication extends ForwardingApplication implements DurableApplica
   final History history;
   private final Application application;
 
-  /** What another state after the next block is attributed to. */
+  /** The rule that a different state after the next block would violate. */
   Rule nextBlock = Rule.SAME_STATE;
 
   /** The height of a block that the state already includes, or 0. */

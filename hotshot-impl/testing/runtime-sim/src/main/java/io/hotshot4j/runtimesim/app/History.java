@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What the applications of one run have answered so far, for comparison with later answers. */
+/** The answers of a run's applications so far, for comparison with later answers. */
 final class History {
   /** A value and the node that gave it first. */
   record Seen<T>(int node, T value) {}

@@ -1,6 +1,6 @@
 package io.hotshot4j.runtimesim.app;
 
-/** What a simulation demands of an application. */
+/** The rules that a simulation checks for an application. */
 enum Rule {
   A1("A1 (validate depends only on the block and its parent's state)"),
   A3("A3 (a block that build produces passes validate)"),

@@ -168,7 +168,7 @@ final class Run<A extends Application> {
   private void submit(Transaction transaction) {
     history.submitted.add(transaction);
     dice.pick(members).submit(transaction);
-    // What was refused is mostly tried again: if it is decided after all, A6 is broken.
+    // Most rejected transactions are submitted again. If one is then decided, A6 is broken.
     if (history.objections.containsKey(transaction) && dice.chance(0.2)) {
       open.remove(transaction);
     }

@@ -16,8 +16,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.ObjLongConsumer;
 
 /**
- * What applications and clients see. Transactions that are forwarded carry nobody's signature, so
- * where frames are altered on their way, transactions are.
+ * Checks the deliveries to applications and clients. Transactions that are forwarded carry nobody's
+ * signature, so where frames are altered on their way, transactions are.
  */
 public final class DeliveryWatch {
   private static final String NAME = "delivery";

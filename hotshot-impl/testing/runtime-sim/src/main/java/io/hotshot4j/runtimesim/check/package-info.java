@@ -1,4 +1,4 @@
-/** What must never happen, and who looks. One thread. */
+/** The checkers of the invariants. One thread calls them. */
 @NullMarked
 package io.hotshot4j.runtimesim.check;
 

@@ -5,9 +5,7 @@ import io.hotshot4j.runtimesim.kit.Universe;
 import io.hotshot4j.sim.kit.Dice;
 import java.io.IOException;
 
-/**
- * What goes wrong with one machine's disk. Once a write or a sync has failed, that is remembered.
- */
+/** The faults of one machine's disk. Once a write or a sync has failed, that is remembered. */
 public final class DiskFaults {
   private static final double MAX_CUTS_PER_OPERATION = 0.004;
   private static final double MAX_ERRORS_PER_OPERATION = 0.002;
@@ -83,7 +81,7 @@ public final class DiskFaults {
     return fails;
   }
 
-  /** What becomes of a read: 0 it is fine, 1 it fails, 2 it comes from elsewhere. */
+  /** Draws the outcome of a read: 0 if it succeeds, 1 if it fails, 2 if it is misdirected. */
   int onRead() {
     int fault = 0;
     if (universe.faults.strikes(Fault.READ_ERROR, 0.02, dice)) {

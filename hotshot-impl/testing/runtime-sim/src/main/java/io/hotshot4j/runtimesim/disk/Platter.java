@@ -7,15 +7,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What is on a disk, and what of it would survive the loss of power right now. Names and contents
- * become durable separately, each when it is synced.
+ * The contents of a disk, and the part that would survive the loss of power right now. Names and
+ * contents become durable separately, each when it is synced.
  */
 public final class Platter {
   private TreeMap<String, Inode> names = new TreeMap<>();
   private final List<TreeMap<String, Inode>> unsyncedNames = new ArrayList<>();
   private TreeMap<String, Inode> durableNames = new TreeMap<>();
 
-  /** What of the unsynced changes is found after a loss of power. */
+  /** The unsynced changes that remain after a loss of power. */
   public enum Loss {
     /** Nothing of them. */
     ALL,

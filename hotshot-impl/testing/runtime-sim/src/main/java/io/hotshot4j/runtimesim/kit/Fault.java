@@ -1,8 +1,6 @@
 package io.hotshot4j.runtimesim.kit;
 
-/**
- * What can be made to go wrong with whole nodes. Each kind is on or off, more or less, per seed.
- */
+/** The faults of whole nodes. The seed determines which are enabled, and how intense. */
 public enum Fault {
   /** A frame disappears. */
   LOSS,
@@ -16,7 +14,7 @@ public enum Fault {
   BIT_FLIP,
   /** A frame ends early. */
   TRUNCATION,
-  /** A frame of random bytes, from a member or a stranger. */
+  /** A frame of random bytes, from a member or a non-member. */
   GARBAGE,
   /** A transport says that its queue is full, and drops. */
   BACK_PRESSURE,

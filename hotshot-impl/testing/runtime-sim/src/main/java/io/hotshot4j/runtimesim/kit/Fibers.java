@@ -21,7 +21,7 @@ public final class Fibers {
     this.time = time;
   }
 
-  /** What is thrown where a fiber waits that is to end. */
+  /** The throwable that ends a fiber where it waits. */
   public static final class Killed extends Error {
     private static final long serialVersionUID = 1L;
 

@@ -157,7 +157,7 @@ public final class SimScheduling implements Scheduling {
     fibers.forEach(Fibers.Fiber::kill);
   }
 
-  /** What still runs although the node has ended, in words. */
+  /** Describes the tasks that still run although the node has ended. */
   public List<String> leftovers() {
     List<String> left = new ArrayList<>();
     loops.stream()

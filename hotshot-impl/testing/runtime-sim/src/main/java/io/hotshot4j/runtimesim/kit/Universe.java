@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What everything in a simulation shares. */
+/** The state that all parts of a simulation share. */
 public final class Universe {
   public final VirtualTime time = new VirtualTime();
   public final Fibers fibers = new Fibers(time);

@@ -62,7 +62,7 @@ public enum RuntimeMutant {
     this.faults = List.of(faults);
   }
 
-  /** What its seeds have as hard as can be. */
+  /** Returns the faults that its seeds have at full intensity. */
   public List<Fault> faults() {
     return faults;
   }
@@ -83,7 +83,7 @@ public enum RuntimeMutant {
     }
   }
 
-  /** What the storage writes to. */
+  /** Returns the disk that the storage writes to. */
   public Disk disk(Disk disk) {
     return switch (this) {
       case NO_SYNC, NO_DIRECTORY_SYNC, RETRIED_SYNC, ONE_SLOT, NO_CHECKSUM ->
@@ -92,7 +92,7 @@ public enum RuntimeMutant {
     };
   }
 
-  /** What the runtime takes for its storage. */
+  /** Returns the storage that the runtime gets. */
   public ConsensusStorage storage(ConsensusStorage storage, VirtualTime time) {
     return switch (this) {
       case ACK_BEFORE_DURABLE, BUFFERED_ONLY, BLOCK_AFTER_VOTE, REORDERED_LANE ->
@@ -104,12 +104,12 @@ public enum RuntimeMutant {
     };
   }
 
-  /** What certificates are checked with. */
+  /** Returns the scheme that checks certificates. */
   public QuorumScheme quorums(QuorumScheme quorums) {
     return this == CACHE_BY_VIEW ? new ForgetfulScheme(quorums) : quorums;
   }
 
-  /** What the runtime takes for its application. */
+  /** Returns the application that the runtime gets. */
   public Application application(Application application) {
     return this == CURSOR_AHEAD ? new HastyApplication(application) : application;
   }

@@ -128,7 +128,7 @@ public final class SimTransport implements Transport {
     outgoing.onEpochEnd(end);
   }
 
-  /** What is told to the node. A dead one may go on to the end of its turn: nothing leaves it. */
+  /** Returns the result of a send. A dead node may finish its turn, but no frame leaves it. */
   private SendResult before(ByteBuffer frame) {
     if (dead) {
       return SendResult.SENT;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
-/** What an application has kept: its state after each height. Survives the process. */
+/** An application's stored state after each height. It survives the process. */
 final class Database {
   /** The number of blocks that a power failure may undo. */
   static final int MAX_UNSYNCED = 5;

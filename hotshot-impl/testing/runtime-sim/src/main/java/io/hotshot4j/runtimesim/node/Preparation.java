@@ -1,6 +1,6 @@
 package io.hotshot4j.runtimesim.node;
 
-/** What a simulated node knows about its key, or what its operator does before a start. */
+/** A simulated node's knowledge of its key, or its operator's action before a start. */
 public enum Preparation {
   /** Nothing: the key may have signed. */
   NONE,

@@ -36,7 +36,7 @@ class SimApp implements DurableApplication {
   private boolean busy;
   private boolean failed;
 
-  /** What an application sees, for the checkers. */
+  /** Reports the calls of an application to the checkers. */
   interface Witness {
     void onStart(long lastDecided, long kept);
 
@@ -186,7 +186,7 @@ class SimApp implements DurableApplication {
     }
   }
 
-  /** What no application may give. */
+  /** Returns null, which no application may do. */
   @SuppressWarnings({"NullAway", "TypeParameterUnusedInFormals"})
   private static <T> T nothing() {
     return null;

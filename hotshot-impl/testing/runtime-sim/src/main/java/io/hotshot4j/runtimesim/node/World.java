@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What all nodes of a simulation share.
+ * The state that all nodes of a simulation share.
  *
  * @param universe time and faults
  * @param genesis the network

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** What a faulty leader does to a block whose entry is valid. */
+/** The ways in which a faulty leader alters a block whose entry is valid. */
 public enum L1Forgery {
   OMIT_ENTRY,
   HIDE_POSITION,

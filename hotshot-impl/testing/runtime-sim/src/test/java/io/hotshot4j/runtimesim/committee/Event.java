@@ -1,6 +1,9 @@
 package io.hotshot4j.runtimesim.committee;
 
-/** What a run counts once it has taken effect, besides each {@link Defect} of a decided block. */
+/**
+ * The events that a run counts once they have taken effect, besides each {@link Defect} of a
+ * decided block.
+ */
 enum Event {
   VOID_BLOCK_SETTLED,
   CHANGE_IN_VOID_BLOCK,

@@ -40,7 +40,7 @@ final class Forger {
   record Forged(
       Proposal proposal, Defect defect, Defect.Dispersed data, Membership epoch, int omitted) {}
 
-  /** What a block claims about L1. */
+  /** A forged block's claim about L1. */
   private enum Trick {
     NONE,
     /** A forged entry, under a header that keeps its parent's position. */

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What the Byzantine member knows and has done. It outlives the member's processes. */
+/** The Byzantine member's knowledge and attacks so far, which outlive its processes. */
 final class Attacks {
   /** The content of a proposal. */
   record Draft(Hash parent, View view, long millis, Payload payload, Hash state) {

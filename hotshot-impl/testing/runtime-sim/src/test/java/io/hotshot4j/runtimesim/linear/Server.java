@@ -71,7 +71,7 @@ final class Server {
   private String lastStop = "";
   private int starts;
 
-  /** What a client sees of a process that is killed, or is not running. */
+  /** The failure that a client gets from a process that is killed, or is not running. */
   static final class ConnectionLost extends Exception {
     private static final long serialVersionUID = 1L;
   }

@@ -60,7 +60,7 @@ final class TimedNode implements StateMachine<Long>, InvocationHandler {
   private long busyUntilNanos;
   private View led = View.GENESIS;
 
-  /** What this node adds to its own blocks, and shows to no other leader. */
+  /** The transactions that this node adds to its own blocks, and shows to no other leader. */
   Supplier<List<Transaction>> additions = List::of;
 
   /** If false, the node votes for no block, and does not time out in its own views. */

@@ -22,7 +22,7 @@ final class Workload {
     STATE_MACHINE
   }
 
-  /** What a bad transaction does. */
+  /** The behavior of a bad transaction. */
   enum Failure {
     THROWS,
     OVERFLOWS,

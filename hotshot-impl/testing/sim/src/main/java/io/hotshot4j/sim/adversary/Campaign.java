@@ -46,7 +46,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** What the {@link Adversary} does with the Byzantine members of one epoch. */
+/** The actions of the {@link Adversary} with the Byzantine members of one epoch. */
 final class Campaign extends Attacker {
   private static final int HISTORY = 400;
   private static final BitSet NOBODY = new BitSet();

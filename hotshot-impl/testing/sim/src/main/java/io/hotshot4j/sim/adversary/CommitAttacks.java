@@ -41,7 +41,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * What the Byzantine members of one epoch do with commit votes and commit proofs. If the network is
+ * The attacks of one epoch's Byzantine members on commit votes and commit proofs. If the network is
  * yet to switch to version 2, they start early.
  */
 final class CommitAttacks extends Attacker {

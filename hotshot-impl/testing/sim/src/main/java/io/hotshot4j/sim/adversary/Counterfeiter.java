@@ -76,7 +76,10 @@ final class Counterfeiter extends Attacker {
     };
   }
 
-  /** What the very same members may have signed in another network with the same keys (B-25). */
+  /**
+   * Returns a message that the members may have signed in another network with the same keys
+   * (B-25).
+   */
   Message fromAbroad(long view) {
     View later = new View(view + dice.below(3));
     int seat = dice.below(membership.committee().size());

@@ -88,7 +88,7 @@ final class Dispersal extends Attacker {
     }
   }
 
-  /** What a member gets of a payload: the payload, its share, something else or nothing. */
+  /** Returns a member's part of a payload: the payload, its share, something else or nothing. */
   Optional<Message> part(BlockHeader header, DaProposal payload, SimNode node) {
     if (!world.dispersed()) {
       return Optional.of(payload);
@@ -137,7 +137,7 @@ final class Dispersal extends Attacker {
     return new DaVote(view, membership.epoch(), payload, vid, seat, sign(member, statement));
   }
 
-  /** What a member of the committee may say of a header, true or not: nothing, one or two votes. */
+  /** Returns up to two DA votes of a member for a header, true or not. */
   List<DaVote> votes(SimNode member, View view, BlockHeader header) {
     if (!committee.contains(world.seat(membership, member))
         || header.payloadLength() == 0

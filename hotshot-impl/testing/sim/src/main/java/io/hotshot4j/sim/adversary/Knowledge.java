@@ -37,7 +37,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What the adversary has heard in one epoch. It sees every message, whether it arrives or not, and
+ * The adversary's knowledge of one epoch. It sees every message, whether it arrives or not, and
  * makes certificates of honest signatures as it pleases.
  */
 final class Knowledge {

@@ -166,7 +166,7 @@ public final class Nemesis {
     }
   }
 
-  /** What a disk has lost or taken back shows when its node comes back. */
+  /** Restarts a node with a faulty disk, because only a restart shows the disk's losses. */
   private void exposeBadDisks(FaultPlan plan) {
     if (!plan.has(FaultKind.ROLLBACK) && !plan.has(FaultKind.LYING_SYNC)) {
       return;

@@ -45,7 +45,7 @@ final class Traitor extends Attacker implements Mouth {
   private final Dispersal dispersal;
   private final List<Message> history = new ArrayList<>();
 
-  /** What is said to one half and what to the other; either may be nothing. */
+  /** The messages for the two halves of the network. Either may be empty. */
   private record Words(Optional<Message> one, Optional<Message> other, double delay) {
     static Words same(Message message) {
       return new Words(Optional.of(message), Optional.of(message), 0);

@@ -25,7 +25,7 @@ public final class AgreementChecker {
     height = Math.max(height, block.height().value());
   }
 
-  /** What was decided at a height; empty if nothing was. */
+  /** Returns the decision at a height, if there is one. */
   Optional<Hash> decidedAt(long at) {
     return Optional.ofNullable(decided.get(at));
   }

@@ -57,7 +57,7 @@ final class EvidenceChecker {
     this.byzantine = byzantine;
   }
 
-  /** What a node remembered is gone. */
+  /** Clears a node's record of messages, which it loses in a restart. */
   void onStarted(int node) {
     first.keySet().removeIf(seen -> seen.node() == node);
     accused.removeIf(accusation -> accusation.node() == node);

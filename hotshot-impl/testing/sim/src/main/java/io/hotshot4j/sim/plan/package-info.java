@@ -1,5 +1,6 @@
 /**
- * What a seed generates: the scenario, the enabled kinds of faults, and their intensities.
+ * The parameters that a seed generates: the scenario, the enabled kinds of faults, and their
+ * intensities.
  *
  * <p>Threads: configurations are values; plans belong to one simulation.
  */

@@ -41,7 +41,7 @@ final class Letter {
     };
   }
 
-  /** What verification made of it; empty if nobody takes it. */
+  /** Returns the verified message, or empty if it is rejected. */
   Optional<Verified> verified(MessageVerifier verifier) {
     if (!checked) {
       checked = true;

@@ -56,7 +56,7 @@ public record Members(Genesis genesis, FakeCrypto crypto) {
     return new Checkers(genesis, crypto, size() + twins, byzantine, leaders(script), new FakeVid());
   }
 
-  /** Who leads. */
+  /** Returns the schedule of leaders. */
   static LeaderSchedule leaders(Script script) {
     return view -> view.value() == 0 ? 0 : script.leader(view.value());
   }

@@ -94,7 +94,7 @@ public final class Seat {
     return honest;
   }
 
-  /** What outlives a crash. */
+  /** Returns the disk, which survives a crash. */
   public SimDisk disk() {
     return disk;
   }

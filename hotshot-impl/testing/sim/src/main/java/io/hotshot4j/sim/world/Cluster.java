@@ -202,7 +202,7 @@ public final class Cluster {
     }
   }
 
-  /** What the power failure does to the disk. */
+  /** Applies a power failure to the disk. */
   private void damage(SimNode node) {
     FaultPlan plan = world.plan;
     boolean torn =

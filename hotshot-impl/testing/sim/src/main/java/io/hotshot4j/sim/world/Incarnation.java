@@ -326,7 +326,7 @@ public final class Incarnation {
     }
   }
 
-  /** What is decided can be retrieved, which is not simulated here: it is there at once. */
+  /** Returns a decided block's payload at once, because retrieval is not simulated. */
   private Payload payload(Block block) {
     return world.dispersed() ? world.payloadOf(block.header()) : payloadCache.payload(block);
   }

@@ -26,8 +26,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * What an incarnation has of payloads in its memory during one epoch: whole ones, and its own
- * shares.
+ * The payloads that an incarnation has in memory during one epoch: whole ones, and its own shares.
  */
 final class PayloadCache {
   private final World world;
@@ -101,7 +100,7 @@ final class PayloadCache {
     return Optional.ofNullable(payloads.get(commitment));
   }
 
-  /** What goes to the log with a block: the payload, or nothing of it. */
+  /** Returns the payload to store with a block, or the empty one if this node keeps none. */
   Payload toStore(Block block) {
     if (!world.dispersed()) {
       return payload(block);

@@ -9,8 +9,8 @@ import io.hotshot4j.sim.plan.Role;
 import java.util.function.Consumer;
 
 /**
- * What one incarnation writes. A write for which there is no room and a sync that fails are the end
- * of it: nothing is retried and nothing is signed any more.
+ * The writes of one incarnation. A write for which there is no room and a sync that fails are the
+ * end of it: nothing is retried and nothing is signed any more.
  */
 final class Persistence {
   private static final double MAX_FAILED_SYNCS = 0.004;

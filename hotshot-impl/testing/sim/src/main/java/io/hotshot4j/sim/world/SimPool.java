@@ -58,7 +58,7 @@ public final class SimPool {
     return Payload.of(pending.values().stream().limit(PER_BLOCK).toList());
   }
 
-  /** What a block on this parent may hold: nothing that its undecided ancestors hold. */
+  /** Returns the payload of a block on this parent, which repeats no undecided ancestor's. */
   Payload forBlockOn(Block parent, Hash lastDecided) {
     Set<Hash> taken = new HashSet<>();
     Hash at = parent.commitment();

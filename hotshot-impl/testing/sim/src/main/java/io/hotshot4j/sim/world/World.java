@@ -65,7 +65,7 @@ public final class World {
   private final Consumer<String> log;
   private final List<SimNode> honest;
 
-  /** What the application names for the epoch after each one. */
+  /** The declaration that the application names for the end of each epoch. */
   private final List<NextEpoch> changes;
 
   /** The epochs that any node knows of, and the nodes in their seats. */

@@ -5,7 +5,7 @@ import io.hotshot4j.sim.plan.FaultKind;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** What many runs add up to. */
+/** The totals of many runs. */
 public final class Tally {
   private static final double NANOS_PER_HOUR = 3_600e9;
 

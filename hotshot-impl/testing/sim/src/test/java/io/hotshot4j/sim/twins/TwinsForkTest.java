@@ -122,7 +122,7 @@ class TwinsForkTest {
     assertEquals(SignerSet.of(0, 1), evidence.culprits());
   }
 
-  /** What became of the honest members, numbers 2 and 3. */
+  /** The outcome for the honest members, numbers 2 and 3. */
   private final class Aftermath implements Watch {
     final Map<Integer, ForkException> forks = new HashMap<>();
     private final Map<Long, Hash> decided = new HashMap<>();

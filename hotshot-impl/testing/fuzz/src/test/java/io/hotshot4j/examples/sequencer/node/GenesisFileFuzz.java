@@ -27,7 +27,7 @@ public final class GenesisFileFuzz {
     try {
       genesis = GenesisFile.parse(text);
     } catch (SequencerException | IllegalArgumentException | ArithmeticException e) {
-      // What read() turns into an error that names the file.
+      // read() turns this into an error that names the file.
       Laws.requireReason(e);
       return;
     }

@@ -43,7 +43,7 @@ public final class NatsMessagesFuzz {
     return Bytes.wrap(message);
   }
 
-  /** What reassembly and authentication rely on. */
+  /** Checks the properties that reassembly and authentication rely on. */
   private static void check(NatsEnvelope envelope) {
     Header header = envelope.header();
     int length = envelope.payload().length();

@@ -51,7 +51,7 @@ public final class SimHost {
   /** Completes when nothing is left of the latest process. */
   private CompletableFuture<Boolean> gone = CompletableFuture.completedFuture(true);
 
-  /** What a new process gets from its machine. */
+  /** The resources that a new process gets from its machine. */
   public interface Boot {
     SimScheduler scheduler();
 

@@ -16,7 +16,8 @@ import java.util.Map;
 import java.util.function.BiFunction;
 
 /**
- * What all executions on one L1 share: the contracts that can be created, and recovered signers.
+ * The data that all executions on one L1 share: the contracts that can be created, and recovered
+ * signers.
  */
 final class Evm {
   /** The order of secp256k1. */

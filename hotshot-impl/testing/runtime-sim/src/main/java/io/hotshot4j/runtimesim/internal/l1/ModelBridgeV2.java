@@ -13,7 +13,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** What StateBridge.sol and BalanceTable.sol add to the first version: deposit ids, and an exit. */
+/**
+ * The additions of StateBridge.sol and BalanceTable.sol to the first version: deposit ids, and an
+ * exit.
+ */
 final class ModelBridgeV2 extends ModelBridge {
   private static final long MAX_DELAY = Duration.ofDays(180).toSeconds();
   private static final long NEVER = -1;

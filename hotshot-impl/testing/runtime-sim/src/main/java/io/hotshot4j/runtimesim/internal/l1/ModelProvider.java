@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * A provider of a {@link ModelL1}, which answers at once and has faults on request. Thread-safe.
  */
 public final class ModelProvider implements Rpc {
-  /** What can be wrong with a provider. None of them forges an answer. */
+  /** The faults of a provider. None of them forges an answer. */
   public enum Fault {
     /** It refuses connections. */
     DOWN,
@@ -47,7 +47,7 @@ public final class ModelProvider implements Rpc {
   private static final int MAX_LAG = 3;
   private static final int MAX_STATES = 16;
 
-  /** What {@link Fault#ZERO_FOR_OLD_STATE} answers, by method. */
+  /** The answers under {@link Fault#ZERO_FOR_OLD_STATE}, by method. */
   private static final Map<String, String> UNUSED =
       Map.of("eth_getTransactionCount", "0x0", "eth_getBalance", "0x0", "eth_getCode", "0x");
 

@@ -41,7 +41,7 @@ record Escape(World world, Halt halt, Disks disks) {
     Violation.unless(
         isFreezable, "frozen funds", () -> "the bridge of a halted chain cannot be frozen");
     world.awaitL1Block();
-    new Client(world, "stranger").run(it -> it.exit().freeze());
+    new Client(world, "third party").run(it -> it.exit().freeze());
     world.log("the bridge is frozen at height " + world.exit().orElseThrow().anchorHeight());
     world.count("freezes");
     halt.endAll();

@@ -3,7 +3,7 @@ package io.hotshot4j.runtimesim.internal.rollup;
 import java.util.EnumSet;
 import java.util.List;
 
-/** What can happen to a rollup. A run counts an event under its name once it has taken effect. */
+/** The events of a rollup. A run counts an event under its name once it has taken effect. */
 enum Event {
   /** Any number of processes are killed or paused. */
   CRASH,

@@ -109,18 +109,20 @@ final class Halt {
     }
   }
 
-  /** A stranger makes some of the calls that the payers have signed, which may move the anchor. */
+  /**
+   * A third party makes some of the calls that the payers have signed, which may move the anchor.
+   */
   private void sendWithheld() throws InterruptedException {
     long anchor = world.exit().orElseThrow().anchorHeight();
     for (int i = 0; i < 3 && !withheld.isEmpty(); i++) {
       EthereumTransaction it = world.dice.pick(withheld);
       world.l1.transact(
-          World.address("stranger"), it.to().orElseThrow(), it.data(), BigInteger.ZERO);
+          World.address("third party"), it.to().orElseThrow(), it.data(), BigInteger.ZERO);
       world.awaitL1Block();
     }
     if (world.exit().orElseThrow().anchorHeight() > anchor) {
-      world.log("a stranger has moved the anchor");
-      world.count("anchors of strangers");
+      world.log("a third party has moved the anchor");
+      world.count("anchors of third parties");
     }
   }
 }

@@ -44,7 +44,7 @@ abstract sealed class Holder permits User, ContractWallet {
 
   private final Set<Claim> claims = new LinkedHashSet<>();
 
-  /** What a node's state says about this holder. */
+  /** This holder's entries in a node's state. */
   private record Funds(long delivered, Optional<Transaction> exit, List<Withdrawal> withdrawals) {}
 
   Holder(World world, Workload.Wallet account, EthereumAddress address, Client client) {

@@ -26,7 +26,7 @@ public record PacingPlan(Duration spacing, List<Kind> kinds) {
 
   private static final int KINDS = 5;
 
-  /** What a node does. */
+  /** The pacing of a node. */
   public enum Kind {
     /** It spaces blocks, and wants a trailing block. */
     SPACED,

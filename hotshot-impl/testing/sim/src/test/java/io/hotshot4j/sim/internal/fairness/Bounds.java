@@ -5,7 +5,7 @@ import java.util.function.LongToIntFunction;
 import java.util.stream.IntStream;
 
 /**
- * What a timely network guarantees.
+ * The guarantees of a timely network.
  *
  * @param round the number of consecutive views in which every member leads
  * @param settlingViews the views after the network has become timely in which nothing is required

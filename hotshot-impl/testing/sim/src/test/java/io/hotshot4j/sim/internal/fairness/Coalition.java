@@ -317,7 +317,7 @@ final class Coalition {
     }
   }
 
-  /** What a leader sends over a new connection must not pass for a heartbeat. */
+  /** A leader's messages over a new connection must not pass for a heartbeat. */
   private void reconnectLeader(long view) {
     Node leader = run.node(run.leader(view));
     for (int member : honest) {

@@ -55,7 +55,7 @@ final class FairnessChecker {
   private long decidedView;
   private long fairRoundEnd;
 
-  /** What false heartbeats may still add. An honest leader that overruns renews it. */
+  /** The time that false heartbeats may still add. An honest leader that overruns renews it. */
   private long heartbeatNanos;
 
   FairnessChecker(Seating seating, LongToIntFunction leaders, Bounds bounds) {

@@ -14,7 +14,7 @@ final class RunLog {
     NOTHING,
     /** The start of each view and each decided block. */
     VIEWS,
-    /** What each replica signs, and when its application builds and validates. */
+    /** Each replica's statements, and when its application builds and validates. */
     STATEMENTS,
     /** Every input and effect. */
     STEPS

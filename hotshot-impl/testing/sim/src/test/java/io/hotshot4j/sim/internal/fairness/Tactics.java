@@ -5,7 +5,7 @@ import java.util.EnumSet;
 import java.util.List;
 
 /**
- * What the faulty members do in a view.
+ * The actions of the faulty members in a view.
  *
  * @param victims the honest members that they single out
  * @param leading what they do as leaders

@@ -89,7 +89,7 @@ public final class CdnMessagesFuzz {
     }
   }
 
-  /** What the header says and what it would write are the same bytes. */
+  /** Checks that a decoded header encodes to the same bytes. */
   private static void relayed(int type, byte[] body) {
     ByteBuf frame = CdnWireFormat.frame(type, Bytes.wrap(body));
     try {

@@ -110,7 +110,7 @@ public final class CdnServerFuzz {
       if (head >= 192) {
         channels.get(to).close();
       } else if (head >= 128) {
-        // What an honest client would say to get its second connection.
+        // An honest client's request for its second connection.
         int owner = input.u8() % CONNECTIONS;
         ControlMessages.Hello hello =
             CdnMessagesFuzz.hello(
