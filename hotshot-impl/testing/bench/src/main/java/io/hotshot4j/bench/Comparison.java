@@ -72,6 +72,6 @@ final class Comparison {
             .cell("result / base", samples.ratio("new" + name, "base" + name));
       }
     }
-    return names.isEmpty() ? "" : table.toString();
+    return table.toString();
   }
 }

@@ -66,7 +66,7 @@ final class Headline extends Series {
       names = "--starts",
       paramLabel = "NAME",
       split = ",",
-      description = "What to start in each round.")
+      description = "What to start in each round. The documents then have only these.")
   List<Start> starts = List.of(Start.values());
 
   @Option(
@@ -154,6 +154,8 @@ final class Headline extends Series {
       DurableFiles.createDirectories(directory);
       file = directory.resolve(Instant.now().toString().replace(":", "") + ".tsv");
       save(HeadlineReport.ROUNDS, repeat);
+      save(
+          HeadlineReport.STARTS, starts.stream().map(Start::name).collect(Collectors.joining(",")));
       save("Date", LocalDate.now(ZoneOffset.UTC));
     } else {
       file = resume;
@@ -224,7 +226,7 @@ final class Headline extends Series {
   private long guessSeconds(Start start) {
     return switch (start) {
       case etcd -> 10L * seconds + 8;
-      case defaults, noCommitVotes -> quiet / 2 + 3L * httpWarmup + 12L * seconds + 20;
+      case defaults -> quiet / 2 + 3L * httpWarmup + 12L * seconds + 20;
       case embedded -> quiet / 2 + 8L * seconds + 100;
       case state -> stateWarmup + 10L * seconds + 30;
       default -> warmup + (long) windows * seconds + 9;
@@ -244,7 +246,7 @@ final class Headline extends Series {
             BYTES, HttpParts.WINDOW, new Recorder((name, value) -> save(start.key(name), value)));
     switch (start) {
       case etcd -> etcd(http);
-      case defaults, noCommitVotes -> sequencers(start, http);
+      case defaults -> sequencers(start, http);
       case state ->
           rollup(keptHomes == null ? workspace.directory(0) : keptHomes.toAbsolutePath(), http);
       case embedded -> lightLoads(http).engine(List.of(), List.of(), LatencyRun.MORE);
@@ -301,11 +303,9 @@ final class Headline extends Series {
     }
   }
 
-  /** Both networks get the same loads in the same order, so they are equally warm. */
   private void sequencers(Start start, HttpParts http) throws IOException, InterruptedException {
     LatencyRun light = lightLoads(http);
-    try (var network =
-        new Sequencers(root.resolve("examples/bin"), null, start == Start.defaults)) {
+    try (var network = new Sequencers(root.resolve("examples/bin"), null)) {
       save(start.key(HeadlineReport.PROGRAM), Environment.jvm(network.jvm()));
       light.sequencers(network, httpWarmup);
       throughput("batches", http.batches(network), http.figures());

@@ -11,9 +11,9 @@ import static io.hotshot4j.bench.Start.jraft;
 import static io.hotshot4j.bench.Start.jraftAlone;
 import static io.hotshot4j.bench.Start.memory;
 import static io.hotshot4j.bench.Start.mesh;
-import static io.hotshot4j.bench.Start.noCommitVotes;
 import static io.hotshot4j.bench.Start.noFlags;
 import static io.hotshot4j.bench.Start.state;
+import static io.hotshot4j.bench.Start.tls;
 
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -25,11 +25,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The documents that {@code headline} writes from its samples. */
 record HeadlineReport(Samples samples) {
   static final String ROUNDS = "Rounds";
+  static final String STARTS = "Starts";
   static final String PROGRAM = "program";
   static final String OTHER_LOAD = "other load, %";
   static final String RESUMED = "resumed";
@@ -94,11 +96,17 @@ record HeadlineReport(Samples samples) {
     return text.substring(0, begin) + BEGIN + "\n" + region + "\n" + text.substring(end);
   }
 
+  /** Returns those of some starts that the run was asked for. */
+  private List<Start> chosen(Start... some) {
+    List<String> names = List.of(samples.text(STARTS).split(",", -1));
+    return Stream.of(some).filter(start -> names.contains(start.name())).toList();
+  }
+
   /** Returns the starts that have not succeeded in every round. */
   List<String> missing() {
     double rounds = samples.spread(ROUNDS).median();
     List<String> missing = new ArrayList<>();
-    for (Start start : Start.values()) {
+    for (Start start : chosen(Start.values())) {
       int count = samples.numbers(start.key(DURATION)).size();
       if (count != rounds) {
         missing.add("%s (%s of %s)".formatted(start.title, count, samples.text(ROUNDS)));
@@ -107,45 +115,66 @@ record HeadlineReport(Samples samples) {
     return missing;
   }
 
-  /** Returns the README's table, which has no figure of JVMs that were not warm. */
+  /** Returns the README's table, which has no figure of cold JVMs or of a disturbed start. */
   private String summary() {
     MarkdownTable table = new MarkdownTable();
+    summary(table, "Rollup, wallet calls over HTTP", state, CallRun.RATE, "–");
+    summary(
+        table,
+        "– CPU time per call and member",
+        state,
+        CallRun.CPU,
+        rounded(state, CallRun.ANVIL) + " (anvil, one node)");
     summary(table, "Engine, in memory", memory, RATE, aeronMemory);
     summary(table, "Engine, synced to disk", durable, RATE, aeronDurable);
     summary(table, "Sequencer, one transaction per request", defaults, SINGLE, etcd);
     summary(table, "Sequencer, latency when idle", defaults, LONE, etcd);
     summary(table, "Sequencer, latency at 100 tx/s", defaults, STEADY, etcd);
-    summary(table, "Sequencer without commit votes, at 100 tx/s", noCommitVotes, STEADY, etcd);
     if (table.isEmpty()) {
-      return "The JVMs were not warm. Repeat the run with a longer warm-up.\n";
+      return "The JVMs were not warm, or other programs disturbed them. Repeat the run.\n";
     }
-    String rounds = (missing().isEmpty() ? "" : "up to ") + samples.text(ROUNDS);
-    return "%s\nMedians of interleaved starts (%s each) with warm JVMs, on %s.\n"
-        .formatted(table, rounds, samples.text("Machine"));
+    boolean hasAll =
+        missing().isEmpty()
+            && ofAllStarts(OTHER_LOAD).stream()
+                .allMatch(load -> load <= Series.TOLERATED_OTHER_LOAD);
+    return "%s\nMedians of undisturbed, interleaved starts (%s each) with warm JVMs, on %s.\n"
+        .formatted(table, (hasAll ? "" : "up to ") + samples.text(ROUNDS), samples.text("Machine"));
   }
 
   private void summary(MarkdownTable table, String title, Start own, String figure, Start peer) {
-    if (wasCold(own.key(figure))) {
-      return;
+    String other = wasCold(peer.key(figure)) ? "Not warm" : rounded(peer, figure);
+    summary(table, title, own, figure, other + (peer == etcd ? " (etcd)" : " (Aeron Cluster)"));
+  }
+
+  private void summary(MarkdownTable table, String title, Start own, String figure, String other) {
+    if (!wasCold(own.key(figure)) && !undisturbed(own, figure).isEmpty()) {
+      table
+          .row()
+          .cell("Load", title)
+          .cell("hotshot4j", rounded(own, figure))
+          .cell("For comparison", other);
     }
-    String other = wasCold(peer.key(figure)) ? "Not warm" : rounded(peer.key(figure));
-    table
-        .row()
-        .cell("Transactions of 1 KiB", title)
-        .cell("hotshot4j", rounded(own.key(figure)))
-        .cell("For comparison", other + (peer == etcd ? " (etcd)" : " (Aeron Cluster)"));
+  }
+
+  private List<Double> undisturbed(Start start, String figure) {
+    return samples.numbers(
+        start.key(figure),
+        round ->
+            samples.number(round, start.key(OTHER_LOAD)).orElse(0.0)
+                <= Series.TOLERATED_OTHER_LOAD);
   }
 
   /**
    * Returns a median with two significant digits and its unit, or a dash if it is missing. It
-   * rounds the number that the full results show, so that the two pages always agree.
+   * rounds the number as the full results show it, so that the two pages agree.
    */
-  private String rounded(String key) {
-    double median = samples.spread(key).median();
+  private String rounded(Start start, String figure) {
+    double median = Spread.of(undisturbed(start, figure)).median();
     if (!Double.isFinite(median)) {
       return number(median);
     }
     BigDecimal value = new BigDecimal(number(median).replace(",", "")).round(new MathContext(2));
+    String key = start.key(figure);
     String unit = key.substring(key.lastIndexOf(' '));
     return String.format(Locale.ROOT, "%,." + Math.max(0, value.scale()) + "f", value) + unit;
   }
@@ -173,7 +202,10 @@ record HeadlineReport(Samples samples) {
                 .formatted(number(max), start.title));
       }
     }
-    return text + String.join("\n", ratios(), engine(), loads(), state(), conditions());
+    return text
+        + Stream.of(ratios(), state(), engine(), loads(), conditions())
+            .filter(table -> !table.isEmpty())
+            .collect(Collectors.joining("\n"));
   }
 
   private List<Double> ofAllStarts(String name) {
@@ -185,28 +217,43 @@ record HeadlineReport(Samples samples) {
   private String ratios() {
     MarkdownTable table = new MarkdownTable();
     String aeron = "Aeron Cluster";
-    ratio(table, "Engine in memory, tx/s", memory.key(RATE), aeron, aeronMemory.key(RATE));
-    ratio(table, "Engine durable, tx/s", durable.key(RATE), aeron, aeronDurable.key(RATE));
-    ratio(table, "Engine over the TLS mesh, tx/s", mesh.key(RATE), "The CDN", memory.key(RATE));
-    ratio(table, "Engine, no JVM flags, tx/s", noFlags.key(RATE), "Tuned flags", durable.key(RATE));
-    ratio(table, "Batches, tx/s", defaults.key(BATCHES), "The durable engine", durable.key(RATE));
-    ratio(table, "Single requests, tx/s", defaults.key(SINGLE), "etcd", etcd.key(SINGLE));
-    ratio(table, "A lone transaction, ms", defaults.key(LONE), "etcd", etcd.key(LONE));
-    ratio(table, "Engine durable, tx/s", durable.key(RATE), "SOFAJRaft", jraft.key(RATE));
-    ratio(table, "One in flight, ms", embedded.key(ALONE), "SOFAJRaft", jraftAlone.key("p50 ms"));
+    ratio(table, "A wallet's call, CPU time", state, CallRun.CPU, "anvil", state, CallRun.ANVIL);
+    ratio(table, "Engine in memory, tx/s", memory, RATE, aeron, aeronMemory, RATE);
+    ratio(table, "Engine durable, tx/s", durable, RATE, aeron, aeronDurable, RATE);
+    ratio(table, "Engine over the encrypted CDN, tx/s", tls, RATE, "The plain CDN", memory, RATE);
+    ratio(table, "Engine over the TLS mesh, tx/s", mesh, RATE, "The plain CDN", memory, RATE);
+    ratio(table, "Engine, no JVM flags, tx/s", noFlags, RATE, "Tuned flags", durable, RATE);
+    ratio(table, "Batches, tx/s", defaults, BATCHES, "The durable engine", durable, RATE);
+    ratio(table, "Single requests, tx/s", defaults, SINGLE, "etcd", etcd, SINGLE);
+    ratio(table, "A lone transaction, ms", defaults, LONE, "etcd", etcd, LONE);
+    ratio(table, "Engine durable, tx/s", durable, RATE, "SOFAJRaft", jraft, RATE);
+    ratio(table, "One in flight, ms", embedded, ALONE, "SOFAJRaft", jraftAlone, "p50 ms");
     return table.toString();
   }
 
   /** Adds a row. A base whose JVMs were not warm gets no ratio, which would flatter the figure. */
-  private void ratio(MarkdownTable table, String title, String key, String base, String baseKey) {
-    Object ratio = wasCold(baseKey) ? "None: it was not warm" : samples.ratio(key, baseKey);
-    table.row().cell("Figure", title).cell("Relative to", base).cell("Ratio", ratio);
+  private void ratio(
+      MarkdownTable table,
+      String title,
+      Start own,
+      String figure,
+      String baseTitle,
+      Start base,
+      String baseFigure) {
+    if (chosen(own, base).size() == 2) {
+      String baseKey = base.key(baseFigure);
+      Object ratio =
+          base != own && wasCold(baseKey)
+              ? "None: it was not warm"
+              : samples.ratio(own.key(figure), baseKey);
+      table.row().cell("Figure", title).cell("Relative to", baseTitle).cell("Ratio", ratio);
+    }
   }
 
   private String engine() {
     MarkdownTable table = new MarkdownTable();
     for (Start start :
-        List.of(memory, mesh, aeronMemory, durable, noFlags, aeronDurable, jraft, jraftAlone)) {
+        chosen(memory, tls, mesh, aeronMemory, durable, noFlags, aeronDurable, jraft, jraftAlone)) {
       table.row().cell("With a fixed number in flight", start.title);
       ENGINE_COLUMNS.forEach(column -> table.cell(column.getKey(), spread(start, column.getKey())));
     }
@@ -214,9 +261,13 @@ record HeadlineReport(Samples samples) {
   }
 
   private String state() {
-    MarkdownTable table =
-        new MarkdownTable().row().cell("State machine, costs per call and member", state.title);
-    CallRun.HEADLINE.forEach(figure -> table.cell(figure, spread(state, figure)));
+    MarkdownTable table = new MarkdownTable();
+    for (String figure : chosen(state).isEmpty() ? List.<String>of() : CallRun.HEADLINE) {
+      table
+          .row()
+          .cell("Wallet calls, with costs per call and member", figure)
+          .cell(state.title, spread(state, figure));
+    }
     return table.toString();
   }
 
@@ -232,9 +283,11 @@ record HeadlineReport(Samples samples) {
   }
 
   private void load(MarkdownTable table, String title, String figure) {
-    table.row().cell("After a start", title);
-    Stream.of(defaults, noCommitVotes, embedded, etcd)
-        .forEach(start -> table.cell(start.title, spread(start, figure)));
+    List<Start> starts = chosen(defaults, embedded, etcd);
+    if (starts.stream().anyMatch(start -> !samples.numbers(start.key(figure)).isEmpty())) {
+      table.row().cell("After a start", title);
+      starts.forEach(start -> table.cell(start.title, spread(start, figure)));
+    }
   }
 
   private String spread(Start start, String figure) {
@@ -243,7 +296,7 @@ record HeadlineReport(Samples samples) {
 
   private String conditions() {
     Map<String, String> facts = new LinkedHashMap<>();
-    Stream.of("Command", "Date", "Commit", "Machine")
+    Stream.of("Command", STARTS, "Date", "Commit", "Machine")
         .forEach(name -> facts.put(name, samples.text(name)));
     facts.put(
         "Other load during a start, % of the machine",

@@ -155,7 +155,7 @@ final class Http extends Series {
   private Sequencers network() throws IOException, InterruptedException {
     if (running == null) {
       Path launchers = side.other().map(other -> other.root().resolve("examples/bin")).orElse(bin);
-      running = new Sequencers(launchers, minProposeTime, true);
+      running = new Sequencers(launchers, minProposeTime);
     }
     return running;
   }

@@ -81,7 +81,7 @@ final class Latency extends Series {
       run.engine(side.jars(), flags, more);
     } else {
       Path bin = side.other().map(Checkout::root).orElse(root).resolve("examples/bin");
-      try (Sequencers network = new Sequencers(bin, null, true)) {
+      try (Sequencers network = new Sequencers(bin, null)) {
         run.sequencers(network, 0);
       }
     }

@@ -63,6 +63,9 @@ final class MarkdownTable {
 
   @Override
   public String toString() {
+    if (isEmpty()) {
+      return "";
+    }
     Set<String> headings = rows.getFirst().keySet();
     StringBuilder text = new StringBuilder(line(headings));
     text.append("|---".repeat(headings.size())).append("|\n");

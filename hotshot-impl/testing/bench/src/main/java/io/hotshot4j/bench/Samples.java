@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 
 /**
  * Values by name and round. In a file, each is a line of round, name and value, separated by tabs.
@@ -54,7 +55,15 @@ final class Samples {
   }
 
   List<Double> numbers(String name) {
-    return byRound(name).values().stream().map(Double::valueOf).toList();
+    return numbers(name, _ -> true);
+  }
+
+  /** Returns the values of the rounds that pass a test. */
+  List<Double> numbers(String name, IntPredicate round) {
+    return byRound(name).entrySet().stream()
+        .filter(entry -> round.test(entry.getKey()))
+        .map(entry -> Double.valueOf(entry.getValue()))
+        .toList();
   }
 
   Spread spread(String name) {

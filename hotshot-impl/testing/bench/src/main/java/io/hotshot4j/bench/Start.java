@@ -4,6 +4,9 @@ package io.hotshot4j.bench;
 enum Start {
   aeronMemory("Aeron Cluster, not synced", "--peer aeron --storage memory"),
   memory("Engine over the CDN, in memory", "--processes --storage memory"),
+  tls(
+      "Engine over the encrypted CDN, in memory",
+      "--processes --transport cdntls --storage memory"),
   mesh("Engine over the TLS mesh, in memory", "--processes --transport mesh --storage memory"),
   aeronDurable("Aeron Cluster, durable", "--peer aeron --storage durable"),
   durable("Engine over the CDN, durable", "--processes --storage durable"),
@@ -12,8 +15,7 @@ enum Start {
   jraftAlone("SOFAJRaft, durable, 1 in flight", "--peer jraft --storage durable --window 1"),
   embedded("Embedded engine", ""),
   state("Rollup program", ""),
-  defaults("Sequencers, default settings", ""),
-  noCommitVotes("Sequencers, `--commit-votes=false`", ""),
+  defaults("Sequencers", ""),
   etcd("etcd", "");
 
   final String title;

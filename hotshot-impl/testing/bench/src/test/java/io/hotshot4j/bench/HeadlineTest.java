@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,7 +36,8 @@ class HeadlineTest {
   }
 
   private void threeRounds() {
-    saved.append("0\tRounds\t3\n0\tMachine\ta laptop\n");
+    allStarts(3);
+    saved.append("0\tMachine\ta laptop\n");
     rounds("memory: tx/s", 90_000, 100_000, 120_000);
     rounds("aeronMemory: tx/s", 100_000, 50_000, 80_000);
     rounds("mesh: tx/s", 81_000, 90_000, 108_000);
@@ -44,24 +46,31 @@ class HeadlineTest {
     rounds("state: calls/s", 2_000, 2_500, 4_000);
     rounds("aeronDurable: tx/s", 75_000, 75_000, 75_000);
     rounds("defaults: batches, tx/s", 30_000, 30_000, 30_000);
-    rounds("noCommitVotes: batches, tx/s", 40_000, 40_000, 40_000);
+    rounds("tls: tx/s", 72_000, 80_000, 96_000);
+    rounds("state: CPU µs", 250, 250, 250);
+    rounds("state: anvil's CPU µs", 500, 500, 500);
     rounds("defaults: single, tx/s", 9_000, 9_000, 9_000);
     rounds("etcd: single, tx/s", 3_000, 3_000, 3_000);
     rounds("defaults: lone, p50 ms", 9, 9, 9);
     rounds("defaults: 100 a second, p50 ms", 80, 80, 80);
-    rounds("noCommitVotes: 100 a second, p50 ms", 30, 30, 30);
     rounds("etcd: 100 a second, p50 ms", 2, 2, 2);
     rounds("memory: JIT %", 1, 10, 30);
     rounds("aeronMemory: JIT %", 1, 1, 1);
-    rounds("state: JIT %", 1, 11, 30);
+    rounds("state: JIT %", 1, 9, 30);
     rounds("defaults: 100 a second, JIT %", 5, 5, 5);
-    rounds("noCommitVotes: 100 a second, JIT %", 40, 40, 40);
+    rounds("embedded: 100 a second, JIT %", 40, 40, 40);
     rounds("embedded: one in flight, p50 ms", 7, 7, 7);
     rounds("jraftAlone: p50 ms", 2, 2, 2);
     rounds("jraft: tx/s", 30_000, 30_000, 30_000);
     rounds("etcd: lone, p50 ms", 3, 3, 3);
     rounds("etcd: other load, %", 0, 1, 2);
     Stream.of(Start.values()).forEach(start -> rounds(start.key("duration, s"), 1, 1, 1));
+  }
+
+  private void allStarts(int rounds) {
+    saved.append("0\tRounds\t" + rounds + "\n0\tStarts\t");
+    saved.append(
+        Stream.of(Start.values()).map(Start::name).collect(Collectors.joining(",", "", "\n")));
   }
 
   private void rounds(String name, double... values) {
@@ -77,15 +86,17 @@ class HeadlineTest {
         """
         before
         %s
-        | Transactions of 1 KiB | hotshot4j | For comparison |
+        | Load | hotshot4j | For comparison |
         |---|---|---|
+        | Rollup, wallet calls over HTTP | 2,500 calls/s | – |
+        | – CPU time per call and member | 250 µs | 500 µs (anvil, one node) |
         | Engine, in memory | 100,000 tx/s | 80,000 tx/s (Aeron Cluster) |
         | Engine, synced to disk | 60,000 tx/s | 75,000 tx/s (Aeron Cluster) |
         | Sequencer, one transaction per request | 9,000 tx/s | 3,000 tx/s (etcd) |
         | Sequencer, latency when idle | 9.0 ms | 3.0 ms (etcd) |
         | Sequencer, latency at 100 tx/s | 80 ms | 2.0 ms (etcd) |
 
-        Medians of interleaved starts (3 each) with warm JVMs, on a laptop.
+        Medians of undisturbed, interleaved starts (3 each) with warm JVMs, on a laptop.
 
         %safter
         """
@@ -98,30 +109,23 @@ class HeadlineTest {
 
   @Test
   void theReadmeRoundsTheFullResultsToTwoDigits() throws IOException {
-    saved.append("0\tRounds\t1\n");
+    allStarts(1);
     rounds("memory: tx/s", 124_800);
     rounds("aeronMemory: tx/s", 99_700);
-    rounds("noCommitVotes: 100 a second, p50 ms", 14.46); // The full results show 14.5.
+    rounds("defaults: 100 a second, p50 ms", 14.46); // The full results show 14.5.
     rounds("etcd: 100 a second, p50 ms", 0.953);
     render();
     assertContains(read(README), "| 120,000 tx/s | 100,000 tx/s (Aeron Cluster) |");
-    assertContains(read(README), "without commit votes, at 100 tx/s | 15 ms | 0.95 ms (etcd) |");
+    assertContains(read(README), "latency at 100 tx/s | 15 ms | 0.95 ms (etcd) |");
   }
 
   @Test
   void aRunWithoutWarmJvmsKeepsItsFullResults() throws IOException {
-    saved.append("0\tRounds\t1\n");
+    allStarts(1);
     rounds("memory: tx/s", 5_000);
-    Stream.of(
-            "memory:",
-            "durable:",
-            "defaults: single,",
-            "defaults: lone,",
-            "defaults: 100 a second,",
-            "noCommitVotes: 100 a second,")
-        .forEach(window -> rounds(window + " JIT %", 11));
+    rounds("memory: JIT %", 11);
     render();
-    assertContains(read(README), "The JVMs were not warm.");
+    assertContains(read(README), "The JVMs were not warm");
     assertContains(read(RESULTS), "in memory | 5,000 |");
   }
 
@@ -132,9 +136,11 @@ class HeadlineTest {
     assertContains(
         read(RESULTS),
         """
+        | A wallet's call, CPU time | anvil | 0.500 (0.500–0.500) |
         | Engine in memory, tx/s | Aeron Cluster | 1.25 (0.900–2.00) |
         | Engine durable, tx/s | Aeron Cluster | 0.800 (0.800–0.800) |
-        | Engine over the TLS mesh, tx/s | The CDN | 0.900 (0.900–0.900) |
+        | Engine over the encrypted CDN, tx/s | The plain CDN | 0.800 (0.800–0.800) |
+        | Engine over the TLS mesh, tx/s | The plain CDN | 0.900 (0.900–0.900) |
         | Engine, no JVM flags, tx/s | Tuned flags | 0.750 (0.750–0.750) |
         | Batches, tx/s | The durable engine | 0.500 (0.500–0.500) |
         | Single requests, tx/s | etcd | 3.00 (3.00–3.00) |
@@ -142,14 +148,36 @@ class HeadlineTest {
         | Engine durable, tx/s | SOFAJRaft | 2.00 (2.00–2.00) |
         | One in flight, ms | SOFAJRaft | 3.50 (3.50–3.50) |
         """);
-    assertContains(read(RESULTS), "| Rollup program | 2,500 (2,000–4,000) |");
-    assertContains(read(RESULTS), "| One in flight, p50 ms | – | – | 7.00 (7.00–7.00) |");
-    assertContains(read(RESULTS), "| – JIT % | 5.00 (5.00–5.00) | 40.0 (40.0–40.0) | – | – |");
+    assertContains(read(RESULTS), "| calls/s | 2,500 (2,000–4,000) |");
+    assertContains(read(RESULTS), "| One in flight, p50 ms | – | 7.00 (7.00–7.00) |");
+    assertContains(read(RESULTS), "| – JIT % | 5.00 (5.00–5.00) | 40.0 (40.0–40.0) | – |");
     assertFalse(read(RESULTS).contains("**"), "no warning");
     rounds("mesh: other load, %", 0, 6, 0);
     render();
     assertContains(
         read(RESULTS), "**Other load reached 6.00 % of the machine:** Engine over the TLS mesh");
+  }
+
+  @Test
+  void theReadmeLeavesOutDisturbedStarts() throws IOException {
+    threeRounds();
+    rounds("memory: other load, %", 0, 6, 6);
+    rounds("aeronMemory: other load, %", 6, 0, 6);
+    rounds("durable: other load, %", 6, 6, 6);
+    render();
+    assertContains(
+        read(README), "| Engine, in memory | 90,000 tx/s | 50,000 tx/s (Aeron Cluster) |");
+    assertContains(read(README), "(up to 3 each)");
+    assertFalse(read(README).contains("synced to disk"), read(README));
+  }
+
+  @Test
+  void theResultsHaveOnlyTheChosenStarts() throws IOException {
+    Programs.bench(root.resolve("hotshot-impl/testing/bench"), "rate=2000");
+    assertEquals(0, headline("--repeat=1", "--starts=memory,aeronMemory").exitCode());
+    assertContains(read(RESULTS), "| Engine in memory, tx/s | Aeron Cluster | 1.00 |");
+    assertFalse(
+        read(RESULTS).contains("SOFAJRaft") || read(RESULTS).contains("missing"), read(RESULTS));
   }
 
   @Test
@@ -169,11 +197,12 @@ class HeadlineTest {
 
   @Test
   void anInterruptedRunIsRenderedWithoutItsLastLine() throws IOException {
-    saved.append("0\tRounds\t5\n1\tmemory: tx/s\t5000\n1\tmesh: tx/s\t4");
+    allStarts(5);
+    saved.append("1\tmemory: tx/s\t5000\n1\tmesh: tx/s\t4");
     assertEquals(1, render().exitCode());
     assertContains(read(README), "| Engine, in memory | 5,000 tx/s | – (Aeron Cluster) |");
     assertContains(read(README), "(up to 5 each)");
-    assertContains(read(RESULTS), "| Engine over the TLS mesh, tx/s | The CDN | – |");
+    assertContains(read(RESULTS), "| Engine over the TLS mesh, tx/s | The plain CDN | – |");
   }
 
   @Test

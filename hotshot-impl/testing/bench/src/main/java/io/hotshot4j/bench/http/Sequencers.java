@@ -23,7 +23,6 @@ public final class Sequencers implements AutoCloseable {
   private static final String BY_HASH = "/v0/availability/transaction/hash/";
 
   private final Path bin;
-  private final boolean commitVotes;
   private final Workspace workspace = new Workspace();
   private final List<Integer> ports = Stream.generate(FreePorts::next).limit(MEMBERS + 1).toList();
 
@@ -39,10 +38,9 @@ public final class Sequencers implements AutoCloseable {
    *
    * @param minProposeTime null for the default
    */
-  public Sequencers(Path bin, @Nullable String minProposeTime, boolean commitVotes)
+  public Sequencers(Path bin, @Nullable String minProposeTime)
       throws IOException, InterruptedException {
     this.bin = bin;
-    this.commitVotes = commitVotes;
     List<String> options = new ArrayList<>(List.of("--num-nodes=" + MEMBERS, "--start-delay=0s"));
     if (minProposeTime != null) {
       options.add("--min-propose-time=" + minProposeTime);
@@ -74,9 +72,6 @@ public final class Sequencers implements AutoCloseable {
     List<String> command = new ArrayList<>(List.of(bin.resolve(program).toString()));
     command.addAll(List.of("--host=127.0.0.1", "--port=" + ports.get(index), "--log-level=warn"));
     command.addAll(List.of(options));
-    if (!commitVotes && index < MEMBERS) {
-      command.add("--commit-votes=false");
-    }
     return Child.startWithoutAnswers(program, command);
   }
 
