@@ -1,5 +1,4 @@
-// The example of doc/embedding/application.md; examples/guest/run runs it.
-// snippet:hello
+// The bare engines of doc/embedding/transports.md; examples/guest/run runs them.
 import io.hotshot4j.api.app.*;
 import io.hotshot4j.api.types.*;
 import io.hotshot4j.crypto.Ed25519;
@@ -27,4 +26,3 @@ void main() throws InterruptedException {
         .transport(network.endpoint(key.publicKey().toPeerId())).start().submit(Transaction.ofUtf8("hello"));
   for (var _ : keys) IO.println(decided.take());
 }
-// end:hello

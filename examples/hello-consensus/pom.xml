@@ -29,12 +29,10 @@
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-transport-nats</artifactId>
     </dependency>
-    <!-- snippet:micrometer -->
     <dependency>
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-micrometer</artifactId>
     </dependency>
-    <!-- end:micrometer -->
     <dependency>
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-rollup</artifactId>
@@ -51,13 +49,11 @@
       <version>1.0.9</version>
     </dependency>
     <!-- end:pkcs11 -->
-    <!-- snippet:testkit -->
     <dependency>
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-testkit</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- end:testkit -->
     <!-- snippet:simulator -->
     <dependency>
       <groupId>io.hotshot4j</groupId>

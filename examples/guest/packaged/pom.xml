@@ -34,12 +34,10 @@
 
   <build>
     <plugins>
-      <!-- snippet:surefire -->
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.7.0</version>
       </plugin>
-      <!-- end:surefire -->
       <!-- snippet:shade -->
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>

@@ -8,11 +8,9 @@ import java.nio.file.Path;
 /** Backs up or restores a member's blocks. The arguments are: backup|restore HOME FILE. */
 final class Backups {
   public static void main(String[] args) {
-    // snippet:tools
     ChainTools tools =
         ChainTools.of(NodeHome.of(Path.of(args[1])))
             .crypto(Secp256k1.verifier(), Secp256k1.quorumScheme());
-    // end:tools
     if (args[0].equals("backup")) {
       tools.backup(Path.of(args[2]));
     } else {

@@ -47,22 +47,18 @@ public final class Accounts implements SnapshotApplication {
     return decided.balance(name);
   }
 
-  // snippet:start
   @Override
   public BlockHeight onStart(BlockHeight lastDecided) {
     return new BlockHeight(height);
   }
 
-  // end:start
 
-  // snippet:commitment
   /** Lets the node refuse a state that does not belong to its chain. */
   @Override
   public Optional<Hash> stateCommitmentAtStart() {
     return Optional.of(decided.commitment());
   }
 
-  // end:commitment
 
   // snippet:objections
   /**

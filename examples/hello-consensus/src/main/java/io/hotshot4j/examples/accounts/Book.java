@@ -29,7 +29,6 @@ final class Book {
     return new Book(accounts);
   }
 
-  // snippet:replay
   /** Returns the state after a transfer, or empty if the transfer is invalid in this state. */
   Optional<Book> after(Transfer transfer) {
     Account from = accounts.get(transfer.from());
@@ -47,7 +46,6 @@ final class Book {
     return Optional.of(new Book(after));
   }
 
-  // end:replay
 
   /** Returns the reason why a transfer can never become valid, or empty if it still can. */
   Optional<String> objectionTo(Transfer transfer) {

@@ -41,7 +41,6 @@ public record Exchange(Account bank, int machineVersion)
     GOLD
   }
 
-  // snippet:calls
   sealed interface Call {
     long fee();
   }
@@ -60,14 +59,11 @@ public record Exchange(Account bank, int machineVersion)
     return Call.class;
   }
 
-  // end:calls
-  // snippet:result
   @Override
   public Optional<Class<? extends String>> resultType(int version) {
     return Optional.of(String.class);
   }
 
-  // end:result
   @Override
   public void genesis(Store state) {
     GOLD.add(state, bank, 1_000_000);

@@ -67,13 +67,11 @@ public final class Pkcs11Signer implements Signer {
 
   /** Generates a key pair on the token. The private key cannot be extracted. */
   public static void generate(PKCS11Token token, String label) throws TokenException {
-    // snippet:generate
     KeyPairTemplate pair =
         new KeyPairTemplate(CKK_EC_EDWARDS).labels(label).token(true).signVerify(true);
     pair.publicKey().ecParams(ED25519.toByteArray());
     pair.privateKey().private_(true).sensitive(true).extractable(false);
     token.generateKeyPair(new Mechanism(CKM_EC_EDWARDS_KEY_PAIR_GEN), pair);
-    // end:generate
   }
 
   private long findPrivateKey() throws TokenException {
@@ -94,7 +92,6 @@ public final class Pkcs11Signer implements Signer {
     return publicKey;
   }
 
-  // snippet:sign
   @Override
   public CompletionStage<Signature> sign(Statement statement) {
     byte[] message = statement.encoded().toByteArray();
@@ -119,5 +116,4 @@ public final class Pkcs11Signer implements Signer {
       return token.sign(new Mechanism(CKM_EDDSA), privateKey, message);
     }
   }
-  // end:sign
 }

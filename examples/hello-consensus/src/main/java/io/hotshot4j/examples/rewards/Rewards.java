@@ -56,7 +56,6 @@ public final class Rewards implements Application {
     return Map.copyOf(decided.coins());
   }
 
-  // snippet:stamp
   @Override
   public void setProposerSchedule(ProposerSchedule schedule) {
     proposers = schedule;
@@ -80,7 +79,6 @@ public final class Rewards implements Application {
     return before.after(block.header().timestampMillis(), proposer);
   }
 
-  // end:stamp
 
   @Override
   public CompletionStage<Void> onDecide(DecidedBlock block) {

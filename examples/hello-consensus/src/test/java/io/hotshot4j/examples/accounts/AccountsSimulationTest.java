@@ -13,14 +13,12 @@ class AccountsSimulationTest {
   @Tag("slow")
   @Test
   void keepsUpWithASlowDatabase() {
-    // snippet:costs
     ApplicationSimulation.of(() -> new Accounts(BALANCES))
         .initialState(Accounts.initialState(BALANCES))
         .transactions(number -> Transaction.ofUtf8("alice " + (number + 1) + " bob 1"))
         .transactionCost(_ -> Duration.ofMillis(10))
         .commitTime(Duration.ofMillis(300))
         .run();
-    // end:costs
   }
 
   @Tag("slow")

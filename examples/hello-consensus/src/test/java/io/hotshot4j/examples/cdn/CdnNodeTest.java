@@ -85,9 +85,7 @@ class CdnNodeTest {
     network.stop(3);
     NodeOptions options = LocalNetwork.options();
     NodeHome home = NodeHome.of(network.member(3).directory());
-    // snippet:rejoin
     home.nextStart().rejoin();
-    // end:rejoin
     assertTrue(
         network.start(3, network.member(3), options).node().status().rejoining().isPresent());
     network.start(2, network.member(2), options);
@@ -114,10 +112,8 @@ class CdnNodeTest {
   void metersFollowTheNodeAndAreInTheGuide() throws IOException {
     HotShotNode engine = network.node(0);
     MeterRegistry registry = new SimpleMeterRegistry();
-    // snippet:meters
     HotShotMeters.of(engine).bindTo(registry);
     double height = registry.get("hotshot.height.decided").gauge().value();
-    // end:meters
     network.transfer();
     network.transfer();
     assertTrue(registry.get("hotshot.height.decided").gauge().value() > height);

@@ -63,7 +63,6 @@ public final class LocalNetwork implements AutoCloseable {
         Genesis.of(Committee.ofEqualStake(keys))
             .withChainId(7)
             .withInitialState(Accounts.initialState(BALANCES));
-    // snippet:server
     Timing timing =
         Timing.defaults()
             .withViewTimeout(Duration.ofMillis(500))
@@ -75,15 +74,12 @@ public final class LocalNetwork implements AutoCloseable {
             .withTiming(timing)
             .withStartDelay(Duration.ZERO);
     CdnServer server = CdnServer.start(options, Ed25519.verifier());
-    // end:server
     this.genesis = genesis;
     this.server = server;
   }
 
   static NodeOptions options() {
-    // snippet:snapshots
     NodeOptions options = NodeOptions.defaults().withRetainedBlocks(4);
-    // end:snapshots
     return options.withSnapshotEvery(10);
   }
 
@@ -100,9 +96,7 @@ public final class LocalNetwork implements AutoCloseable {
     for (int i = 0; i < suites.size(); i++) {
       NodeHome home = NodeHome.of(member(i).directory());
       CryptoSuite suite = suites.get(i);
-      // snippet:mark
       home.nextStart().markNewKey(suite.signer().publicKey());
-      // end:mark
     }
     List<Callable<Running>> starts = new ArrayList<>();
     IntStream.range(0, suites.size())

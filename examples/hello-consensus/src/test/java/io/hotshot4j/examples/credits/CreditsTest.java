@@ -72,7 +72,6 @@ class CreditsTest {
 
   @Test
   void aLocalClusterDeliversMessages() {
-    // snippet:cluster
     try (var cluster = LocalCluster.start(4, new Credits(CONTRACT))) {
       MessageReceipt bad = cluster.deliverL1Message(CONTRACT, 0, Bytes.ofUtf8("alice five"));
       assertTrue(bad.failure().orElseThrow().contains("NumberFormatException"));
@@ -80,19 +79,16 @@ class CreditsTest {
       cluster.deliverL1Message(CONTRACT, 0, Bytes.ofUtf8("alice 5"));
       assertEquals(4, cluster.node(1).execute(Transaction.ofUtf8("alice")).join().result());
     }
-    // end:cluster
   }
 
   @Test
   @Tag("slow")
   void theSimulationDeliversMessages() {
-    // snippet:simulation
     ApplicationSimulation.ofStateMachine(() -> new Credits(CONTRACT))
         .l1Messages(index -> new L1Message(index, CONTRACT, 0, 0, Bytes.ofUtf8("alice 5")))
         .transactions(_ -> Transaction.ofUtf8("alice"))
         .seed(1)
         .run();
-    // end:simulation
   }
 
   private StateBuilder<Long> builder(int member, Genesis genesis) {
@@ -133,7 +129,6 @@ class CreditsTest {
       assertEquals(i == 0, receipt.failure().isPresent());
     }
 
-    // snippet:outcome
     String outcome =
         node.read(
                 Consistency.LINEARIZABLE,
@@ -145,7 +140,6 @@ class CreditsTest {
                             .map(height -> "failed at " + height)
                             .orElse("done"))
             .join();
-    // end:outcome
     assertTrue(outcome.startsWith("failed at"), outcome);
     for (ReplicatedState<Long> each : nodes) {
       assertEquals(
@@ -168,9 +162,7 @@ class CreditsTest {
     URI provider = l1.provider().url();
     Executable start =
         () -> {
-          // snippet:follow
           ReplicatedState<Long> node = builder.followL1(inbox, provider).start();
-          // end:follow
           nodes.add(node);
         };
     return String.valueOf(assertThrows(HotShotException.class, start).getMessage());

@@ -148,10 +148,8 @@ class ExchangeTest {
     MessageReceipt stranger = cluster.deliverL1Message(RECIPIENT.bytes(), 0, theft);
     assertTrue(stranger.failure().orElseThrow().contains("too little cash"));
 
-    // snippet:force
     Bytes withdraw = Codec.of(Call.class).encode(new Withdraw(1, wallet, 99));
     MessageReceipt receipt = cluster.deliverL1Message(wallet.bytes(), 0, withdraw);
-    // end:force
     assertEquals(Optional.empty(), receipt.failure());
     assertEquals(0L, (long) read(state -> CASH.value(state, wallet)));
     assertEquals(

@@ -229,11 +229,9 @@ class JavaClientTest {
       lies = List.of(lie);
       assertEquals(real, wallet.unpaidClaims(0));
     }
-    // snippet:claim
     for (Claim claim : wallet.unpaidClaims(0)) {
       wallet.claim(claim);
     }
-    // end:claim
     assertEquals(List.of(), wallet.unpaidClaims(0));
     assertEquals(737, observer.bridgeGwei());
   }

@@ -58,7 +58,6 @@ class RegistryTest {
   }
 
   @Nested
-  // snippet:kit
   class CommitteeRule extends CommitteeTck {
     @Override
     protected Application application() {
@@ -71,5 +70,4 @@ class RegistryTest {
       return List.of(order.signedBy(Ed25519.signer(ADMINISTRATOR), genesis));
     }
   }
-  // end:kit
 }

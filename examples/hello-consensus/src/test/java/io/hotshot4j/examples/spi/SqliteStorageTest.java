@@ -5,7 +5,6 @@ import io.hotshot4j.testkit.ConsensusStorageTck;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 
-// snippet:kit
 class SqliteStorageTest extends ConsensusStorageTck {
   @TempDir private Path directory = Path.of(".");
 
@@ -14,4 +13,3 @@ class SqliteStorageTest extends ConsensusStorageTck {
     return new SqliteStorage(directory.resolve("consensus.db"));
   }
 }
-// end:kit

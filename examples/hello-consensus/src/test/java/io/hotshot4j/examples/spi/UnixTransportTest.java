@@ -5,7 +5,6 @@ import io.hotshot4j.transport.Transport;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 
-// snippet:kit
 class UnixTransportTest extends TransportTck {
   @TempDir private Path directory = Path.of(".");
 
@@ -14,4 +13,3 @@ class UnixTransportTest extends TransportTck {
     return new UnixTransport(peer(number), directory, "node" + number);
   }
 }
-// end:kit

@@ -92,14 +92,12 @@ class ProofOfStakeTest extends ApplicationTck {
     return ((ProofOfStake) application).ledger.commitment();
   }
 
-  // snippet:kit
   @Override
   protected boolean submitToOwnPool(Application application, List<Transaction> transactions) {
     transactions.forEach(((ProofOfStake) application)::submit);
     return true;
   }
 
-  // end:kit
 
   // snippet:keys
   @Override

@@ -84,12 +84,10 @@ class NodeGuideTest {
       while (!node.readiness().isReady() && !Thread.currentThread().isInterrupted()) {
         LockSupport.parkNanos(10_000_000);
       }
-      // snippet:use
       NodeReadiness readiness = node.readiness(); // if not ready, detail() says why
       if (readiness.isReady()) {
         node.engine().submitForReceipt(Transaction.ofUtf8(text)).toCompletableFuture().join();
       }
-      // end:use
       assertTrue(readiness.isReady(), readiness::detail);
     } finally {
       starts.forEach(start -> start.thenAccept(Node::close).exceptionally(_ -> null).join());

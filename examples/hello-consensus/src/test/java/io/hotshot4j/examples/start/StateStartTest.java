@@ -97,9 +97,7 @@ class StateStartTest {
   void memory() throws Exception {
     MemoryNetwork network = MemoryNetwork.create();
     exercise((builder, _) -> {
-      // snippet:memory
       builder.transport(run -> network.endpoint(run.id()));
-      // end:memory
     });
   }
 

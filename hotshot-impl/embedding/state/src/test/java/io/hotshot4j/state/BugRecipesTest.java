@@ -80,9 +80,7 @@ class BugRecipesTest {
   void aRuleChangesAtAHeightAndOldBlocksStillReplay() {
     StateMachine<Long> changed =
         (state, _, block) -> {
-          // snippet:change
           long fee = block.height().value() >= NEW_FEE_HEIGHT ? 2 : 1;
-          // end:change
           state.add("fees", fee);
           return Outcome.done(fee);
         };
@@ -104,11 +102,9 @@ class BugRecipesTest {
   void allMembersStopInOneStateFromWhichANewNetworkContinues() {
     StateMachine<Long> stopping =
         (state, call, block) -> {
-          // snippet:stop
           if (block.height().value() > LAST_HEIGHT) {
             return Outcome.never("the network has stopped");
           }
-          // end:stop
           return COUNTER.execute(state, call, block);
         };
     AtomicLong count = new AtomicLong();
@@ -124,10 +120,8 @@ class BugRecipesTest {
               });
       assertTrue(refusal.toString().contains("the network has stopped"), refusal.toString());
       for (ReplicatedState<Long> node : cluster.nodes()) {
-        // snippet:read
         Consistency stopped = Consistency.atLeast(new BlockHeight(LAST_HEIGHT));
         List<String> agreed = node.read(stopped, state -> export(state)).join();
-        // end:read
         exports.add(agreed);
       }
     }
@@ -163,10 +157,8 @@ class BugRecipesTest {
     assertNotEquals(0, count);
     StateMachine<Long> machine = new Continued(agreed);
     List<PublicKey> newKeys = keys("new");
-    // snippet:genesis
     Genesis larger = Genesis.of(Committee.ofEqualStake(newKeys)).withMaxBlockBytes(8 << 20);
     Genesis genesis = StateRules.newest(larger, machine);
-    // end:genesis
     var node = start(machine, Backend.memory(), genesis, "new");
     assertEquals(count + 1, node.execute(CALL).join().result());
   }
@@ -236,9 +228,7 @@ class BugRecipesTest {
     assertTrue(failure.toString().contains("take a snapshot now"), failure.toString());
 
     ReplicatedState<Long> node = nodes.get(0);
-    // snippet:snapshot
     BlockHeight height = node.engine().takeSnapshot().toCompletableFuture().join();
-    // end:snapshot
     assertTrue(height.compareTo(bad) >= 0);
     Files.move(directory.resolve("d/consensus"), directory.resolve("old"));
     var copy = start(faulty, Backend.memory(), genesis, "d");

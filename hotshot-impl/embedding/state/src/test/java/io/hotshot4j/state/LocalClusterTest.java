@@ -175,9 +175,7 @@ class LocalClusterTest {
     Transaction call = Transaction.ofUtf8("when");
     try (var cluster = LocalCluster.start(size, new Dated())) {
       Instant due = cluster.node(0).execute(call).join().result().plus(Duration.ofDays(30));
-      // snippet:time
       cluster.advanceTime(Duration.ofDays(30));
-      // end:time
       for (var node : cluster.nodes()) {
         assertTrue(
             node.read(Consistency.LOCAL, it -> it.getLong("time")).join() >= due.toEpochMilli());

@@ -73,9 +73,7 @@ class StateBackupTest {
 
   private static void assertContinues(Path at, long count) {
     NodeHome home = NodeHome.of(at);
-    // snippet:force
     home.nextStart().forceRejoin(home.genesis().orElseThrow(), home.publicKey());
-    // end:force
     try (ReplicatedState<Long> node = builder(at).start()) {
       assertEquals(count + 1, add(node));
     }
@@ -90,14 +88,10 @@ class StateBackupTest {
   void aCompleteChainIsReplayed() {
     try (ReplicatedState<Long> node = builder(home).start()) {
       add(node);
-      // snippet:backup
       ReplicatedState.chainTools(home).backupWithKey(file);
-      // end:backup
       add(node);
     }
-    // snippet:restore
     Restored restored = ReplicatedState.chainTools(newHome).restore(file);
-    // end:restore
     assertTrue(restored.needsForce());
     assertContinues(newHome, 1);
   }

@@ -441,9 +441,7 @@ class StateReplayTest {
       } while (ReplicatedState.chainTools(home).check(_ -> {}).first() == 1);
       node.read(Consistency.LINEARIZABLE, _ -> true).join();
       assertRefused("tested nothing", () -> StateReplay.of(home, TURKISH).run(Backend.memory()));
-      // snippet:from
       ReplayReport done = StateReplay.of(home, machine).from(node).run(Backend.memory());
-      // end:from
       assertTrue(done.first() > 1 && done.calls() >= 2, done::toString);
       assertEquals(
           1, StateReplay.of(home, machine).from(node).after(title).run(Backend.memory()).calls());

@@ -31,7 +31,6 @@ class QueryStoreTest {
       store.application().onStart(new BlockHeight(0));
       store.application().onDecide(block).toCompletableFuture().join();
     }
-    // snippet:read
     try (QueryStore store = QueryStore.open(directory, GENESIS)) {
       BlockReader reader = store.reader();
       assertEquals(1, reader.height());
@@ -40,7 +39,6 @@ class QueryStoreTest {
       assertEquals(Optional.of(block.payload()), reader.blockAt(1).orElseThrow().payload());
       assertEquals(Optional.empty(), reader.blockAt(2));
     }
-    // end:read
     try (QueryStore store = QueryStore.open(directory, GENESIS)) {
       assertEquals(new BlockHeight(1), store.application().onStart(new BlockHeight(1)));
       assertEquals(1, store.reader().height());

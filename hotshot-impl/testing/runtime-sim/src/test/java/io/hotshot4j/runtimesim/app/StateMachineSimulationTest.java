@@ -207,17 +207,14 @@ class StateMachineSimulationTest {
           seen.add(block.client());
           return Outcome.done(0L);
         };
-    // snippet:clients
     ApplicationSimulation.ofStateMachine(machine)
         .transactions(number -> Transaction.ofUtf8(number % 5 == 0 ? "mint" : "pay"))
         .clients(number -> number % 5 == 0 ? admin : account)
         .seed(1)
         .run();
-    // end:clients
     assertEquals(Set.of(admin, account), seen);
   }
 
-  // snippet:supplier
   static class Voting implements Supplier<ApplicationSimulation<?>> {
     @Override
     public ApplicationSimulation<?> get() {
@@ -225,7 +222,6 @@ class StateMachineSimulationTest {
     }
   }
 
-  // end:supplier
 
   static class FirstOfAMap implements Supplier<ApplicationSimulation<?>> {
     @Override
@@ -246,9 +242,7 @@ class StateMachineSimulationTest {
   @Test
   @Tag("slow")
   void aDeterministicMachinePassesInFreshJvms() {
-    // snippet:fresh
     ApplicationSimulation.runInFreshJvms(Voting.class);
-    // end:fresh
   }
 
   @Test

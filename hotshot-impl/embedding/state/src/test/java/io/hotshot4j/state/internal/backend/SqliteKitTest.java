@@ -6,7 +6,6 @@ import io.hotshot4j.testkit.StateBackendTck;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 
-// snippet:kit
 class SqliteKitTest extends StateBackendTck {
   @TempDir private Path directory = Path.of(".");
 
@@ -15,4 +14,3 @@ class SqliteKitTest extends StateBackendTck {
     return Backend.jdbc("jdbc:sqlite:" + directory.resolve("state.db"));
   }
 }
-// end:kit

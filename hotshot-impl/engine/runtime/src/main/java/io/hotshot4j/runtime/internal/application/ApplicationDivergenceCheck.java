@@ -245,7 +245,7 @@ public final class ApplicationDivergenceCheck implements BlockExecutionStrategy 
                 "cannot confirm the application's state yet: "
                     + what
                     + ". No action is needed if the node becomes ready. Otherwise its state may have"
-                    + " diverged; see doc/embedding/recovery.md#a-diverged-state");
+                    + " diverged; see doc/embedding/bugs.md#find-the-difference");
       }
       doubt = Optional.of(what);
       return Optional.empty();
