@@ -52,13 +52,11 @@ public final class Accounts implements SnapshotApplication {
     return new BlockHeight(height);
   }
 
-
   /** Lets the node refuse a state that does not belong to its chain. */
   @Override
   public Optional<Hash> stateCommitmentAtStart() {
     return Optional.of(decided.commitment());
   }
-
 
   // snippet:objections
   /**

@@ -46,7 +46,6 @@ final class Book {
     return Optional.of(new Book(after));
   }
 
-
   /** Returns the reason why a transfer can never become valid, or empty if it still can. */
   Optional<String> objectionTo(Transfer transfer) {
     Account from = accounts.get(transfer.from());

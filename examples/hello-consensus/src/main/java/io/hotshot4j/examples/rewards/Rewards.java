@@ -79,7 +79,6 @@ public final class Rewards implements Application {
     return before.after(block.header().timestampMillis(), proposer);
   }
 
-
   @Override
   public CompletionStage<Void> onDecide(DecidedBlock block) {
     decided = execute(decided, block.block());

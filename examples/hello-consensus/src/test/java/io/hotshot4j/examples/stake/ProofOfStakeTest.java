@@ -98,7 +98,6 @@ class ProofOfStakeTest extends ApplicationTck {
     return true;
   }
 
-
   // snippet:keys
   @Override
   protected CryptoSuite memberCrypto(int member) {

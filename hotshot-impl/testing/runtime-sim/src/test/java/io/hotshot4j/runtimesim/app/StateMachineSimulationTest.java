@@ -222,7 +222,6 @@ class StateMachineSimulationTest {
     }
   }
 
-
   static class FirstOfAMap implements Supplier<ApplicationSimulation<?>> {
     @Override
     public ApplicationSimulation<?> get() {
