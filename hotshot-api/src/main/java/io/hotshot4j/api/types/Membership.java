@@ -248,6 +248,13 @@ public final class Membership {
 
   @Override
   public String toString() {
-    return "epoch " + epoch + " (" + committee + ", protocol version " + protocolVersion() + ")";
+    return "epoch "
+        + epoch
+        + " ("
+        + committee
+        + ", protocol version "
+        + protocolVersion()
+        + (limits.equals(genesis.limits()) ? "" : ", blocks of up to " + limits)
+        + ")";
   }
 }

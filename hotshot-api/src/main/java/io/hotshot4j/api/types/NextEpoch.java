@@ -62,6 +62,13 @@ public final class NextEpoch {
         encode(SIGNATURE_LISTS_WITH_RAISE, committee, registrations));
   }
 
+  /**
+   * Returns the declaration of an epoch with the same version and committee, and unchanged limits.
+   */
+  public NextEpoch withoutRaise() {
+    return raisedLimits.isEmpty() ? this : of(protocolVersion, committee);
+  }
+
   private static Bytes encode(int scheme, Committee committee, List<Bytes> registrations) {
     CanonicalWriter writer = new CanonicalWriter(5 + 48 * committee.size());
     writer.u8(scheme).i32(committee.size());

@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
@@ -74,6 +75,41 @@ class EpochsTest {
             .mapToObj(h -> epochs.at(new BlockHeight(h)).epoch().value())
             .toList());
     assertEquals(key(6), epochs.leader(second.epoch(), new View(5)).key());
+  }
+
+  @Test
+  void aRaiseAppliesFromTheNextEpochOnAndStays() throws DecodeException {
+    Genesis genesis = GENESIS.withProtocolVersion(4);
+    Epochs raising = new Epochs(genesis, QUORUMS);
+    BlockLimits higher = genesis.limits().withMaxBlockBytes(8 << 20);
+    NextEpoch raise = raising.latest().nextEpoch(4, genesis.committee(), higher);
+    assertEquals(
+        Optional.empty(), raising.add(EpochEnd.decode(end(raising.latest(), raise, 1).encoded())));
+    assertRefused("stay the same", raising.add(end(raising.latest(), raise, 1)));
+    assertRefused(
+        "only rise", raising.add(end(raising.latest(), raise.raisingTo(genesis.limits()), 1)));
+    assertEquals(
+        Optional.empty(), raising.add(end(raising.latest(), NextEpoch.of(4, committee(9)), 1)));
+
+    assertEquals(
+        List.of(genesis.limits(), higher, higher),
+        LongStream.of(1, 2, 3).mapToObj(h -> raising.at(new BlockHeight(h)).limits()).toList());
+  }
+
+  @Test
+  void anEndingBlockHasTheOldLimits() {
+    Genesis genesis = GENESIS.withProtocolVersion(4).withMaxBlockBytes(1024);
+    Membership first = Membership.of(genesis);
+    NextEpoch raise =
+        first.nextEpoch(4, genesis.committee(), genesis.limits().withMaxBlockBytes(4096));
+    int room = 1024 - raise.encodedLength();
+    for (int length : List.of(room, room + 1)) {
+      var header = new BlockHeader(Hash.ZERO, length, 1, Hash.ZERO, 1, Hash.ZERO, Bytes.EMPTY);
+      Block ending = child(first, first.root(), 1, header.ending(raise));
+      Leaf closing = child(first, ending, 1, BlockHeader.closing()).leaf();
+      var end = new EpochEnd(ending, List.of(closing), certify(first, closing));
+      assertEquals(length > room, new Epochs(genesis, QUORUMS).add(end).isPresent());
+    }
   }
 
   @Test

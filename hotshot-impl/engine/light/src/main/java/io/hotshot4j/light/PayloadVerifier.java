@@ -78,7 +78,7 @@ public final class PayloadVerifier {
       return Optional.empty();
     }
     try {
-      Payload payload = Payload.decode(encoded, genesis.maxTransactions());
+      Payload payload = Payload.decode(encoded, header.transactionCount());
       NamespaceTree tree = NamespaceTree.of(payload);
       boolean matches =
           payload.transactions().size() == header.transactionCount()

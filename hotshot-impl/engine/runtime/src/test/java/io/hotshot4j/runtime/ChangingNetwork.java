@@ -9,6 +9,7 @@ import io.hotshot4j.api.NodeRemovedException;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
@@ -22,6 +23,7 @@ import io.hotshot4j.runtime.internal.DefaultHotShotNode;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.VoteBroadcastPolicy;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
+import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.lane.SystemScheduling;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessageCodec;
@@ -31,6 +33,8 @@ import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.memory.MemoryNetwork;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -59,6 +63,10 @@ final class ChangingNetwork implements AutoCloseable {
   final Map<Integer, ConsensusStorage> storages = new TreeMap<>();
   final Map<Integer, HotShotNode> nodes = new TreeMap<>();
   final Set<String> submitted = new TreeSet<>();
+
+  /** The heaps that nodes report in place of the JVM's. */
+  final Map<Integer, Long> heapBytes = new TreeMap<>();
+
   NodeOptions options = TestNetwork.OPTIONS;
   EpochSettings settings = EpochSettings.defaults();
 
@@ -109,10 +117,29 @@ final class ChangingNetwork implements AutoCloseable {
       starting.put(
           index,
           CompletableFuture.supplyAsync(
-              () -> DefaultHotShotNode.start(components, new SystemScheduling("node" + index)),
+              () -> DefaultHotShotNode.start(components, scheduling(index)),
               task -> new Thread(task).start()));
     }
     starting.forEach((index, node) -> nodes.put(index, node.join()));
+  }
+
+  private Scheduling scheduling(int index) {
+    Scheduling real = new SystemScheduling("node" + index);
+    Long heap = heapBytes.get(index);
+    if (heap == null) {
+      return real;
+    }
+    return (Scheduling)
+        Proxy.newProxyInstance(
+            Scheduling.class.getClassLoader(),
+            new Class<?>[] {Scheduling.class},
+            (_, method, arguments) -> {
+              try {
+                return method.getName().equals("heapBytes") ? heap : method.invoke(real, arguments);
+              } catch (InvocationTargetException e) {
+                throw Objects.requireNonNull(e.getCause());
+              }
+            });
   }
 
   private Transport endpoint(int index) {
@@ -158,6 +185,12 @@ final class ChangingNetwork implements AutoCloseable {
   /** Has the next leader name these members. */
   void name(int... members) {
     wanted = Roster.naming(members);
+    nodes.values().forEach(HotShotNode::requestBlock);
+  }
+
+  /** Has the next leader name these limits and members. */
+  void name(BlockLimits limits, int... members) {
+    wanted = Roster.naming(limits, members);
     nodes.values().forEach(HotShotNode::requestBlock);
   }
 

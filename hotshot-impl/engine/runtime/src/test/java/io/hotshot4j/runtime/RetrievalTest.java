@@ -153,7 +153,7 @@ class RetrievalTest {
               log,
               outbound,
               _ -> true,
-              it -> PayloadCommitmentCheck.of(APPLICATION, genesis, it),
+              it -> PayloadCommitmentCheck.of(APPLICATION, it),
               time,
               this,
               it -> it.want(missing, false),

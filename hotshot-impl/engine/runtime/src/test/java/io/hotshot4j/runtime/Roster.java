@@ -6,11 +6,13 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -19,8 +21,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** A ledger whose state is the set of keys that should be members, which any leader may replace. */
+/**
+ * A ledger whose state is the set of keys that should be members and the limits of a block, which
+ * any leader may replace.
+ */
 class Roster extends DispersedLedger {
+  private static final int LIMITS_AT = 16;
+
   private final List<PublicKey> keys;
   private final Supplier<Hash> wanted;
   volatile long restoredAt;
@@ -35,6 +42,19 @@ class Roster extends DispersedLedger {
     byte[] state = new byte[Hash.LENGTH];
     Arrays.stream(members).forEach(member -> state[member] = 1);
     return Hash.of(state);
+  }
+
+  /** Returns the state that also names these limits. */
+  static Hash naming(BlockLimits limits, int... members) {
+    ByteBuffer state = ByteBuffer.wrap(naming(members).toByteArray()).position(LIMITS_AT);
+    return Hash.of(state.putInt(limits.maxBlockBytes()).putInt(limits.maxTransactions()).array());
+  }
+
+  @Override
+  public Optional<BlockLimits> limits(StateRef after) {
+    ByteBuffer state = ByteBuffer.wrap(after.commitment().toByteArray()).position(LIMITS_AT);
+    int bytes = state.getInt();
+    return bytes == 0 ? Optional.empty() : Optional.of(new BlockLimits(bytes, state.getInt()));
   }
 
   @Override

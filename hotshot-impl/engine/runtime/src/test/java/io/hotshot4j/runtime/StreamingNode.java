@@ -177,6 +177,6 @@ final class StreamingNode {
     PayloadAssignment assignment =
         PayloadAssignment.of(NETWORK.genesis, NETWORK.keys.getFirst().publicKey());
     return snapshots.downloads(
-        BlockHeight.GENESIS, PayloadCommitmentCheck.of(tally, NETWORK.genesis, assignment), 0);
+        BlockHeight.GENESIS, PayloadCommitmentCheck.of(tally, assignment), 0);
   }
 }

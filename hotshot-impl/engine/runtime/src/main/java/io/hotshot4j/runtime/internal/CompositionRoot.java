@@ -24,7 +24,7 @@ import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.context.ViewsAbandonedByRecovery;
 import io.hotshot4j.runtime.internal.epoch.EpochEndVotingPolicy;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
-import io.hotshot4j.runtime.internal.epoch.NextCommitteeQuery;
+import io.hotshot4j.runtime.internal.epoch.NextEpochQuery;
 import io.hotshot4j.runtime.internal.epochswitch.EpochSwitch;
 import io.hotshot4j.runtime.internal.epochswitch.PendingEpochChangeTracker;
 import io.hotshot4j.runtime.internal.forwarding.DroppedTransactionReporter;
@@ -231,7 +231,7 @@ final class CompositionRoot {
               .run(height, base.startup.knownCommitment(), isEmpty, lane);
       var execution = new ApplicationDivergenceCheck(mode.execution(), states, lane, setting);
 
-      var named = new NextCommitteeQuery(app, own.crypto().verifier(), node.reporter()::trouble);
+      var named = new NextEpochQuery(app, own.crypto().verifier(), node.reporter()::trouble);
       change =
           new PendingEpochChangeTracker(
               node, base.loop, base.forwarder, base.guard, base.attestations, named);
@@ -267,7 +267,7 @@ final class CompositionRoot {
               node,
               application.outage(),
               change::status,
-              due -> change.book().proposal(due.committee()).isPresent());
+              due -> change.book().proposal(due.committee(), due.limits()).isPresent());
       durable = new DurableHeightTracker(app, node::nanoTime, node.reporter()::trouble);
       SnapshotManager snapshots = base.startup.snapshots();
       // Peers and replays that restore a node's snapshot need the blocks above it, whatever state

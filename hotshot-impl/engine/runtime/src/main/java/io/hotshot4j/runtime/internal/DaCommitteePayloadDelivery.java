@@ -67,8 +67,7 @@ record DaCommitteePayloadDelivery(
             log,
             node.net().outbound(),
             node.net().peers()::isPresent,
-            assignment ->
-                PayloadCommitmentCheck.of(application, node.components().genesis(), assignment),
+            assignment -> PayloadCommitmentCheck.of(application, assignment),
             node.scheduling(),
             this,
             retrieves ? this::askForMissing : _ -> {},

@@ -128,7 +128,7 @@ final class EngineCoordinator implements ReplicaLoop.Handler {
   private void onEpoch(EpochContext next) {
     Membership membership = next.membership();
     node.reporter().setCommittee(membership.committee());
-    base.memory.begin(next.assignment());
+    base.memory.begin(next.assignment(), membership.limits());
     applying.application.begin(membership, next.assignment().self());
     base.forwarder.onEpoch(next);
     base.slowMember.clear();

@@ -6,6 +6,7 @@ import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.app.VoteContext;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
@@ -83,7 +84,7 @@ public final class ApplicationLane {
     this.pool = context.pool();
     this.states = states;
     this.reads = new UnfinishedCallbacks(lane);
-    this.unapplied = new UnappliedPayloads(genesis);
+    this.unapplied = new UnappliedPayloads(membership.limits());
     this.replica = replica;
     this.trouble = context.trouble();
     this.failures = new CallbackFailureReporter(trouble, scheduling::nanoTime);
@@ -96,7 +97,7 @@ public final class ApplicationLane {
         new PeerClockEstimator(membership, memory.assignment().self(), states.decidedView());
     this.builder =
         new BlockBuilder(
-            context, execution::validate, genesis, scheduling, memory, () -> time, epochs, reads);
+            context, execution::validate, scheduling, memory, () -> time, epochs, reads);
   }
 
   /**
@@ -222,7 +223,8 @@ public final class ApplicationLane {
       BooleanSupplier abandoned,
       Runnable failed) {
     Block block = effect.block();
-    Optional<String> objection = validator.objection(block, parent.block(), payload);
+    BlockLimits limits = epochs.after(parent.block()).limits();
+    Optional<String> objection = validator.objection(block, parent.block(), payload, limits);
     if (objection.isEmpty() && effect.checkClock()) {
       long parentMillis = parent.block().header().timestampMillis();
       long present = time.present(parentMillis, scheduling.wallMillis());
@@ -441,6 +443,7 @@ public final class ApplicationLane {
     time = time.in(next, self);
     outage().onEpoch();
     lane.execute(() -> {
+      unapplied.setLimits(next.limits());
       pool.onEpochEnded();
       context.poolChanged().run();
     });

@@ -8,7 +8,6 @@ import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
-import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.NextEpoch;
@@ -58,7 +57,6 @@ final class BlockBuilder {
   private final ApplicationCallDependencies context;
   private final Optional<Screening> screening;
   private final Validation validation;
-  private final Genesis genesis;
   private final Scheduling scheduling;
   private final Supplier<PeerClockEstimator> time;
   private final UnfinishedCallbacks reads;
@@ -81,7 +79,6 @@ final class BlockBuilder {
   BlockBuilder(
       ApplicationCallDependencies context,
       Validation validation,
-      Genesis genesis,
       Scheduling scheduling,
       PayloadAndShareCache memory,
       Supplier<PeerClockEstimator> time,
@@ -92,10 +89,9 @@ final class BlockBuilder {
     this.drafts = new DraftRequester(context, scheduling::nanoTime);
     this.screening = context.application().screening();
     this.validation = validation;
-    this.genesis = genesis;
     this.scheduling = scheduling;
     this.time = time;
-    this.maker = new DraftToBlockConverter(context.application(), genesis, memory);
+    this.maker = new DraftToBlockConverter(context.application(), memory);
     this.epochs = epochs;
   }
 
@@ -214,9 +210,10 @@ final class BlockBuilder {
         this.highQc = highQc;
         this.onDraft = onDraft;
         end = epochs.endToPropose(membership.epoch(), parent.reference());
-        maxPayloadBytes = maker.maxPayloadBytes(end);
+        maxPayloadBytes =
+            membership.limits().maxBlockBytes() - end.map(NextEpoch::encodedLength).orElse(0);
         boolean allowsPayload = !mustBeEmpty() && attempts.allowsPayload(end.isPresent());
-        maxTransactions = allowsPayload ? genesis.maxTransactions() : 0;
+        maxTransactions = allowsPayload ? membership.limits().maxTransactions() : 0;
         empty = maker.emptyHeader(timestamp(), parentState);
       }
 
@@ -292,7 +289,7 @@ final class BlockBuilder {
        */
       private void complete(BlockDraft draft, boolean validates, Consumer<BlockBuildOutcome> next) {
         Payload payload = draft.payload();
-        Optional<String> excess = maker.excess(payload, end);
+        Optional<String> excess = excess(payload);
         if (excess.isPresent()) {
           next.accept(new Failed(Cause.TOO_LARGE, "build", excess.get()));
           return;
@@ -337,6 +334,18 @@ final class BlockBuilder {
                 }
               });
         }
+      }
+
+      /** Returns how a payload exceeds the limits of this block, if it does. */
+      private Optional<String> excess(Payload payload) {
+        int count = payload.transactions().size();
+        int length = payload.encoded().length();
+        int maxCount = membership.limits().maxTransactions();
+        return count > maxCount || length > maxPayloadBytes
+            ? Optional.of(
+                "returned %d transactions and %d bytes, but the limits are %d and %d"
+                    .formatted(count, length, maxCount, maxPayloadBytes))
+            : Optional.empty();
       }
 
       @Override

@@ -4,7 +4,6 @@ import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.BlockDraft;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.Payload;
@@ -22,19 +21,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Turns the application's drafts into blocks. Any thread. */
-record DraftToBlockConverter(
-    Application application, Genesis genesis, PayloadAndShareCache memory) {
-
-  /** Returns how a payload exceeds the limits of a block, if it does. */
-  Optional<String> excess(Payload payload, Optional<NextEpoch> end) {
-    int count = payload.transactions().size();
-    int length = payload.encoded().length();
-    return count > genesis.maxTransactions() || length > maxPayloadBytes(end)
-        ? Optional.of(
-            "returned %d transactions and %d bytes, but the limits are %d and %d"
-                .formatted(count, length, genesis.maxTransactions(), maxPayloadBytes(end)))
-        : Optional.empty();
-  }
+record DraftToBlockConverter(Application application, PayloadAndShareCache memory) {
 
   /**
    * Returns the header for a draft whose payload is within the limits.
@@ -58,14 +45,6 @@ record DraftToBlockConverter(
             draft.stateCommitment(),
             draft.header());
     return end.isPresent() ? header.ending(end.get()) : header;
-  }
-
-  /**
-   * Returns the payload limit in bytes. In an epoch's last block, the encoding of the next
-   * committee is deducted from it.
-   */
-  int maxPayloadBytes(Optional<NextEpoch> end) {
-    return genesis.maxBlockBytes() - end.map(NextEpoch::encodedLength).orElse(0);
   }
 
   /** Returns the header of a block without transactions. */

@@ -21,8 +21,8 @@ public interface EpochEndEligibility {
 
   /**
    * Returns why this node must not vote for a block that ends the epoch, or empty if it may. The
-   * block must name the committee that the application names (rule V5), and the members must be
-   * ready for the change (V7).
+   * block must name the committee, and any raised limits, that the application names (rule V5), and
+   * the members must be ready for the change (V7).
    */
   Optional<Objection> objectionToEnd(Block ending, StateRef parentState);
 

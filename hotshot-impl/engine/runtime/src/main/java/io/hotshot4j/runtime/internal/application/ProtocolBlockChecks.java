@@ -2,6 +2,7 @@ package io.hotshot4j.runtime.internal.application;
 
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
@@ -14,40 +15,37 @@ record ProtocolBlockChecks(Genesis genesis, Hash emptyCommitment) {
   /**
    * Returns the first rejection reason that all honest nodes agree on. If payloads are dispersed,
    * only the header is checked, because not every node has the payload.
+   *
+   * @param limits the limits of the block's epoch
    */
-  Optional<String> objection(Block block, Block parent, Payload payload) {
-    if (genesis.availability().isDispersed()) {
-      return objection(block, parent);
-    }
-    BlockHeader header = block.header();
-    int count = payload.transactions().size();
-    if (count != header.transactionCount() || count > genesis.maxTransactions()) {
-      return Optional.of(
-          "the payload has %d transactions; the header declares %d and the limit is %d"
-              .formatted(count, header.transactionCount(), genesis.maxTransactions()));
-    }
-    int length = payload.encoded().length();
-    if (length != header.payloadLength() || length > genesis.maxBlockBytes()) {
-      return Optional.of(
-          "the payload has %d bytes; the header declares %d and the limit is %d"
-              .formatted(length, header.payloadLength(), genesis.maxBlockBytes()));
-    }
-    return objection(block, parent);
+  Optional<String> objection(Block block, Block parent, Payload payload, BlockLimits limits) {
+    return limits
+        .objectionTo(block.header())
+        .or(() -> objectionToPayload(block.header(), payload))
+        .or(() -> objectionToHeader(block.header(), parent));
   }
 
-  private Optional<String> objection(Block block, Block parent) {
-    BlockHeader header = block.header();
-    boolean empty = header.payloadLength() == 0;
-    if (header.transactionCount() > genesis.maxTransactions()
-        || header.payloadLength() > genesis.maxBlockBytes()) {
-      return Optional.of(
-          "the header declares %d transactions and %d bytes; the limits are %d and %d"
-              .formatted(
-                  header.transactionCount(),
-                  header.payloadLength(),
-                  genesis.maxTransactions(),
-                  genesis.maxBlockBytes()));
+  private Optional<String> objectionToPayload(BlockHeader header, Payload payload) {
+    if (genesis.availability().isDispersed()) {
+      return Optional.empty();
     }
+    int count = payload.transactions().size();
+    if (count != header.transactionCount()) {
+      return Optional.of(
+          "the payload has %d transactions; the header declares %d"
+              .formatted(count, header.transactionCount()));
+    }
+    int length = payload.encoded().length();
+    if (length != header.payloadLength()) {
+      return Optional.of(
+          "the payload has %d bytes; the header declares %d"
+              .formatted(length, header.payloadLength()));
+    }
+    return Optional.empty();
+  }
+
+  private Optional<String> objectionToHeader(BlockHeader header, Block parent) {
+    boolean empty = header.payloadLength() == 0;
     if (empty && !header.payloadCommitment().equals(emptyCommitment)) {
       return Optional.of("the payload is empty but its commitment does not match");
     }

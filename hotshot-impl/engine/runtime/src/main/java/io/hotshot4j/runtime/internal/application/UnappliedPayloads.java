@@ -2,7 +2,7 @@ package io.hotshot4j.runtime.internal.application;
 
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Payload;
@@ -15,15 +15,19 @@ import java.util.SequencedMap;
 
 /** The payloads of the accepted blocks that the application has not applied. On its lane. */
 final class UnappliedPayloads {
-  private final long maxBytes;
+  private long maxBytes;
 
   /** The accepted blocks that are not applied yet, oldest first. */
   private final SequencedMap<Hash, Accepted> blocks = new LinkedHashMap<>();
 
   private record Accepted(Leaf leaf, Payload payload) {}
 
-  UnappliedPayloads(Genesis genesis) {
-    maxBytes = 8L * genesis.maxBlockBytes();
+  UnappliedPayloads(BlockLimits limits) {
+    setLimits(limits);
+  }
+
+  void setLimits(BlockLimits limits) {
+    maxBytes = 8L * limits.maxBlockBytes();
   }
 
   void add(Block block, Payload payload) {

@@ -21,6 +21,7 @@ import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.PeerId;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /** A node's knowledge of its peers, and its means of exchanging frames with them. */
@@ -61,7 +62,7 @@ public record NetworkComponents(
     var check =
         new RangeResponseVerifier(
             epochs, components.application(), components.crypto().verifier(), rejections);
-    int blockBytes = components.genesis().maxBlockBytes();
+    IntSupplier blockBytes = () -> epochs.latestLimits().maxBlockBytes();
     return new NetworkComponents(
         self,
         peers,

@@ -1,6 +1,7 @@
 package io.hotshot4j.runtime.internal.epoch;
 
 import io.hotshot4j.api.crypto.Verifier;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DaCommittee;
 import io.hotshot4j.api.types.Hash;
@@ -39,6 +40,10 @@ import org.jspecify.annotations.Nullable;
  * counts for any committee that is no larger. That holds only while the announcement is fresh and
  * came from the member itself, so that nobody can replay it for an unrelated change.
  *
+ * <p>An announcement also covers the limits of a raise, and counts for all that are no higher. A
+ * raise needs every next member, without a timeout. A member that cannot take it announces the
+ * change without it, which withdraws its earlier announcements of a raise.
+ *
  * <p>Each member has its own timeout for missing members, which a restart resets. A member shows
  * that its timeout has passed by relaying another member's announcement, as a leader does before it
  * proposes the end. Leaders wait for a quorum of such members, because the others would not vote.
@@ -71,22 +76,27 @@ public final class EpochChangeReadiness {
   // Guarded by this.
   private final Map<PublicKey, Map<Hash, TimedAnnouncement>> heard = new LinkedHashMap<>();
   private final Map<PublicKey, LatestAnnouncement> latestAnnouncement = new HashMap<>();
-  private final SequencedMap<Hash, Integer> recentSizes = new LinkedHashMap<>();
+  private final SequencedMap<Hash, Demands> recentDemands = new LinkedHashMap<>();
   private final Map<PublicKey, Boolean> doneWaiting = new HashMap<>();
   private Map<PublicKey, Long> namedSince = Map.of();
   private @Nullable Due due;
 
   /**
-   * The pending epoch change: the next committee that the application has chosen, with the protocol
-   * version that this node allows.
+   * The pending epoch change: the next committee and limits that the application has chosen, with
+   * the protocol version that this node allows.
    *
+   * @param hashes its committee hashes without and with the raise
+   * @param hasTimeout whether it changes more than the limits
    * @param sinceNanos since when the change counts as pending; restarts when the committee replaces
    *     one for which too few members were ready
    */
-  private record Due(NextEpoch next, Hash hash, long sinceNanos) {}
+  private record Due(NextEpoch next, List<Hash> hashes, boolean hasTimeout, long sinceNanos) {}
+
+  /** The properties of a next epoch on which a member's readiness depends. */
+  private record Demands(int members, BlockLimits limits) {}
 
   /** A member's latest own announcement for a committee whose size this node knows. */
-  private record LatestAnnouncement(int members, int protocolVersion, long nanos) {}
+  private record LatestAnnouncement(Demands demands, int protocolVersion, long nanos) {}
 
   /** An announcement, and the time at which its signer last confirmed it. */
   private record TimedAnnouncement(Announcement announcement, long nanos) {}
@@ -116,19 +126,37 @@ public final class EpochChangeReadiness {
    */
   public synchronized void setDue(Optional<NextEpoch> change) {
     long now = nanoTime.getAsLong();
-    long since = due != null && hasQuorums(due.next().committee()) ? due.sinceNanos() : now;
-    due = change.map(next -> new Due(next, next.committeeHash(), since)).orElse(null);
+    // The timeouts do not run while only a raise waits. It may wait for days, and a member that is
+    // named afterwards would get no time.
+    Optional<NextEpoch> timed =
+        change.map(NextEpoch::withoutRaise).filter(next -> membership.objectionTo(next).isEmpty());
+    long since =
+        due != null && due.hasTimeout() && hasQuorums(due.next().committee())
+            ? due.sinceNanos()
+            : now;
+    due =
+        change
+            .map(next ->
+                new Due(
+                    next,
+                    forms(next).map(NextEpoch::committeeHash).toList(),
+                    timed.isPresent(),
+                    since))
+            .orElse(null);
     Map<PublicKey, Long> named = new HashMap<>();
-    for (Member member : change.map(next -> next.committee().members()).orElse(List.of())) {
+    for (Member member : timed.map(next -> next.committee().members()).orElse(List.of())) {
       named.put(member.key(), namedSince.getOrDefault(member.key(), now));
     }
     namedSince = named;
     heard.keySet().removeIf(key -> !isConcerned(key));
     latestAnnouncement.keySet().retainAll(heard.keySet());
     doneWaiting.keySet().retainAll(heard.keySet());
-    if (due != null) {
-      remember(due.hash(), due.next().committee().size());
-    }
+    change.stream().flatMap(EpochChangeReadiness::forms).forEach(this::remember);
+  }
+
+  /** Returns a change without its raise and, if it has one, with it. */
+  private static Stream<NextEpoch> forms(NextEpoch next) {
+    return Stream.of(next.withoutRaise(), next).distinct();
   }
 
   /**
@@ -140,11 +168,13 @@ public final class EpochChangeReadiness {
     return missingQuorum(named, ready(next, false, 0)).isEmpty();
   }
 
-  private void remember(Hash committee, int size) {
-    recentSizes.remove(committee);
-    recentSizes.put(committee, size);
-    if (recentSizes.size() > RECENT_COMMITTEES) {
-      recentSizes.pollFirstEntry();
+  private void remember(NextEpoch next) {
+    Hash committee = next.committeeHash();
+    recentDemands.remove(committee);
+    recentDemands.put(
+        committee, new Demands(next.committee().size(), membership.limitsAfter(next)));
+    if (recentDemands.size() > RECENT_COMMITTEES) {
+      recentDemands.pollFirstEntry();
     }
     for (Map<Hash, TimedAnnouncement> ofSigner : heard.values()) {
       Optional.ofNullable(ofSigner.get(committee)).ifPresent(this::stand);
@@ -153,11 +183,11 @@ public final class EpochChangeReadiness {
 
   private void stand(TimedAnnouncement said) {
     Announcement announcement = said.announcement();
-    Integer size = recentSizes.get(announcement.committee());
-    if (size != null) {
+    Demands demands = recentDemands.get(announcement.committee());
+    if (demands != null) {
       latestAnnouncement.merge(
           announcement.signer(),
-          new LatestAnnouncement(size, announcement.protocolVersion(), said.nanos()),
+          new LatestAnnouncement(demands, announcement.protocolVersion(), said.nanos()),
           (before, now) -> now.nanos() >= before.nanos() ? now : before);
     }
   }
@@ -232,7 +262,7 @@ public final class EpochChangeReadiness {
     if (ofSigner.size() > COMMITTEES_PER_MEMBER) {
       Due own = due;
       ofSigner.keySet().stream()
-          .filter(hash -> own == null || !hash.equals(own.hash()))
+          .filter(hash -> own == null || !own.hashes().contains(hash))
           .findFirst()
           .ifPresent(ofSigner::remove);
     }
@@ -253,7 +283,7 @@ public final class EpochChangeReadiness {
     });
   }
 
-  /** Returns whether a change of committee or protocol version is pending on this node. */
+  /** Returns whether a change of committee, limits or protocol version is pending on this node. */
   public synchronized boolean isDue() {
     return due != null;
   }
@@ -267,7 +297,8 @@ public final class EpochChangeReadiness {
     NO_CURRENT_QUORUM("no quorum of the current members is ready"),
     NO_NEXT_QUORUM("no quorum of the next members is ready"),
     NO_DA_QUORUM("no quorum of the next DA committee is ready"),
-    MEMBERS_MISSING("not all of the next members are ready");
+    MEMBERS_MISSING("not all of the next members are ready"),
+    MEMBERS_MISSING_FOR_RAISE("not all of the next members are ready for the higher limits");
 
     final String text;
 
@@ -286,12 +317,20 @@ public final class EpochChangeReadiness {
 
   /**
    * Returns the next epoch that a leader may propose for this committee, with the highest protocol
-   * version for which enough members are ready, or empty if there is none.
+   * version for which enough members are ready, or empty if there is none. It keeps the current
+   * limits if a member is not ready for these, so that a raise delays no other change.
    */
-  public synchronized Optional<NextEpoch> proposal(Committee named) {
+  public synchronized Optional<NextEpoch> proposal(Committee named, BlockLimits limits) {
+    return Stream.of(limits, membership.limits())
+        .distinct()
+        .flatMap(each -> proposalWith(named, each).stream())
+        .findFirst();
+  }
+
+  private Optional<NextEpoch> proposalWith(Committee named, BlockLimits limits) {
     int allowed = due == null ? 0 : due.next().protocolVersion();
     for (int version = allowed; version >= membership.protocolVersion(); version--) {
-      NextEpoch next = NextEpoch.of(version, named);
+      NextEpoch next = membership.nextEpoch(version, named, limits);
       Set<PublicKey> ready = ready(next, true);
       if (membership.objectionTo(next).isEmpty()
           && objection(next, ready).isEmpty()
@@ -329,7 +368,7 @@ public final class EpochChangeReadiness {
     if (reasons.isEmpty() || !matters.test(committee)) {
       return Optional.empty();
     }
-    Set<PublicKey> ready = ready(next, true);
+    Set<PublicKey> ready = ready(next.withoutRaise(), true);
     long stake = weight(committee, key -> ready.contains(key) && !reasons.containsKey(key));
     return committee.members().stream()
         .flatMap(member -> Stream.ofNullable(reasons.get(member.key())))
@@ -359,6 +398,9 @@ public final class EpochChangeReadiness {
     if (next.protocolVersion() > allowed) {
       return Optional.of(Violation.VERSION_NOT_ALLOWED);
     }
+    if (next.raisedLimits().isPresent() && !missing(named, ready).isEmpty()) {
+      return Optional.of(Violation.MEMBERS_MISSING_FOR_RAISE);
+    }
     boolean awaitsMember = !missing(named, ready).stream().allMatch(this::isOverdue);
     return missingQuorum(named, ready)
         .or(() -> Optional.of(Violation.MEMBERS_MISSING).filter(_ -> awaitsMember));
@@ -369,7 +411,8 @@ public final class EpochChangeReadiness {
    * because a faulty member may have announced its readiness only to this node.
    */
   public synchronized boolean isDoneWaiting(NextEpoch next) {
-    return missing(next.committee(), ready(next, true)).stream().allMatch(this::isOverdue)
+    return missing(next.committee(), ready(next.withoutRaise(), true)).stream()
+            .allMatch(this::isOverdue)
         && next.committee().members().stream().map(Member::key).anyMatch(this::isOverdue);
   }
 
@@ -386,7 +429,7 @@ public final class EpochChangeReadiness {
     long now = nanoTime.getAsLong();
     Long named = namedSince.get(member);
     return named != null && now - named >= timeoutNanos
-        || due != null && (now - due.sinceNanos()) / 2 >= timeoutNanos;
+        || due != null && due.hasTimeout() && (now - due.sinceNanos()) / 2 >= timeoutNanos;
   }
 
   /**
@@ -432,19 +475,27 @@ public final class EpochChangeReadiness {
   }
 
   /**
-   * Returns the members that have announced that they are ready for this next epoch.
+   * Returns the members that have announced that they are ready for this next epoch. Only its own
+   * members need to be ready for a raise.
    *
    * @param fresh whether to leave out members that may have gone offline since
    */
   public synchronized Set<PublicKey> ready(NextEpoch next, boolean fresh) {
-    return ready(next, fresh, next.committee().size());
+    int size = next.committee().size();
+    Set<PublicKey> ready = ready(next.withoutRaise(), fresh, size);
+    if (next.raisedLimits().isPresent()) {
+      ready.removeIf(key -> next.committee().indexOf(key).isPresent());
+      ready.addAll(ready(next, fresh, size));
+    }
+    return ready;
   }
 
   private Set<PublicKey> ready(NextEpoch next, boolean fresh, int size) {
     Set<PublicKey> ready = new HashSet<>(announcements(next, fresh).keySet());
     long now = nanoTime.getAsLong();
     latestAnnouncement.forEach((key, each) -> {
-      if (each.members() >= size
+      if (each.demands().members() >= size
+          && each.demands().limits().covers(membership.limitsAfter(next))
           && each.protocolVersion() >= next.protocolVersion()
           && now - each.nanos() < FRESH_NANOS) {
         ready.add(key);
@@ -454,11 +505,22 @@ public final class EpochChangeReadiness {
   }
 
   /**
-   * Returns the readiness announcements for exactly this next epoch's committee, by signer.
+   * Returns the readiness announcements for exactly this next epoch's committee and limits, by
+   * signer. If it has no raise, those for the pending raise count too, and take precedence.
    *
    * @param fresh whether to leave out members that may have gone offline since
    */
   synchronized Map<PublicKey, Announcement> announcements(NextEpoch next, boolean fresh) {
+    Map<PublicKey, Announcement> found = exactAnnouncements(next, fresh);
+    if (due != null && next.raisedLimits().isEmpty()) {
+      due.next()
+          .raisedLimits()
+          .ifPresent(limits -> found.putAll(exactAnnouncements(next.raisingTo(limits), fresh)));
+    }
+    return found;
+  }
+
+  private Map<PublicKey, Announcement> exactAnnouncements(NextEpoch next, boolean fresh) {
     Hash hash = next.committeeHash();
     long now = nanoTime.getAsLong();
     Map<PublicKey, Announcement> found = new LinkedHashMap<>();
@@ -466,10 +528,19 @@ public final class EpochChangeReadiness {
       TimedAnnouncement each = ofSigner.get(hash);
       if (each != null
           && each.announcement().protocolVersion() >= next.protocolVersion()
-          && (!fresh || now - each.nanos() < FRESH_NANOS)) {
+          && (!fresh || now - each.nanos() < FRESH_NANOS)
+          && !isWithdrawn(each, membership.limitsAfter(next))) {
         found.put(key, each.announcement());
       }
     });
     return found;
+  }
+
+  /** Returns whether the signer has since announced that it is ready only for lower limits. */
+  private boolean isWithdrawn(TimedAnnouncement said, BlockLimits limits) {
+    LatestAnnouncement latest = latestAnnouncement.get(said.announcement().signer());
+    return latest != null
+        && latest.nanos() >= said.nanos()
+        && !latest.demands().limits().covers(limits);
   }
 }

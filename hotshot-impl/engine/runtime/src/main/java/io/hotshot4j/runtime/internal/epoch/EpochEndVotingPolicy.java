@@ -23,7 +23,7 @@ public final class EpochEndVotingPolicy implements EpochEndEligibility {
   private static final int MAX_TURNS_SKIPPED = 64;
 
   private final EpochHistory epochs;
-  private final NextCommitteeQuery named;
+  private final NextEpochQuery named;
   private final Supplier<EpochChangeReadiness> books;
   private final Consumer<EpochChangeMessage> broadcast;
 
@@ -39,7 +39,7 @@ public final class EpochEndVotingPolicy implements EpochEndEligibility {
    */
   public EpochEndVotingPolicy(
       EpochHistory epochs,
-      NextCommitteeQuery named,
+      NextEpochQuery named,
       Supplier<EpochChangeReadiness> books,
       Consumer<EpochChangeMessage> broadcast) {
     this.epochs = epochs;
@@ -59,13 +59,17 @@ public final class EpochEndVotingPolicy implements EpochEndEligibility {
     if (!book.isDue() || !book.membership().epoch().equals(epoch)) {
       return Optional.empty();
     }
-    Optional<NextEpoch> end = named.in(book.membership(), parentState).flatMap(book::proposal);
+    Optional<NextEpoch> end =
+        named
+            .in(book.membership(), parentState)
+            .flatMap(it -> book.proposal(it.committee(), book.membership().limitsAfter(it)));
     if (end.isEmpty() || skipsTurn(epoch)) {
       return Optional.empty();
     }
     // Relay the readiness announcements, because a faulty member may have sent its own to only
     // some voters.
-    List<Announcement> heard = List.copyOf(book.announcements(end.get(), true).values());
+    List<Announcement> heard =
+        List.copyOf(book.announcements(end.get().withoutRaise(), true).values());
     for (int from = 0; from < heard.size(); from += Ready.MAX_ANNOUNCEMENTS) {
       broadcast.accept(
           new Ready(
@@ -97,13 +101,23 @@ public final class EpochEndVotingPolicy implements EpochEndEligibility {
     if (!book.membership().isEndedBy(ending)) {
       return Optional.of(new Objection("its epoch is over", false));
     }
-    return named.in(book.membership(), parentState).equals(Optional.of(next.committee()))
-        ? book.objection(next)
-            .map(why -> "V7: " + why.text)
-            .or(() -> book.heldBack(next))
-            .map(why -> new Objection(why, false))
-        : Optional.of(
-            new Objection(
-                "V5: it ends the epoch with another committee than the application names", true));
+    NextEpoch expected = named.in(book.membership(), parentState).orElse(null);
+    if (expected == null || !expected.committee().equals(next.committee())) {
+      return invalid("another committee than the application names");
+    }
+    if (next.raisedLimits().isPresent() && !next.raisedLimits().equals(expected.raisedLimits())) {
+      return invalid("other limits than the application names");
+    }
+    // The scheme comes last, because an honest leader may use one of a later protocol version.
+    return book.objection(next)
+        .map(why -> "V7: " + why.text)
+        .or(() -> book.heldBack(next))
+        .map(why -> new Objection(why, false))
+        .or(() ->
+            next.hasKnownScheme() ? Optional.empty() : invalid("an unknown certificate scheme"));
+  }
+
+  private static Optional<Objection> invalid(String what) {
+    return Optional.of(new Objection("V5: it ends the epoch with " + what, true));
   }
 }

@@ -7,6 +7,7 @@ import io.hotshot4j.api.crypto.Epochs;
 import io.hotshot4j.api.crypto.QuorumScheme;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.DecodeException;
@@ -82,6 +83,11 @@ public final class EpochTable implements KnownEpochs {
   /** Returns the history for the application, which also knows the parents of blocks. */
   public EpochHistory history(Function<Leaf, Optional<Leaf>> parents) {
     return epochs.withParents(parents);
+  }
+
+  /** Returns the limits of the latest known epoch, which no block of a known epoch exceeds. */
+  public BlockLimits latestLimits() {
+    return epochs.latest().limits();
   }
 
   /** Calls the listener with each epoch-end proof that is added from now on. */

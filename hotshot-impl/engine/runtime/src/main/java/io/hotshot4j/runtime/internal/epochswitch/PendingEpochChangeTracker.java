@@ -18,7 +18,8 @@ import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.epoch.EpochChangeReadiness;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
-import io.hotshot4j.runtime.internal.epoch.NextCommitteeQuery;
+import io.hotshot4j.runtime.internal.epoch.HeapRequirement;
+import io.hotshot4j.runtime.internal.epoch.NextEpochQuery;
 import io.hotshot4j.runtime.internal.forwarding.TransactionForwarder;
 import io.hotshot4j.runtime.internal.health.ApplicationLagDetector;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
@@ -41,9 +42,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the pending change of members or protocol version, announces when this node is ready for
- * it, and requests blocks while the change needs them. Runs on the replica thread unless stated
- * otherwise.
+ * Tracks the pending change of members, limits or protocol version, announces when this node is
+ * ready for it, and requests blocks while the change needs them. Runs on the replica thread unless
+ * stated otherwise.
  */
 public final class PendingEpochChangeTracker {
   private static final long CHECK_NANOS = 100_000_000L;
@@ -64,7 +65,7 @@ public final class PendingEpochChangeTracker {
   private final TransactionForwarder forwarder;
   private final SafetyGuard guard;
   private final AttestationSender attestationSender;
-  private final NextCommitteeQuery nextCommitteeQuery;
+  private final NextEpochQuery nextEpochQuery;
 
   private volatile EpochChangeReadiness book;
   private volatile @Nullable Due due;
@@ -87,26 +88,28 @@ public final class PendingEpochChangeTracker {
   private long nextSigningNanos;
 
   /**
-   * The committee last chosen by the application and passed to the replica thread. Used on the
-   * application lane.
+   * The committee and limits last chosen by the application and passed to the replica thread. Used
+   * on the application lane.
    */
   private @Nullable Named posted;
 
   /**
-   * The committee that the applied state names, with the epoch of the block that follows that
-   * state.
+   * The committee and limits that the applied state names, with the epoch of the block that follows
+   * that state.
    */
-  private record Named(Epoch epoch, Committee committee) {}
+  private record Named(Epoch epoch, NextEpoch next) {}
 
   /**
-   * A pending change to a committee with a fixed set of keys. Their stakes and order may still
-   * change.
+   * A pending change to a committee with a fixed set of keys. Their stakes and order, and the
+   * limits, may still change.
    */
   private final class Due {
     volatile NextEpoch next;
     final Instant since = Instant.ofEpochMilli(node.scheduling().wallMillis());
     final Set<PeerId> peers = new LinkedHashSet<>();
     @Nullable Ready own;
+    boolean isOwnForRaise;
+    volatile Optional<String> obstacle = Optional.empty();
     boolean isDoneWaiting;
     volatile long transportFitNanos = node.nanoTime();
     final Backoff repeats = new Backoff(FIRST_REPEAT_NANOS, MAX_REPEAT_NANOS);
@@ -123,11 +126,12 @@ public final class PendingEpochChangeTracker {
     }
 
     /**
-     * Returns whether this node has signed an announcement that it is ready for exactly the
-     * committee that the application last chose.
+     * Returns whether this node has signed an announcement that it is ready for exactly this
+     * committee and these limits.
      */
-    boolean isAnnounced() {
-      return own != null && own.announcements().getFirst().committee().equals(next.committeeHash());
+    boolean isAnnounced(NextEpoch possible) {
+      return own != null
+          && own.announcements().getFirst().committee().equals(possible.committeeHash());
     }
   }
 
@@ -137,14 +141,28 @@ public final class PendingEpochChangeTracker {
       TransactionForwarder forwarder,
       SafetyGuard guard,
       AttestationSender attestationSender,
-      NextCommitteeQuery nextCommitteeQuery) {
+      NextEpochQuery nextEpochQuery) {
     this.node = node;
     this.loop = loop;
     this.forwarder = forwarder;
     this.guard = guard;
     this.attestationSender = attestationSender;
-    this.nextCommitteeQuery = nextCommitteeQuery;
+    this.nextEpochQuery = nextEpochQuery;
     this.book = newBook();
+    warnOfSmallHeap();
+  }
+
+  /** Warns a node that had no say in a raise, or whose heap has been lowered since. */
+  private void warnOfSmallHeap() {
+    BlockLimits limits = book.membership().limits();
+    if (!limits.equals(node.components().genesis().limits())) {
+      heapProblem(limits)
+          .ifPresent(why -> node.reporter().warn("this node may fail, because " + why));
+    }
+  }
+
+  private Optional<String> heapProblem(BlockLimits limits) {
+    return HeapRequirement.objection(node.scheduling().heapBytes(), limits);
   }
 
   private EpochChangeReadiness newBook() {
@@ -162,15 +180,13 @@ public final class PendingEpochChangeTracker {
   }
 
   /**
-   * Reads the committee that the application's state names after this applied block, and updates
-   * the pending change. Runs on the application lane.
+   * Reads the committee and limits that the application's state names after this applied block, and
+   * updates the pending change. Runs on the application lane.
    */
   public void onApplied(Block block) {
     Membership latest = node.epochs().history().latest();
     if (EpochTable.after(block).equals(latest.epoch())) {
-      nextCommitteeQuery
-          .after(latest, block)
-          .ifPresent(committee -> post(new Named(latest.epoch(), committee)));
+      nextEpochQuery.after(latest, block).ifPresent(next -> post(new Named(latest.epoch(), next)));
     }
     appliedHeight = block.height().value();
   }
@@ -199,6 +215,7 @@ public final class PendingEpochChangeTracker {
    */
   void onEpochBegun() {
     book = newBook();
+    warnOfSmallHeap();
     dueOnOthers = null;
     nextSigningNanos = 0;
     if (due != null) {
@@ -218,18 +235,21 @@ public final class PendingEpochChangeTracker {
     Optional<NextEpoch> next =
         Optional.ofNullable(named)
             .filter(each -> each.epoch().equals(membership.epoch()) && current.isSupported())
-            .map(each -> NextEpoch.of(version, each.committee()))
+            .map(Named::next)
+            .map(each ->
+                membership.nextEpoch(version, each.committee(), membership.limitsAfter(each)))
             .filter(each -> membership.objectionTo(each).isEmpty());
     Due before = due;
     if (next.equals(Optional.ofNullable(before).map(each -> each.next))) {
       return;
     }
     if (next.isEmpty()) {
-      node.reporter().info("the change of members has been withdrawn");
+      node.reporter().info("the change has been withdrawn");
     }
     if (before != null && next.filter(before::hasKeysOf).isPresent()) {
       before.next = next.get();
       book.setDue(next);
+      allowFramesOf(before.next);
       node.reporter().changeDue(before.next);
     } else {
       setDue(next);
@@ -240,8 +260,7 @@ public final class PendingEpochChangeTracker {
     Due now = next.map(Due::new).orElse(null);
     due = now;
     book.setDue(next);
-    next.ifPresent(
-        each -> node.allowFramesOf(each.committee(), node.components().genesis().maxBlockBytes()));
+    next.ifPresent(this::allowFramesOf);
     node.net().members().setNamed(next.map(NextEpoch::committee));
     Set<PeerId> peers = now == null ? Set.of() : Collections.unmodifiableSet(now.peers);
     node.components().transport().onMembersNamed(peers);
@@ -251,6 +270,15 @@ public final class PendingEpochChangeTracker {
       check(now);
       repeatLater(now);
     }
+  }
+
+  /** Prepares for the frames of a pending change, except for blocks that the heap cannot take. */
+  private void allowFramesOf(NextEpoch next) {
+    BlockLimits limits =
+        next.raisedLimits()
+            .filter(it -> heapProblem(it).isEmpty())
+            .orElse(book.membership().limits());
+    node.allowFramesOf(next.committee(), limits.maxBlockBytes());
   }
 
   /**
@@ -264,17 +292,15 @@ public final class PendingEpochChangeTracker {
     if (node.components().transport().membershipProblem().isEmpty()) {
       change.transportFitNanos = node.nanoTime();
     }
-    if (node.nanoTime() >= nextSigningNanos
-        && !change.isAnnounced()
-        && isConcerned(change)
-        && obstacle(change).isEmpty()) {
-      announce(change);
+    if (isConcerned(change)) {
+      announceIfReady(change);
     }
     if (book.isDoneWaiting(change.next) != change.isDoneWaiting) {
       change.isDoneWaiting = !change.isDoneWaiting;
       sendOwn(change, Recipients.EVERYONE);
     }
-    if (book.proposal(change.next.committee()).isPresent()) {
+    if (book.proposal(change.next.committee(), book.membership().limitsAfter(change.next))
+        .isPresent()) {
       requestBlocks(1);
     }
     // Check less often for a large committee, which takes longer to scan and to get ready.
@@ -282,12 +308,41 @@ public final class PendingEpochChangeTracker {
     loop.after(pause, () -> check(change));
   }
 
+  /**
+   * Announces the change with its raise if this node is a next member and can take it, and
+   * otherwise without.
+   */
+  private void announceIfReady(Due change) {
+    Optional<String> againstRaise = isNamed(change) ? objectionToRaise(change) : Optional.empty();
+    NextEpoch possible =
+        isNamed(change) && againstRaise.isEmpty() ? change.next : change.next.withoutRaise();
+    boolean isAnnounced = change.isAnnounced(possible);
+    Optional<String> obstacle = isAnnounced ? Optional.empty() : obstacle(change);
+    change.obstacle = againstRaise.or(() -> obstacle);
+    if (!isAnnounced && obstacle.isEmpty() && node.nanoTime() >= nextSigningNanos) {
+      announce(change, possible);
+    }
+  }
+
+  /** Returns why this node cannot take the higher limits of a change, if it has any. */
+  private Optional<String> objectionToRaise(Due change) {
+    NextEpoch next = change.next;
+    return next.raisedLimits()
+        .flatMap(limits ->
+            heapProblem(limits)
+                .or(() -> node.frameProblem(next.committee(), limits.maxBlockBytes())));
+  }
+
   private boolean isCurrent(Due change) {
     return change.equals(due) && node.epochs().latest().equals(node.epochs().current().epoch());
   }
 
   private boolean isConcerned(Due change) {
-    return node.isMember() || change.peers.contains(node.components().self().toPeerId());
+    return node.isMember() || isNamed(change);
+  }
+
+  private boolean isNamed(Due change) {
+    return change.peers.contains(node.components().self().toPeerId());
   }
 
   /**
@@ -306,9 +361,7 @@ public final class PendingEpochChangeTracker {
    */
   private Optional<String> obstacle(Due change) {
     ReplicaStatus status = loop.status();
-    Optional<String> problem =
-        node.frameProblem(change.next.committee(), node.components().genesis().maxBlockBytes())
-            .or(() -> unfitness(change));
+    Optional<String> problem = unfitness(change);
     if (problem.isPresent()) {
       return problem;
     }
@@ -335,12 +388,14 @@ public final class PendingEpochChangeTracker {
     return node.components()
         .transport()
         .membershipProblem()
+        .or(() ->
+            node.frameProblem(change.next.committee(), book.membership().limits().maxBlockBytes()))
         .or(() -> book.objectionToAnnouncing(node.components().self(), change.next.committee()));
   }
 
-  private void announce(Due change) {
-    Hash committee = change.next.committeeHash();
-    int version = change.next.protocolVersion();
+  private void announce(Due change, NextEpoch possible) {
+    Hash committee = possible.committeeHash();
+    int version = possible.protocolVersion();
     Statement statement = book.statement(committee, version);
     nextSigningNanos = node.nanoTime() + FIRST_REPEAT_NANOS;
     EpochChangeReadiness signedFor = book;
@@ -352,6 +407,7 @@ public final class PendingEpochChangeTracker {
               if (signedFor.equals(book)) {
                 var own = new Announcement(node.components().self(), committee, version, signature);
                 change.own = new Ready(statement.epoch(), List.of(own));
+                change.isOwnForRaise = possible.raisedLimits().isPresent();
                 sendOwn(change, Recipients.EVERYONE);
               }
             },
@@ -364,7 +420,8 @@ public final class PendingEpochChangeTracker {
   }
 
   private void sendOwn(Due change, Recipients to) {
-    if (unfitness(change).isPresent()) {
+    if (unfitness(change).isPresent()
+        || change.isOwnForRaise && objectionToRaise(change).isPresent()) {
       change.own = null; // It announces again once the problem is gone.
     }
     Ready own = change.own;
@@ -383,7 +440,13 @@ public final class PendingEpochChangeTracker {
       return;
     }
     sendOwn(change, Recipients.EVERYONE);
-    if (pauseNanos >= 4 * FIRST_REPEAT_NANOS && isConcerned(change)) {
+    boolean isSlow = pauseNanos >= 4 * FIRST_REPEAT_NANOS;
+    if (isSlow) {
+      objectionToRaise(change)
+          .ifPresent(why ->
+              node.reporter().warn("this node is not ready for higher limits, because " + why));
+    }
+    if (isSlow && isConcerned(change)) {
       node.reporter()
           .changeWaits(
               status(change).missing(), change.own == null ? obstacle(change) : Optional.empty());
@@ -483,7 +546,7 @@ public final class PendingEpochChangeTracker {
     return new Pending(
         next.committee(),
         book.membership().limitsAfter(next),
-        Optional.empty(),
+        change.obstacle,
         next.protocolVersion(),
         change.since,
         book.timeLeft(missing).map(now::plus),

@@ -2,6 +2,7 @@ package io.hotshot4j.runtime.internal.payload;
 
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.types.BlockHeader;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
@@ -200,9 +201,11 @@ public final class PayloadAndShareCache {
             Bytes.EMPTY));
   }
 
-  /** Clears the caches and switches to the share assignment of the epoch that begins. */
-  public void begin(PayloadAssignment next) {
+  /** Clears the caches and switches to the share assignment and limits of the epoch that begins. */
+  public void begin(PayloadAssignment next, BlockLimits limits) {
     assignment = next;
+    payloads.grow(limits.maxBlockBytes());
+    shares.grow(limits.maxBlockBytes());
     prune(new View(View.MAX_VALUE));
   }
 

@@ -23,14 +23,15 @@ public final class UndecidedDataCache<V> {
    */
   private static final int AHEAD_PER_VIEW = 3;
 
-  private static final int BLOCKS_HELD = 24;
+  /** The number of largest blocks that fit. */
+  public static final int BLOCKS_HELD = 24;
 
-  private final long maxBytes;
   private final ToIntFunction<V> length;
 
   // Guarded by this.
   private final Map<Hash, Held<V>> held = new LinkedHashMap<>();
   private final TreeMap<View, Integer> ahead = new TreeMap<>();
+  private long maxBytes;
   private long bytes;
   private long answerBytes;
 
@@ -40,6 +41,11 @@ public final class UndecidedDataCache<V> {
   public UndecidedDataCache(int maxBlockBytes, ToIntFunction<V> length) {
     this.maxBytes = (long) BLOCKS_HELD * maxBlockBytes;
     this.length = length;
+  }
+
+  /** Makes room for blocks of this size. The cache never shrinks. */
+  public synchronized void grow(int maxBlockBytes) {
+    maxBytes = Math.max(maxBytes, (long) BLOCKS_HELD * maxBlockBytes);
   }
 
   /** Returns the entry for a commitment. */

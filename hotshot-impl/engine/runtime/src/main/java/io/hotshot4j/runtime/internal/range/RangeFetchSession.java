@@ -223,7 +223,7 @@ public final class RangeFetchSession {
   private boolean isUsable(Account account) {
     return !account.isSilent
         && !account.isFalse
-        && account.excessNanos < MAX_TIMEOUTS * fetcher.timeoutNanos;
+        && account.excessNanos < MAX_TIMEOUTS * fetcher.timeoutNanos();
   }
 
   /** Returns whether no connected supplier is left that could answer for a wanted range. */

@@ -18,6 +18,7 @@ import java.util.SequencedMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -55,7 +56,7 @@ public final class RangeFetcher {
 
   final LongSupplier nanoTime;
   final Predicate<PeerId> isPresent;
-  final long timeoutNanos;
+  private final IntSupplier maxBlockBytes;
   private final BiConsumer<PeerId, RangeRequest> outbound;
   private final BiFunction<PeerId, RangeResponse, Optional<RangeResponse>> check;
 
@@ -163,14 +164,19 @@ public final class RangeFetcher {
       BiConsumer<PeerId, RangeRequest> outbound,
       BiFunction<PeerId, RangeResponse, Optional<RangeResponse>> check,
       Predicate<PeerId> isPresent,
-      int maxBlockBytes,
+      IntSupplier maxBlockBytes,
       LongSupplier nanoTime) {
     this.outbound = outbound;
     this.check = check;
     this.isPresent = isPresent;
     this.nanoTime = nanoTime;
-    this.timeoutNanos =
-        LATENCY_NANOS + Math.max(RANGE_BYTES, maxBlockBytes) * SlowLinkTransitTime.NANOS_PER_BYTE;
+    this.maxBlockBytes = maxBlockBytes;
+  }
+
+  /** Returns how long an answer may take on a slow link. */
+  long timeoutNanos() {
+    return LATENCY_NANOS
+        + Math.max(RANGE_BYTES, maxBlockBytes.getAsInt()) * SlowLinkTransitTime.NANOS_PER_BYTE;
   }
 
   /** Sends a request whose answer goes to the replica, which has its own timeouts. */
@@ -263,7 +269,7 @@ public final class RangeFetcher {
     for (Request request : List.copyOf(supplier.open)) {
       if (request.wasPresent != isPresent.test(request.peer)) {
         end(request, Status.LOST);
-      } else if (now - request.beganNanos >= timeoutNanos) {
+      } else if (now - request.beganNanos >= timeoutNanos()) {
         end(request, Status.TIMED_OUT);
       }
     }
@@ -292,7 +298,7 @@ public final class RangeFetcher {
 
   /** Makes a peer less preferred for further requests, as if one of its requests had timed out. */
   public synchronized void demote(PeerId peer) {
-    supplier(peer).spentNanos += timeoutNanos;
+    supplier(peer).spentNanos += timeoutNanos();
   }
 
   /** Returns the decided height that a peer has claimed in its last answer, or 0. */
@@ -347,7 +353,7 @@ public final class RangeFetcher {
       long now = nanoTime.getAsLong();
       ofReplica
           .entrySet()
-          .removeIf(it -> it.getKey().peer().equals(peer) && now - it.getValue() >= timeoutNanos);
+          .removeIf(it -> it.getKey().peer().equals(peer) && now - it.getValue() >= timeoutNanos());
     }
     return isAskedByReplica;
   }

@@ -34,8 +34,7 @@ public record RangeResponseVerifier(
     }
     EpochContext epoch =
         epochs.parts(epochs.history().at(range.blocks().getFirst().block().height()).epoch());
-    PayloadCheck payloads =
-        PayloadCommitmentCheck.of(application, epoch.membership().genesis(), epoch.assignment());
+    PayloadCheck payloads = PayloadCommitmentCheck.of(application, epoch.assignment());
     Optional<RangeResponse> verified = Optional.empty();
     if (range.proof().isEmpty()) {
       verified = Optional.of(range).filter(it -> isChain(it.blocks(), epoch, payloads));
@@ -50,9 +49,9 @@ public record RangeResponseVerifier(
   }
 
   /**
-   * Returns whether the entries of a range without a proof form a chain, with matching payloads
-   * (none if dispersed). The last block of an epoch is rejected here, because it always has a proof
-   * of its own.
+   * Returns whether the entries of a range without a proof form a chain of blocks within the
+   * epoch's limits, with matching payloads (none if dispersed). The last block of an epoch is
+   * rejected here, because it always has a proof of its own.
    */
   private static boolean isChain(
       List<RangeResponse.Entry> entries, EpochContext epoch, PayloadCheck payloads) {
@@ -60,6 +59,7 @@ public record RangeResponseVerifier(
       Block block = entries.get(i).block();
       Bytes payload = entries.get(i).payload();
       if (block.header().end().isPresent()
+          || epoch.membership().limits().objectionTo(block.header()).isPresent()
           || i > 0 && !block.leaf().isChildOf(entries.get(i - 1).block().leaf())
           || !(epoch.assignment().isDispersed()
               ? payload.isEmpty()

@@ -181,7 +181,7 @@ public final class ApplicationStartup {
     }
     if (state.height().isAfter(last)) {
       // Counts the missing blocks as full, or peers with the same retention could strand this node.
-      long full = components.genesis().maxBlockBytes();
+      long full = node.epochs().latestLimits().maxBlockBytes();
       join.requireSkip(last, found.proof(), objectionToDatabase(last, block, full));
       snapshotJoin(last).install(found.beginning());
       begunAt = state.height();

@@ -47,7 +47,7 @@ record LogSkipCheck(NodeContext node, SnapshotManager snapshots) {
         snapshot,
         Math.max(height, node.sources().honestHeight(node.net().ranges()::decidedBy)),
         Math.max(snapshot.header().timestampMillis(), node.scheduling().wallMillis()),
-        node.components().genesis().maxBlockBytes());
+        node.epochs().latestLimits().maxBlockBytes());
   }
 
   /**

@@ -59,11 +59,15 @@ public final class PeerSnapshots {
             node.net().codec(),
             node.net().outbound()::send,
             node.epochs()::mayBeginAt,
-            snapshots.downloads(above, payloads(), components.genesis().maxBlockBytes()),
+            snapshots.downloads(above, payloads(), node.epochs().latestLimits().maxBlockBytes()),
             node.scheduling(),
             node::announce);
-    search.ignoreIf(block -> objectionToOffer(last.get(), block));
+    search.ignoreIf(block -> objectionToSize(block).or(() -> objectionToOffer(last.get(), block)));
     return search;
+  }
+
+  private Optional<String> objectionToSize(Block block) {
+    return node.epochs().history().at(block.height()).limits().objectionTo(block.header());
   }
 
   /** Returns why the log must not skip from {@code last} to a peer's snapshot. Any thread. */
@@ -87,8 +91,7 @@ public final class PeerSnapshots {
   PayloadCheck payloads() {
     return components.assignment().isDispersed()
         ? (_, payload) -> payload.isEmpty()
-        : PayloadCommitmentCheck.of(
-            components.application(), components.genesis(), components.assignment());
+        : PayloadCommitmentCheck.of(components.application(), components.assignment());
   }
 
   /**

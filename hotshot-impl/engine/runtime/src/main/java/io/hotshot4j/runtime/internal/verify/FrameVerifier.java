@@ -122,10 +122,7 @@ public final class FrameVerifier {
 
   private PayloadCommitmentCheck commitmentCheck(EpochContext of) {
     return new PayloadCommitmentCheck(
-        shared.application(),
-        of.membership().genesis(),
-        shared.memory().emptyCommitment(),
-        of.assignment());
+        shared.application(), shared.memory().emptyCommitment(), of.assignment());
   }
 
   /** Reads a frame, and returns the resulting work for the replica thread, if any. */
@@ -379,7 +376,7 @@ public final class FrameVerifier {
   }
 
   private Known hash(Bytes encoded) throws DecodeException {
-    Payload payload = Payload.decode(encoded, parts.membership().genesis().maxTransactions());
+    Payload payload = Payload.decode(encoded, parts.membership().limits().maxTransactions());
     return new Known(payloadCheck.commit(payload), assignment.commitment(payload), payload);
   }
 

@@ -4,7 +4,6 @@ import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
-import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.verify.PayloadCheck;
@@ -17,32 +16,28 @@ import java.util.Optional;
 /**
  * Checks payloads against their headers, and caches the decoded payloads of the message being
  * verified, so that none is decoded or hashed twice. Each verification thread has its own instance.
+ *
+ * <p>It decodes as many transactions as the header declares, so check an untrusted header against
+ * the limits of its epoch first.
  */
 public final class PayloadCommitmentCheck implements PayloadCheck {
   private final Application application;
-  private final int maxTransactions;
   private final Hash emptyCommitment;
   private final PayloadAssignment assignment;
   private final Map<Hash, Payload> checked = new HashMap<>();
 
   PayloadCommitmentCheck(
-      Application application,
-      Genesis genesis,
-      Hash emptyCommitment,
-      PayloadAssignment assignment) {
+      Application application, Hash emptyCommitment, PayloadAssignment assignment) {
     this.application = application;
-    this.maxTransactions = genesis.maxTransactions();
     this.emptyCommitment = emptyCommitment;
     this.assignment = assignment;
   }
 
   /** Returns a payload check that caches nothing between calls. */
-  public static PayloadCheck of(
-      Application application, Genesis genesis, PayloadAssignment assignment) {
+  public static PayloadCheck of(Application application, PayloadAssignment assignment) {
     Hash empty = application.commit(Payload.EMPTY);
     return (header, encoded) ->
-        new PayloadCommitmentCheck(application, genesis, empty, assignment)
-            .matches(header, encoded);
+        new PayloadCommitmentCheck(application, empty, assignment).matches(header, encoded);
   }
 
   @Override
@@ -54,7 +49,7 @@ public final class PayloadCommitmentCheck implements PayloadCheck {
       return header.transactionCount() == 0 && header.payloadCommitment().equals(emptyCommitment);
     }
     try {
-      Payload payload = Payload.decode(encoded, maxTransactions);
+      Payload payload = Payload.decode(encoded, header.transactionCount());
       if (payload.transactions().size() != header.transactionCount()
           || !commit(payload).equals(header.payloadCommitment())
           || assignment.isDispersed()

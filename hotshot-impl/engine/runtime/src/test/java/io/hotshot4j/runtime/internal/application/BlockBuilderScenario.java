@@ -107,7 +107,6 @@ abstract class BlockBuilderScenario {
               application, lane, pool, receipts, troubles::add, () -> {}, skipped::add),
           (block, payload, parent) ->
               application.validate(new ProposedBlock(block, payload, parent)),
-          GENESIS,
           clock(),
           new PayloadAndShareCache(application, PayloadAssignment.of(GENESIS, SELF), 1000),
           () -> new PeerClockEstimator(Membership.of(GENESIS), 1, View.GENESIS),

@@ -53,7 +53,7 @@ class BlockRulesTest {
   }
 
   private String objection(Block block, Payload payload) {
-    return validator.objection(block, parent, payload).orElse("");
+    return validator.objection(block, parent, payload, genesis.limits()).orElse("");
   }
 
   @Test
@@ -81,9 +81,10 @@ class BlockRulesTest {
             .contains("2 transactions; the header declares 3"));
     Payload four =
         Payload.of(List.of("a", "b", "c", "d").stream().map(Transaction::ofUtf8).toList());
-    assertTrue(objection(block(parent, 2, four, NOW), four).contains("the limit is 3"));
+    assertTrue(
+        objection(block(parent, 2, four, NOW), four).contains("1024 bytes and 3 transactions"));
     Payload long1 = Payload.of(List.of(Transaction.ofUtf8("x".repeat(1024))));
-    assertTrue(objection(block(parent, 2, long1, NOW), long1).contains("the limit is 1024"));
+    assertTrue(objection(block(parent, 2, long1, NOW), long1).contains("limits are 1024 bytes"));
     assertTrue(
         objection(block(parent, 2, root, Payload.EMPTY, 0, NOW, Hash.ZERO), Payload.EMPTY)
             .contains("empty but its commitment does not match"));

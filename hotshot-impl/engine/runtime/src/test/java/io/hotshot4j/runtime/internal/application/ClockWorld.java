@@ -120,7 +120,7 @@ final class ClockWorld {
     known[member].onProposal(new View(view), timestamp, timestamp(), came, 0);
     long present = known[member].present(timestamp(), came);
     Block block = block(timestamp);
-    return validator.objection(block, parent, Payload.EMPTY).isEmpty()
+    return validator.objection(block, parent, Payload.EMPTY, validator.genesis().limits()).isEmpty()
         && validator.clockObjection(block, parent, present).isEmpty();
   }
 

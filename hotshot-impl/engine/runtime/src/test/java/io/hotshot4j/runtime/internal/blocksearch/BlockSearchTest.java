@@ -42,7 +42,7 @@ class BlockSearchTest {
           (to, _) -> asked.add(to),
           (_, _) -> Optional.empty(),
           peer -> !absent.contains(peer),
-          1 << 20,
+          () -> 1 << 20,
           () -> now);
   private final BlockSearch search =
       new BlockSearch(fetcher, this::sources, HEIGHT, true, 0, () -> {});

@@ -17,7 +17,11 @@ import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.crypto.Epochs;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalReader;
+import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
@@ -59,7 +63,7 @@ class ReadinessRuleTest {
   private final EpochEndVotingPolicy rules =
       new EpochEndVotingPolicy(
           new Epochs(GENESIS, Chains.CRYPTO.quorums()),
-          new NextCommitteeQuery(new Naming(), Chains.CRYPTO.verifier(), _ -> {}),
+          new NextEpochQuery(new Naming(), Chains.CRYPTO.verifier(), _ -> {}),
           () -> book,
           broadcast::add);
 
@@ -143,11 +147,11 @@ class ReadinessRuleTest {
     book.addOwn(ready(0, NEXT), true);
     relay(2, 3);
     relay(4, 3); // Not a current member.
-    assertEquals(Optional.empty(), book.proposal(NAMED));
+    assertEquals(Optional.empty(), book.proposal(NAMED, FIRST.limits()));
     relay(3, 2);
-    assertEquals(Optional.of(NEXT), book.proposal(NAMED));
+    assertEquals(Optional.of(NEXT), book.proposal(NAMED, FIRST.limits()));
     announce(NEXT, 3); // It has restarted.
-    assertEquals(Optional.empty(), book.proposal(NAMED));
+    assertEquals(Optional.empty(), book.proposal(NAMED, FIRST.limits()));
     assertEquals(Optional.empty(), book.objection(NEXT), "a vote does not depend on it");
   }
 
@@ -179,20 +183,20 @@ class ReadinessRuleTest {
       assertTrue(own.add(peer(member), ready(own, member, missingOther)));
     }
     own.setDue(Optional.of(missingKeeper));
-    assertEquals(Optional.empty(), own.proposal(missingKeeper.committee()));
+    assertEquals(Optional.empty(), own.proposal(missingKeeper.committee(), FIRST.limits()));
     assertEquals(Optional.of(Violation.NO_DA_QUORUM), own.objection(missingKeeper));
     own.setDue(Optional.of(missingOther));
     for (int member = 0; member < 3; member++) {
       own.addOwn(ready(own, member, missingOther), true);
     }
-    assertEquals(Optional.of(missingOther), own.proposal(missingOther.committee()));
+    assertEquals(Optional.of(missingOther), own.proposal(missingOther.committee(), FIRST.limits()));
   }
 
   @Test
   void anAnnouncementCountsForLaterCommitteesThatAreNoLarger() {
     announce(NEXT, 0, 2, 3, 4, 5);
     Committee reordered = committee(5, 4, 3, 2);
-    assertEquals(Optional.of(NextEpoch.of(1, reordered)), book.proposal(reordered));
+    assertEquals(Optional.of(NextEpoch.of(1, reordered)), book.proposal(reordered, FIRST.limits()));
     assertEquals(Optional.empty(), book.objection(NextEpoch.of(1, committee(2, 3, 4))));
     assertEquals(Set.of(), book.ready(NextEpoch.of(1, committee(0, 2, 3, 4, 5)), false));
   }
@@ -263,7 +267,7 @@ class ReadinessRuleTest {
   void aReplayDoesNotDisplaceWhatAMemberSaysNow() {
     announce(NEXT, 0, 2, 3, 4, 5);
     book.add(peer(1), ready(0, NextEpoch.of(2, NAMED)));
-    assertEquals(Optional.of(NEXT), book.proposal(NAMED));
+    assertEquals(Optional.of(NEXT), book.proposal(NAMED, FIRST.limits()));
   }
 
   @Test
@@ -275,7 +279,7 @@ class ReadinessRuleTest {
     var raised = new Announcement(own.signer(), own.committee(), 3, own.signature());
     assertFalse(book.add(peer(0), new Ready(new Epoch(2), List.of(raised))));
     assertTrue(book.add(peer(0), ready(5, NEXT))); // A replay does not lower it either.
-    assertEquals(Optional.of(NextEpoch.of(2, NAMED)), book.proposal(NAMED));
+    assertEquals(Optional.of(NextEpoch.of(2, NAMED)), book.proposal(NAMED, FIRST.limits()));
   }
 
   @Test
@@ -291,13 +295,13 @@ class ReadinessRuleTest {
     announce(NEXT, 0, 2, 3, 4, 5);
     book.onAbsent(peer(5));
     book.add(peer(0), ready(5, NEXT));
-    assertEquals(Optional.empty(), book.proposal(NAMED));
+    assertEquals(Optional.empty(), book.proposal(NAMED, FIRST.limits()));
     assertEquals(Optional.empty(), book.objection(NEXT));
 
     announce(NEXT, 5);
-    assertEquals(Optional.of(NEXT), book.proposal(NAMED));
+    assertEquals(Optional.of(NEXT), book.proposal(NAMED, FIRST.limits()));
     now = Duration.ofSeconds(150).toNanos();
-    assertEquals(Optional.empty(), book.proposal(NAMED));
+    assertEquals(Optional.empty(), book.proposal(NAMED, FIRST.limits()));
   }
 
   @Test
@@ -318,6 +322,21 @@ class ReadinessRuleTest {
             .objectionToEnd(ending, StateRef.of(GENESIS.hash()))
             .filter(it -> it.isInvalid() && it.reason().startsWith("V5"))
             .isPresent());
+  }
+
+  /** Announcements count for any committee that is no larger, so V7 alone would accept it. */
+  @Test
+  void aVoterRefusesAnUnknownSchemeUnderAVersionThatItAllows() throws DecodeException {
+    NextEpoch upgrade = NextEpoch.of(2, NAMED);
+    book.setDue(Optional.of(upgrade));
+    announce(upgrade, 0, 2, 3, 4, 5);
+    byte[] encoded = upgrade.write(new CanonicalWriter(256)).toBytes().toByteArray();
+    encoded[Integer.BYTES] = 7;
+    NextEpoch unknown = NextEpoch.read(new CanonicalReader(Bytes.wrap(encoded)));
+    Block ending = Chains.child(FIRST, FIRST.root(), 1, GENESIS.header().ending(unknown));
+    assertEquals(
+        "V5: it ends the epoch with an unknown certificate scheme",
+        rules.objectionToEnd(ending, STATE).orElseThrow().reason());
   }
 
   @Test

@@ -31,7 +31,7 @@ class RangeFetcherTest {
           (_, request) -> asked.add(request.from().value()),
           (_, range) -> Optional.of(range),
           _ -> true,
-          1 << 20,
+          () -> 1 << 20,
           () -> now);
   private final RangeFetchSession search =
       new RangeFetchSession(fetcher, () -> List.of(PEER), false, () -> {});

@@ -63,8 +63,7 @@ class RetrievalAttemptTest {
       BlockHeader header, VidCommon common, List<VidShare> shares) {
     Block block = Block.extending(GENESIS.block().leaf(), VIEW, Epoch.FIRST, header);
     RetrievalAttempt attempt =
-        new RetrievalAttempt(
-            block, CUSTODY, PayloadCommitmentCheck.of(ANY, GENESIS, CUSTODY), 1, false, 0);
+        new RetrievalAttempt(block, CUSTODY, PayloadCommitmentCheck.of(ANY, CUSTODY), 1, false, 0);
     Optional<Payload> payload = Optional.empty();
     for (VidShare share : shares) {
       payload = attempt.add(new VerifiedPayloadShare(common, share));
@@ -147,7 +146,7 @@ class RetrievalAttemptTest {
       block = Block.extending(block.leaf(), new View(view), Epoch.FIRST, header(Hash.ZERO, 50));
       var attempt =
           new RetrievalAttempt(
-              block, CUSTODY, PayloadCommitmentCheck.of(ANY, GENESIS, CUSTODY), 1, false, 0);
+              block, CUSTODY, PayloadCommitmentCheck.of(ANY, CUSTODY), 1, false, 0);
       List<Integer> asked = new ArrayList<>(attempt.nextToAsk(MEMBERS));
       asked.forEach(member -> askedFirst[member]++);
       assertTrue(attempt.isGathering());
