@@ -11,6 +11,7 @@ import io.hotshot4j.api.NotAdmittedException;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.runtime.internal.wire.WireLimits;
 import io.hotshot4j.storage.MemoryStorage;
 import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.ForwardingTransport;
@@ -20,11 +21,13 @@ import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.Transport;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -33,6 +36,7 @@ class AdmissionTest {
   private final TestNetwork network = TestNetwork.of(1);
   private final Set<PeerId> deniedToTransport = ConcurrentHashMap.newKeySet();
   private final Set<PeerId> banned = ConcurrentHashMap.newKeySet();
+  private volatile @Nullable InboundHandler handler;
   private volatile Optional<String> problem = Optional.empty();
 
   @AfterEach
@@ -67,6 +71,7 @@ class AdmissionTest {
 
               @Override
               public CompletionStage<Void> start(Set<Topic> topics, InboundHandler engine) {
+                handler = engine;
                 return super.start(topics, recordingBans(engine));
               }
             });
@@ -113,6 +118,18 @@ class AdmissionTest {
         () -> network.node(0).status().lastRejection().orElse("").contains(key));
     assertOnlyTheFirstIsDecided();
     Await.until("it follows", () -> network.ledger(2).transactions.contains("admitted0"));
+  }
+
+  @Test
+  void aFrameAboveTheLimitIsDroppedAndBansItsSenderOnlyIfNoEpochAllowsIt() {
+    HotShotNode node = member(Set.of()).start();
+    network.nodes.put(0, node);
+    InboundHandler engine = Objects.requireNonNull(handler);
+    assertEquals(Admission.ACCEPTED, engine.onFrame(peer(1), ByteBuffer.allocate(16 << 20)));
+    assertTrue(node.status().lastRejection().orElseThrow().contains("frame of 16777216 bytes"));
+    assertEquals(
+        Admission.BANNED,
+        engine.onFrame(peer(1), ByteBuffer.allocate(WireLimits.MOST_FRAME_BYTES + 1)));
   }
 
   private HotShotNode startWithProblem(int index) {

@@ -6,8 +6,8 @@ import io.hotshot4j.transport.cdn.internal.protocol.LinkSettings;
  * The maximum number of bytes queued for sending on each of a client's two connections.
  *
  * @param controlBytes for frames of up to 16 KiB; 64 KiB to 1 GiB
- * @param bulkBytes for larger frames; 8 MiB to 1 GiB. If blocks may exceed 4 MiB, it is at least 8
- *     times their size.
+ * @param bulkBytes for larger frames; 8 MiB to 1 GiB. While blocks may exceed 4 MiB, it is at least
+ *     8 times their size.
  */
 public record CdnQueues(int controlBytes, int bulkBytes) {
   /** Validates the ranges. */

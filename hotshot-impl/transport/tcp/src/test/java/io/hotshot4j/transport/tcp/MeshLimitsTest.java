@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Signature;
+import io.hotshot4j.support.internal.transport.FrameLimit;
 import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.tcp.internal.address.AddressRecord;
 import io.hotshot4j.transport.tcp.internal.wire.MeshTrafficLane;
@@ -83,7 +84,7 @@ class MeshLimitsTest {
     unidentified.awaitEnd(4_000);
     for (MeshTrafficLane lane : MeshTrafficLane.values()) {
       int longest =
-          lane == MeshTrafficLane.CONTROL ? MeshWireFormat.CONTROL_BYTES : mesh.maxFrameLength();
+          lane == MeshTrafficLane.CONTROL ? MeshWireFormat.CONTROL_BYTES : FrameLimit.MOST_BYTES;
       RawPeer member = join(1, lane);
       member.write(claim(longest + MeshWireFormat.PREFIX_BYTES + 1));
       member.awaitEnd(4_000);

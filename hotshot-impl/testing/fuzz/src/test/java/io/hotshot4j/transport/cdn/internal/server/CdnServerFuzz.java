@@ -164,6 +164,7 @@ public final class CdnServerFuzz {
         case CdnWireFormat.ENDS_REQUEST ->
             EpochMessages.EndsRequest.decode(CdnWireFormat.body(said));
         case CdnWireFormat.RESUME -> EpochMessages.Resume.decode(CdnWireFormat.body(said));
+        case CdnWireFormat.LIMITS -> EpochMessages.Limits.decode(CdnWireFormat.body(said));
         case CdnWireFormat.NAMES_REQUEST -> require(CdnWireFormat.body(said).isEmpty(), "a body");
         case CdnWireFormat.CLOSE -> ControlMessages.Close.decode(CdnWireFormat.body(said));
         case CdnWireFormat.DIRECT, CdnWireFormat.BROADCAST -> {

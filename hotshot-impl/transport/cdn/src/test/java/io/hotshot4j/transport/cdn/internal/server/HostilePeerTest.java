@@ -137,7 +137,7 @@ class HostilePeerTest {
                 .encoded());
         expect(
             CloseReason.VERSION,
-            "version " + version + " is not supported; this server uses 2 to 3",
+            "version " + version + " is not supported; this server uses 2 to 4",
             peer);
       }
     }
