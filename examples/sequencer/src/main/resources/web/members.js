@@ -96,9 +96,14 @@ export function showMembers(state, isOld) {
   const waiting = change.missing.length
     ? `Waiting for ${count(change.missing.length, "member")}.`
     : "All members are ready.";
+  const { max_block_size: bytes, max_transactions: transactions } = change.limits;
+  const raise =
+    bytes > epoch.limits.max_block_size || transactions > epoch.limits.max_transactions
+      ? ` Its blocks may have ${count(bytes, "byte")} and ${count(transactions, "transaction")}.`
+      : "";
   setText(
     "change-summary",
-    `Epoch ${epoch.epoch + 1} will have ${members} and protocol version ${change.protocol_version}. Due for ${due}. ${waiting}`,
+    `Epoch ${epoch.epoch + 1} will have ${members} and protocol version ${change.protocol_version}.${raise} Due for ${due}. ${waiting}`,
   );
   fill(find("change-members"), changeRows(state, change));
 }

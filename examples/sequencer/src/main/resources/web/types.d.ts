@@ -28,7 +28,13 @@ export interface Second {
   slowest_millis: number;
 }
 
+export interface Limits {
+  max_block_size: number;
+  max_transactions: number;
+}
+
 export interface Change {
+  limits: Limits;
   members: { key: string; stake: number }[];
   missing: string[];
   protocol_version: number;
@@ -39,6 +45,7 @@ export interface Epoch {
   epoch: number;
   protocol_version: number;
   supported: boolean;
+  limits: Limits;
   former_member: boolean;
   may_leave: boolean;
   checkpoint: string | null;

@@ -71,8 +71,16 @@ final class EpochMeters {
         "1 if this release implements the epoch's protocol version.",
         s -> s.isSupported() ? 1 : 0);
     gauge(
+        "block.limit.bytes",
+        "The epoch's limit on the size of a block.",
+        s -> s.membership().limits().maxBlockBytes());
+    gauge(
+        "block.limit.transactions",
+        "The epoch's limit on the transactions in a block.",
+        s -> s.membership().limits().maxTransactions());
+    gauge(
         "change.pending",
-        "1 while a change of members or protocol version is due.",
+        "1 while a change of members, limits or protocol version is due.",
         s -> s.change().isPresent() ? 1 : 0);
     gauge(
         "change.pending.seconds",

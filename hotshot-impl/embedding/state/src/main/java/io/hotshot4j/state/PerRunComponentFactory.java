@@ -199,7 +199,6 @@ final class PerRunComponentFactory<R> implements NodeExtension {
     }
     genesis = run.genesis();
     l1 = run.l1Source();
-    follower().ifPresent(_ -> L1EntrySelector.requireCapacity(run.genesis()));
     Waiter waiter = run.own(new Waiter(settings.lifetime(), subscriptions));
     RetryingBackend retrying = retrying(run, backend, waiter);
     Scheduler time = run.find(Scheduler.class).orElse(Scheduler.SYSTEM);
@@ -419,6 +418,7 @@ final class PerRunComponentFactory<R> implements NodeExtension {
   @Override
   public void attach(NodeRun run, HotShotNode engine) {
     Opened<R> parts = Objects.requireNonNull(opened);
+    follower().ifPresent(_ -> L1EntrySelector.requireCapacity(engine.epochs().latest()));
     follower().ifPresent(_ -> requireTimeForEntries(parts, run.options().timing().viewTimeout()));
 
     FrontendContext<R> context =

@@ -315,10 +315,15 @@ public final class HotShotClient implements AutoCloseable {
     return heights.accept(report);
   }
 
-  /** Returns the length of the largest payload that fits into a block. Nodes may accept less. */
+  /**
+   * Returns the length of the largest payload that fits into a block of the latest verified epoch.
+   * Nodes may accept less.
+   */
   public int maxPayloadBytes() {
     // A block also holds the number of transactions and the length of each.
-    return genesis().maxBlockBytes() - 2 * Integer.BYTES - NamespacedTransaction.PREFIX_LENGTH;
+    return epochs().latest().limits().maxBlockBytes()
+        - 2 * Integer.BYTES
+        - NamespacedTransaction.PREFIX_LENGTH;
   }
 
   /**

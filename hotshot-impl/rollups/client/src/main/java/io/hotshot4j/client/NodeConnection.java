@@ -391,7 +391,8 @@ final class NodeConnection {
   }
 
   Answer askForProof(String path, Duration timeout) {
-    return ask(request(uri, path), network.genesis().maxBlockBytes() + PROOF_BYTES, timeout);
+    // The block may be of an epoch with higher limits, which this client learns from the answer.
+    return ask(request(uri, path), Genesis.MOST_BLOCK_BYTES + PROOF_BYTES, timeout);
   }
 
   private Answer ask(HttpRequest.Builder request, int maxBytes, Duration timeout) {

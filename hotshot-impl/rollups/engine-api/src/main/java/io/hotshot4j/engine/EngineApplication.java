@@ -16,10 +16,10 @@ import io.hotshot4j.api.app.VoteContext;
 import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.ProposerSchedule;
 import io.hotshot4j.api.types.Transaction;
@@ -135,17 +135,20 @@ public abstract sealed class EngineApplication implements ManagedApplication
             builder.client.eth().map(eth -> new Relay(eth, newThread(), System::nanoTime, period)));
     stalls = new StallWatch(pace, clock);
     forkCheck = new ForkCheck(api, builder.forks, clock);
-    positions = new Positions(builder.l1, chain, this::committee);
+    positions = new Positions(builder.l1, chain, epoch -> membership(epoch).committee());
     Parts parts = new Parts(api, client, follower, chain, worker, rules, positions, pace);
     producer = new BlockProducer(parts, buildTime, clock, pool::fill);
     decisions = new Decisions(parts, stalls, producer.headStart, pool);
-    GasLimitWarning gasLimit = new GasLimitWarning(builder.genesis, builder.forks);
+    GasLimitWarning gasLimit = new GasLimitWarning(builder.forks);
     checker =
         new BlockChecker(
             parts,
             accepted -> {
               pacer.onProposed(accepted.tip());
-              gasLimit.check(accepted.block(), positions.reservedBytes(accepted.carrier()));
+              gasLimit.check(
+                  accepted.block(),
+                  membership(accepted.carrier().leaf().epoch()).limits(),
+                  positions.reservedBytes(accepted.carrier()));
             });
   }
 
@@ -447,8 +450,8 @@ public abstract sealed class EngineApplication implements ManagedApplication
     return worker.ended();
   }
 
-  private Committee committee(Epoch epoch) {
-    return Objects.requireNonNull(node).epochs().membership(epoch).orElseThrow().committee();
+  private Membership membership(Epoch epoch) {
+    return Objects.requireNonNull(node).epochs().membership(epoch).orElseThrow();
   }
 
   private Optional<Tip> usableTip() {

@@ -1,6 +1,6 @@
 package io.hotshot4j.engine;
 
-import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.BlockLimits;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,41 +29,39 @@ final class GasLimitWarning {
   private static final int RESERVED_BYTES = 16 << 10;
   private static final int RESERVED_ENTRIES = 4;
 
-  private final Genesis genesis;
   private final ForkSchedule forks;
   private boolean warned;
 
-  GasLimitWarning(Genesis genesis, ForkSchedule forks) {
-    this.genesis = genesis;
+  GasLimitWarning(ForkSchedule forks) {
     this.forks = forks;
   }
 
   /**
-   * Returns the highest gas limit with which every execution block stays within the network's block
-   * limits, when a batch of L1 messages takes {@code entryBytes} of the payload.
+   * Returns the highest gas limit with which every execution block stays within these block limits,
+   * when a batch of L1 messages takes {@code entryBytes} of the payload.
    */
-  long highestSafeLimit(Fork fork, int entryBytes) {
+  static long highestSafeLimit(BlockLimits limits, Fork fork, int entryBytes) {
     long perTenBytes = fork == Fork.CANCUN ? GAS_PER_TEN_BYTES : GAS_PER_TEN_BYTES_FROM_PRAGUE;
     return Math.max(
         0,
         Math.min(
-            perTenBytes * (genesis.maxBlockBytes() - RESERVED_BYTES - entryBytes) / 10,
+            perTenBytes * (limits.maxBlockBytes() - RESERVED_BYTES - entryBytes) / 10,
             GAS_PER_TRANSACTION
-                * (genesis.maxTransactions() - RESERVED_ENTRIES - Integer.signum(entryBytes))));
+                * (limits.maxTransactions() - RESERVED_ENTRIES - Integer.signum(entryBytes))));
   }
 
-  void check(ExecutionBlock block, int entryBytes) {
-    long safe = highestSafeLimit(forks.at(block.timestamp()), entryBytes);
+  void check(ExecutionBlock block, BlockLimits limits, int entryBytes) {
+    long safe = highestSafeLimit(limits, forks.at(block.timestamp()), entryBytes);
     if (!warned && block.fields().gasLimit() > safe) {
       warned = true;
       LOG.warn(
           "the gas limit permits blocks that are too large: it is {}, and the network"
               + " carries {} bytes and {} entries. Any user can hold up the chain by filling a"
               + " block with data. Set the gas limit target of all execution clients to at most"
-              + " {}, or move to a network with larger blocks",
+              + " {}, or raise the network's limits",
           block.fields().gasLimit(),
-          genesis.maxBlockBytes(),
-          genesis.maxTransactions(),
+          limits.maxBlockBytes(),
+          limits.maxTransactions(),
           safe);
     }
   }

@@ -44,7 +44,7 @@ final class Positions {
     static Following of(Genesis genesis, L1Source source, Verifier verifier) {
       if (!source.equals(L1Source.NONE)) {
         L1Step.Size largest = size(L1Entry.maxBytes(genesis.committee().size()));
-        L1Step.requireCapacity(genesis, largest, IllegalArgumentException::new);
+        L1Step.requireCapacity(genesis.limits(), largest, IllegalArgumentException::new);
       }
       return new Following(source, new L1Rules(genesis, verifier));
     }

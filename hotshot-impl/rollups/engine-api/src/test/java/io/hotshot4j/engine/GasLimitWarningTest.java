@@ -20,7 +20,11 @@ class GasLimitWarningTest {
   @RegisterExtension final DrivenMembers members = new DrivenMembers();
 
   private static long limit(Genesis genesis, Fork fork) {
-    return new GasLimitWarning(genesis, ForkSchedule.cancun()).highestSafeLimit(fork, 0);
+    return limit(genesis, fork, 0);
+  }
+
+  private static long limit(Genesis genesis, Fork fork, int entryBytes) {
+    return GasLimitWarning.highestSafeLimit(genesis.limits(), fork, entryBytes);
   }
 
   @Test
@@ -34,11 +38,8 @@ class GasLimitWarningTest {
 
   @Test
   void anL1EntryTakesItsBytesAndOnePlace() {
-    var warning = new GasLimitWarning(NETWORK, ForkSchedule.cancun());
-    var few = new GasLimitWarning(NETWORK.withMaxTransactions(104), ForkSchedule.cancun());
-
-    assertEquals(37_183_488 - 89_000, warning.highestSafeLimit(Fork.PRAGUE, 10_000));
-    assertEquals(2_079_000, few.highestSafeLimit(Fork.PRAGUE, 10_000));
+    assertEquals(37_183_488 - 89_000, limit(NETWORK, Fork.PRAGUE, 10_000));
+    assertEquals(2_079_000, limit(NETWORK.withMaxTransactions(104), Fork.PRAGUE, 10_000));
   }
 
   @Test
@@ -49,9 +50,8 @@ class GasLimitWarningTest {
     assertEquals(149_171_404, limit(largest, Fork.OSAKA));
 
     // The figures of the help and the guides also hold beside an L1 entry of 100 members.
-    var warning = new GasLimitWarning(largest, ForkSchedule.cancun());
-    assertEquals(148, warning.highestSafeLimit(Fork.PRAGUE, L1Entry.maxBytes(100)) / 1_000_000);
-    assertEquals(65, warning.highestSafeLimit(Fork.CANCUN, L1Entry.maxBytes(100)) / 1_000_000);
+    assertEquals(148, limit(largest, Fork.PRAGUE, L1Entry.maxBytes(100)) / 1_000_000);
+    assertEquals(65, limit(largest, Fork.CANCUN, L1Entry.maxBytes(100)) / 1_000_000);
   }
 
   /** Each cleared slot costs 1,900 gas as a key and 2,900 to write, and refunds as much. */

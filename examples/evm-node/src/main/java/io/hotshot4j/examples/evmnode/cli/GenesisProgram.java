@@ -7,7 +7,6 @@ import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.engine.EngineClient;
 import io.hotshot4j.engine.EngineException;
 import io.hotshot4j.engine.FeeRecipients;
-import io.hotshot4j.examples.sequencer.cli.BlockSize;
 import io.hotshot4j.examples.sequencer.node.ExecutedChain;
 import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.cli.GenesisL1Arguments;
@@ -15,6 +14,7 @@ import io.hotshot4j.program.internal.cli.Program;
 import io.hotshot4j.program.internal.cli.Programs;
 import io.hotshot4j.program.internal.cli.Removed;
 import io.hotshot4j.program.internal.members.GenesisFile;
+import io.hotshot4j.program.internal.options.NodeConverters;
 import io.hotshot4j.support.internal.genesis.GenesisL1;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.text.FailureText;
@@ -65,7 +65,7 @@ final class GenesisProgram extends Program {
       names = "--max-block-size",
       defaultValue = "16M",
       paramLabel = "SIZE",
-      converter = BlockSize.class,
+      converter = NodeConverters.BlockSize.class,
       description =
           "The largest block that the network carries, from 1M to 16M. It cannot be changed later."
               + " The default holds 148 million gas, or 65 million before Prague."

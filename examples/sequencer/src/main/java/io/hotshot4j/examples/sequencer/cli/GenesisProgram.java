@@ -6,6 +6,7 @@ import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.cli.Converters;
 import io.hotshot4j.program.internal.commands.NewGenesisProgram;
+import io.hotshot4j.program.internal.options.NodeConverters;
 import io.hotshot4j.settlement.Settlement;
 import java.security.SecureRandom;
 import java.util.List;
@@ -39,7 +40,7 @@ final class GenesisProgram extends NewGenesisProgram {
   @Option(
       names = "--max-block-size",
       paramLabel = "SIZE",
-      converter = BlockSize.class,
+      converter = NodeConverters.BlockSize.class,
       description = "The largest block that the network carries, from 1M to 16M. [default: 4M]")
   private int maxBlockBytes = Genesis.DEFAULT_MAX_BLOCK_BYTES;
 

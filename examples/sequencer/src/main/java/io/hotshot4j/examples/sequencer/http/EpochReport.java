@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.light.Checkpoint;
+import io.hotshot4j.program.internal.members.MembersStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -25,23 +26,30 @@ record EpochReport(
     long firstHeight,
     int protocolVersion,
     boolean supported,
+    MembersStatus.Limits limits,
     @Nullable String checkpoint,
     boolean formerMember,
     boolean mayLeave,
     @Nullable Change change) {
 
   /**
-   * A pending change of members or protocol version.
+   * A pending change of members, limits or protocol version.
    *
+   * @param limits the next limits, which may be the current ones
    * @param members the next committee
    * @param missing the keys of the current and next members that are not ready
    */
   record Change(
-      long dueSinceMillis, int protocolVersion, List<Shapes.Seat> members, List<String> missing) {
+      long dueSinceMillis,
+      int protocolVersion,
+      MembersStatus.Limits limits,
+      List<Shapes.Seat> members,
+      List<String> missing) {
     static Change of(EpochStatus.Change change) {
       return new Change(
           change.dueSince().toEpochMilli(),
           change.protocolVersion(),
+          MembersStatus.Limits.of(change.limits()),
           Shapes.Seat.of(change.committee()),
           change.missing().stream().map(key -> "0x" + key).toList());
     }
@@ -55,6 +63,7 @@ record EpochReport(
         root.height().value() + 1,
         now.protocolVersion(),
         status.isSupported(),
+        MembersStatus.Limits.of(now.limits()),
         now.epoch().equals(Epoch.FIRST)
             ? null
             : new Checkpoint(root.height(), root.commitment()).toString(),

@@ -1,6 +1,6 @@
 package io.hotshot4j.examples.sequencer.http;
 
-import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.l1.L1Block;
 import io.hotshot4j.l1.L1Position;
@@ -31,7 +31,7 @@ record EspressoAnswers(Chain chain, BlockAnswers own, NodeGateway node) {
 
   EspressoShapes.Header header(ArchivedBlock block) {
     return EspressoShapes.Header.of(
-        block.block(), new EspressoShapes.Table(table(block)), genesis(), l1(block));
+        block.block(), new EspressoShapes.Table(table(block)), epochOf(block), l1(block));
   }
 
   private Optional<L1Block> l1(ArchivedBlock block) {
@@ -75,7 +75,8 @@ record EspressoAnswers(Chain chain, BlockAnswers own, NodeGateway node) {
   }
 
   EspressoShapes.BlockAnswer block(ArchivedBlock block) {
-    return EspressoShapes.BlockAnswer.of(block.block(), transactions(block), genesis(), l1(block));
+    return EspressoShapes.BlockAnswer.of(
+        block.block(), transactions(block), epochOf(block), l1(block));
   }
 
   EspressoShapes.PayloadAnswer payload(ArchivedBlock block) {
@@ -124,7 +125,7 @@ record EspressoAnswers(Chain chain, BlockAnswers own, NodeGateway node) {
     return chain.payload(block).transactions();
   }
 
-  private Genesis genesis() {
-    return node.genesis().orElseThrow(node::notStarted);
+  private Membership epochOf(ArchivedBlock block) {
+    return chain.epochs().membership(block.block().leaf().epoch()).orElseThrow(node::notStarted);
   }
 }

@@ -2,8 +2,8 @@ package io.hotshot4j.examples.sequencer.http;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.hotshot4j.api.types.Block;
-import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.l1.L1Block;
 import io.hotshot4j.light.NamespacedTransaction;
@@ -34,10 +34,10 @@ final class EspressoShapes {
       String baseFee,
       @Nullable String feeContract,
       String feeRecipient) {
-    static ChainConfig of(Genesis genesis) {
+    static ChainConfig of(Membership epoch) {
       return new ChainConfig(
-          Long.toUnsignedString(genesis.chainId()),
-          Integer.toString(genesis.maxBlockBytes()),
+          Long.toUnsignedString(epoch.genesis().chainId()),
+          Integer.toString(epoch.limits().maxBlockBytes()),
           "0",
           null,
           NO_ACCOUNT);
@@ -70,10 +70,10 @@ final class EspressoShapes {
       String feeMerkleTreeRoot,
       FeeInfo feeInfo,
       @Nullable Object builderSignature) {
-    static Header of(Block block, Table table, Genesis genesis, Optional<L1Block> l1) {
+    static Header of(Block block, Table table, Membership epoch, Optional<L1Block> l1) {
       long height = block.height().value();
       return new Header(
-          Map.of("chain_config", Map.of("Left", ChainConfig.of(genesis))),
+          Map.of("chain_config", Map.of("Left", ChainConfig.of(epoch))),
           height,
           seconds(block),
           l1.map(L1Block::number).orElse(0L),
@@ -121,10 +121,10 @@ final class EspressoShapes {
   record BlockAnswer(
       Header header, PayloadBody payload, String hash, int size, long numTransactions) {
     static BlockAnswer of(
-        Block block, List<Transaction> transactions, Genesis genesis, Optional<L1Block> l1) {
+        Block block, List<Transaction> transactions, Membership epoch, Optional<L1Block> l1) {
       PayloadBody payload = PayloadBody.of(transactions);
       return new BlockAnswer(
-          Header.of(block, payload.nsTable(), genesis, l1),
+          Header.of(block, payload.nsTable(), epoch, l1),
           payload,
           hashOf(block),
           payload.rawPayload().length,

@@ -9,8 +9,8 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Committee;
-import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Leaf;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.QuorumCertificate;
@@ -30,12 +30,12 @@ final class Shapes {
 
   record ChainConfig(
       long chainId, int maxBlockSize, int maxTransactions, @Nullable Integer daCommitteeSize) {
-    static ChainConfig of(Genesis genesis) {
-      Availability availability = genesis.availability();
+    static ChainConfig of(Membership epoch) {
+      Availability availability = epoch.genesis().availability();
       return new ChainConfig(
-          genesis.chainId(),
-          genesis.maxBlockBytes(),
-          genesis.maxTransactions(),
+          epoch.genesis().chainId(),
+          epoch.limits().maxBlockBytes(),
+          epoch.limits().maxTransactions(),
           availability.isDispersed() ? availability.committeeSize() : null);
     }
   }
@@ -108,7 +108,7 @@ final class Shapes {
           block.header().transactionCount(),
           block.header().vidCommitment().toString(),
           block.header().stateCommitment().toString(),
-          epochs.genesis().map(ChainConfig::of).orElse(null),
+          epochs.membership(block.leaf().epoch()).map(ChainConfig::of).orElse(null),
           ProposerBody.of(block, epochs),
           block.header().application().toByteArray(),
           block.header().end().map(NextEpochBody::of).orElse(null),

@@ -4,6 +4,7 @@ import io.hotshot4j.api.NodeRemovedException;
 import io.hotshot4j.api.NotAdmittedException;
 import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.SubmitResult;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
@@ -46,9 +47,9 @@ final class PreStartPool {
     this.limits = limits;
   }
 
-  /** Takes the size limit of a block from the genesis. */
-  synchronized void learn(Genesis genesis) {
-    blockBytes = genesis.maxBlockBytes();
+  /** Takes the size limit of a block from the latest known epoch. */
+  synchronized void learn(BlockLimits latest) {
+    blockBytes = latest.maxBlockBytes();
   }
 
   /** Adds a transaction if it fits both this pool and a block. */

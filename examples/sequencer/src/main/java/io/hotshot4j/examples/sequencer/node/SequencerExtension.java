@@ -4,11 +4,14 @@ import static java.util.Objects.requireNonNull;
 
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
+import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.BlockLimits;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.sequencer.live.WatchedTransport;
@@ -186,7 +189,18 @@ final class SequencerExtension implements NodeExtension {
 
   void learn(Genesis genesis) {
     database.bind(genesis);
+    gateway.submissions().learn(limitsForTransactions(genesis));
     gateway.learned(genesis, identity.key().publicKey());
+  }
+
+  /** Returns the latest stored limits, unless those of the genesis already fit any transaction. */
+  private BlockLimits limitsForTransactions(Genesis genesis) {
+    if (genesis.maxBlockBytes() >= 2 * PoolLimits.MAX_TRANSACTION_BYTES) {
+      return genesis.limits();
+    }
+    return database.chain().ends(Epoch.FIRST, Integer.MAX_VALUE).stream()
+        .flatMap(end -> end.next().raisedLimits().stream())
+        .reduce(genesis.limits(), (_, later) -> later);
   }
 
   @Override

@@ -141,7 +141,6 @@ public final class SequencerGateway implements NodeGateway {
   /** Records the genesis, which came from the network or from a file, and this node's key. */
   void learned(Genesis network, PublicKey key) {
     activity.learn(network.committee());
-    submissions.learn(network);
     place = Optional.of(new Place(network, key));
   }
 

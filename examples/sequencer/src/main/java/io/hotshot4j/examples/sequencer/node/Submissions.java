@@ -7,7 +7,7 @@ import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.TransactionInDoubtException;
 import io.hotshot4j.api.TransactionRefusedException;
 import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.examples.sequencer.node.SubmitQueue.Request;
@@ -107,9 +107,11 @@ final class Submissions {
     this.early = new PreStartPool(limits);
   }
 
-  /** Applies the genesis's block size limit to transactions that arrive before consensus starts. */
-  void learn(Genesis network) {
-    early.learn(network);
+  /**
+   * Applies the latest known block size limit to transactions that arrive before consensus starts.
+   */
+  void learn(BlockLimits latest) {
+    early.learn(latest);
   }
 
   /** Sets the admission check that runs before any transaction is accepted. */

@@ -72,6 +72,7 @@ class ChangeProgressTest {
             1,
             1,
             true,
+            MembersStatus.Limits.of(first.limits()),
             null,
             0,
             MembersStatus.Entry.of(roster(0, 4)),

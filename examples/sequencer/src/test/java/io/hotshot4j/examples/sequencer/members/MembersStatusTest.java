@@ -29,7 +29,15 @@ class MembersStatusTest {
 
   private static List<String> awaitedWithout(int... notReady) {
     return new MembersStatus.Due(
-            1L, MembersStatus.Entry.of(roster(1, 5)), 1, null, null, keys(notReady), null)
+            1L,
+            MembersStatus.Entry.of(roster(1, 5)),
+            1,
+            null,
+            null,
+            null,
+            keys(notReady),
+            null,
+            null)
         .awaited(roster(0, 4).committee());
   }
 

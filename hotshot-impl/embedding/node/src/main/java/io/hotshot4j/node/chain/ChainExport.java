@@ -48,6 +48,7 @@ final class ChainExport {
               .formatted(state.home.path(), state.first(), state.last(), first, last));
     }
     file.begin(ChainFileFormat.Kind.EXPORT, first, last);
+    ends(last);
     return chain(first, last, StoredRecords.Kept::common);
   }
 
@@ -76,6 +77,7 @@ final class ChainExport {
               .formatted(state.home.keyFile(), NodeAdviceNames.BACKUP_WITH_KEY));
     }
     HomeFileBackupPolicy.forEachCopied(state.home.path(), file::file);
+    ends(state.last());
     for (Bytes block : CertifiedBlocksBackup.toBackUp(state)) {
       file.record(ChainFileFormat.CERTIFIED, block);
     }
@@ -127,13 +129,20 @@ final class ChainExport {
     }
   }
 
-  private ChainReport chain(long first, long last, Function<StoredRecords.Kept, List<Bytes>> parts)
-      throws IOException {
+  /**
+   * Writes the ends of epochs up to a height. They precede every record with a block, whose size
+   * they limit.
+   */
+  private void ends(long last) throws IOException {
     for (EpochEnd end : state.epochs.ends(Epoch.FIRST, Integer.MAX_VALUE)) {
       if (end.block().height().value() <= last) {
-        file.record(ChainFileFormat.END, end.encoded());
+        file.end(end);
       }
     }
+  }
+
+  private ChainReport chain(long first, long last, Function<StoredRecords.Kept, List<Bytes>> parts)
+      throws IOException {
     // Includes the snapshot only if the whole stored chain is written: a node can begin with it
     // only if it gets all later blocks too.
     Optional<StoredSnapshot> snapshot =

@@ -2,7 +2,7 @@ package io.hotshot4j.node.chain;
 
 import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.app.StreamingSnapshotApplication;
-import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.BlockLimits;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32C;
@@ -61,11 +61,15 @@ final class ChainFileFormat {
 
   private ChainFileFormat() {}
 
-  /** Returns the maximum size of a record's data, or 0 for an unknown type. */
-  static long limit(Kind kind, byte type, Genesis genesis, ChainToolSettings settings) {
+  /**
+   * Returns the maximum size of a record's data, or 0 for an unknown type.
+   *
+   * @param limits those after the last end of an epoch that precedes the record in the file
+   */
+  static long limit(Kind kind, byte type, BlockLimits limits, ChainToolSettings settings) {
     // Allows twice the payload limit, because a block record may hold an erasure-coded share and
     // its proof, which are together shorter than twice the payload.
-    long block = 2L * genesis.maxBlockBytes() + MAX_BESIDE_PAYLOAD;
+    long block = 2L * limits.maxBlockBytes() + MAX_BESIDE_PAYLOAD;
     return switch (type) {
       case MEMBER, FILE -> 1 << 10;
       case PIECE -> PIECE_BYTES;
@@ -74,7 +78,7 @@ final class ChainFileFormat {
       case SNAPSHOT ->
           block
               + (kind == Kind.BACKUP ? NodeOptions.MOST_SNAPSHOT_BYTES : settings.maxSnapshotBytes);
-      case END, END_SIGNATURES -> (long) genesis.maxBlockBytes() + MAX_ABOUT_ENDS;
+      case END, END_SIGNATURES -> (long) limits.maxBlockBytes() + MAX_ABOUT_ENDS;
       case CHUNK -> StreamingSnapshotApplication.MAX_CHUNK_BYTES;
       default -> 0;
     };

@@ -122,7 +122,7 @@ final class ChainFileReader {
     }
     next = first;
     epochs = settings.firstEpoch(genesis);
-    for (record(genesis); type != ChainFileFormat.BLOCK; record(genesis)) {
+    for (record(epochs); type != ChainFileFormat.BLOCK; record(epochs)) {
       keepExtra();
     }
   }
@@ -200,7 +200,7 @@ final class ChainFileReader {
 
   private void copyPieces(long length, OutputStream out) throws IOException {
     for (long left = length; left > 0; left -= data.length()) {
-      record(genesis);
+      record(epochs);
       if (type != ChainFileFormat.PIECE || data.length() > left) {
         throw misplaced("the last " + left + " bytes of a file");
       }
@@ -255,7 +255,7 @@ final class ChainFileReader {
       return Optional.empty();
     }
     if (next > first) {
-      record(genesis);
+      record(epochs);
     }
     if (type != ChainFileFormat.BLOCK) {
       throw misplaced("a block");
@@ -290,19 +290,21 @@ final class ChainFileReader {
   }
 
   Bytes nextChunk() {
-    record(genesis);
+    record(epochs);
     if (type != ChainFileFormat.CHUNK) {
       throw misplaced("a chunk of the snapshot");
     }
     return data;
   }
 
-  private void record(@Nullable Genesis known) {
+  private void record(@Nullable Epochs known) {
     try {
       type = in.readByte();
       int length = in.readInt();
       long limit =
-          known == null ? MAX_GENESIS_BYTES : ChainFileFormat.limit(kind, type, known, settings);
+          known == null
+              ? MAX_GENESIS_BYTES
+              : ChainFileFormat.limit(kind, type, known.latest().limits(), settings);
       if (limit == 0) {
         throw damaged("a record of type " + type + " is unknown to this version");
       }

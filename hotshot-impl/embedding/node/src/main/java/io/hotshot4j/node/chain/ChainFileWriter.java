@@ -1,7 +1,9 @@
 package io.hotshot4j.node.chain;
 
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.storage.GenesisFile;
@@ -24,11 +26,13 @@ final class ChainFileWriter {
   private final Genesis genesis;
   private final ChainToolSettings settings;
   private ChainFileFormat.Kind kind = ChainFileFormat.Kind.EXPORT;
+  private BlockLimits limits;
   private long written;
 
   ChainFileWriter(OutputStream out, Genesis genesis, ChainToolSettings settings) {
     this.out = new DataOutputStream(out);
     this.genesis = genesis;
+    this.limits = genesis.limits();
     this.settings = settings;
   }
 
@@ -39,6 +43,12 @@ final class ChainFileWriter {
     record(
         ChainFileFormat.CHAIN,
         List.of(new CanonicalWriter(16).i64(first).i64(last).toBytes(), text));
+  }
+
+  /** Writes the end of the next epoch. If it raises the limits, later records may be larger. */
+  void end(EpochEnd end) throws IOException {
+    record(ChainFileFormat.END, end.encoded());
+    limits = end.next().raisedLimits().orElse(limits);
   }
 
   /** Writes the next block, given the parts of its record. */
@@ -80,7 +90,7 @@ final class ChainFileWriter {
 
   /** Writes a record. Throws if it exceeds the size that a reader accepts. */
   void record(byte type, Bytes data) throws IOException {
-    long limit = ChainFileFormat.limit(kind, type, genesis, settings);
+    long limit = ChainFileFormat.limit(kind, type, limits, settings);
     if (data.length() > limit) {
       throw new NodeException(ChainFileFormat.tooLong(type, data.length(), limit));
     }

@@ -71,6 +71,7 @@ final class ChainVerifier {
   Optional<String> objection(ChainBlock said) {
     return objectionToEpoch(said.block())
         .or(() -> objectionToProof(said.block(), said.proof()))
+        .or(() -> epochs.at(said.block().height()).limits().objectionTo(said.block().header()))
         .or(() -> objectionToPayload(said.kept()));
   }
 
@@ -165,7 +166,7 @@ final class ChainVerifier {
 
   private boolean matches(Membership membership, BlockHeader header, Bytes encoded) {
     try {
-      Payload payload = Payload.decode(encoded, membership.genesis().maxTransactions());
+      Payload payload = Payload.decode(encoded, membership.limits().maxTransactions());
       return encoded.length() == header.payloadLength()
           && payload.transactions().size() == header.transactionCount()
           && commitment.apply(payload).equals(header.payloadCommitment())

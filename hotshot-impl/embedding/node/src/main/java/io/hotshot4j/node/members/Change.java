@@ -2,6 +2,7 @@ package io.hotshot4j.node.members;
 
 import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.crypto.Verifier;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
@@ -18,13 +19,14 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.support.internal.text.TextFileDecoder;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * A proposed change of members and its approvals. Each approval signs all of the change except the
- * approvals.
+ * A proposed change of members or of the limits of a block, and its approvals. Each approval signs
+ * all of the change except the approvals.
  */
 public final class Change {
   /** An upper bound on the length of any change's {@linkplain #encoded encoding}, in bytes. */
@@ -61,16 +63,17 @@ public final class Change {
     this.epoch = epoch;
     this.current = current;
     this.descriptor =
-        new ChangeDescriptor(number, expires.toEpochMilli(), next.seats().size(), next.hash());
+        new ChangeDescriptor(
+            number, expires.toEpochMilli(), next.seats().size(), next.hash(), Optional.empty());
     this.next = next;
     this.approvals = List.of();
   }
 
-  private Change(Change same, List<ChangeApproval> approvals) {
+  private Change(Change same, ChangeDescriptor descriptor, List<ChangeApproval> approvals) {
     this.domain = same.domain;
     this.epoch = same.epoch;
     this.current = same.current;
-    this.descriptor = same.descriptor;
+    this.descriptor = descriptor;
     this.next = same.next;
     this.approvals = approvals;
   }
@@ -108,6 +111,30 @@ public final class Change {
     return next;
   }
 
+  /** Returns the next limits of a block, if the change raises them. */
+  public Optional<BlockLimits> limits() {
+    return descriptor.limits();
+  }
+
+  /**
+   * Returns a change without approvals that raises the limits of a block to these.
+   *
+   * @throws ChangeException if this one changes the members
+   */
+  public Change raisingTo(BlockLimits limits) {
+    if (!next.committee().equals(current)) {
+      throw MembersState.membersAndLimits();
+    }
+    var raising =
+        new ChangeDescriptor(
+            number(),
+            descriptor.expiresMillis(),
+            descriptor.size(),
+            descriptor.roster(),
+            Optional.of(limits));
+    return new Change(this, raising, List.of());
+  }
+
   List<ChangeApproval> approvals() {
     return approvals;
   }
@@ -126,11 +153,11 @@ public final class Change {
   }
 
   /**
-   * Returns whether the proposed committee equals the current one. Such a change cancels earlier
-   * changes that have not taken effect.
+   * Returns whether the change keeps both the committee and the limits. Such a change cancels
+   * earlier changes that have not taken effect.
    */
   public boolean isWithdrawal() {
-    return next.committee().equals(current);
+    return next.committee().equals(current) && limits().isEmpty();
   }
 
   /** Returns the stake of the members that have approved. */
@@ -191,7 +218,7 @@ public final class Change {
     SortedMap<Integer, ChangeApproval> all = new TreeMap<>();
     approvals.forEach(approval -> all.put(approval.member(), approval));
     more.forEach(approval -> all.putIfAbsent(approval.member(), approval));
-    return new Change(this, List.copyOf(all.values()));
+    return new Change(this, descriptor, List.copyOf(all.values()));
   }
 
   /** Verifies the signatures of the approvals, without requiring a quorum. */
@@ -225,7 +252,9 @@ public final class Change {
             .i64(descriptor.number())
             .i64(descriptor.expiresMillis());
     Seat.writeAll(writer, current.members().stream().map(Seat::of).toList());
-    return ChangeApproval.writeAll(Seat.writeAll(writer, next.seats()), approvals).toBytes();
+    ChangeApproval.writeAll(Seat.writeAll(writer, next.seats()), approvals);
+    limits().ifPresent(raised -> raised.write(writer));
+    return writer.toBytes();
   }
 
   /** Decodes the result of {@link #encoded}, without verifying keys or signatures. */
@@ -244,8 +273,12 @@ public final class Change {
       }
       Roster next = new Roster(Seat.readAll(reader));
       List<ChangeApproval> approvals = ChangeApproval.readAll(reader, current.seats().size());
+      Change change = new Change(domain, epoch, current.committee(), number, expires, next);
+      if (reader.remaining() > 0) {
+        change = change.raisingTo(BlockLimits.read(reader));
+      }
       reader.end();
-      return new Change(domain, epoch, current.committee(), number, expires, next).with(approvals);
+      return change.with(approvals);
     } catch (ChangeException | IllegalArgumentException e) {
       throw new DecodeException(String.valueOf(e.getMessage()));
     }

@@ -1,5 +1,6 @@
 package io.hotshot4j.node.members;
 
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Committee;
@@ -9,6 +10,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.NextEpoch;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * The fields that identify a change of members within its epoch.
@@ -17,9 +19,17 @@ import java.time.Instant;
  * @param expiresMillis the latest timestamp of a block that may carry the change
  * @param size the number of members of the next committee
  * @param roster the hash of those members and their addresses
+ * @param limits the next limits of a block, if the change raises them
  */
-record ChangeDescriptor(long number, long expiresMillis, int size, Hash roster) {
+record ChangeDescriptor(
+    long number, long expiresMillis, int size, Hash roster, Optional<BlockLimits> limits) {
+  /** The bytes that limits add to the encoding. */
+  static final int LIMITS_BYTES = 2 * Integer.BYTES;
+
   private static final String TAG = "hotshot4j/change";
+
+  /** The bit of the encoded size which says that limits follow. */
+  private static final int HAS_LIMITS = 1 << 30;
 
   /** Returns the hash that members approve. It covers the committee that the change replaces. */
   Hash hash(Epoch epoch, Committee current) {
@@ -33,6 +43,11 @@ record ChangeDescriptor(long number, long expiresMillis, int size, Hash roster) 
     return hash(membership.epoch(), membership.committee());
   }
 
+  /** Returns what the change names, for the log. */
+  String subject(Roster next) {
+    return limits.map(raised -> "limits of " + raised).orElseGet(next.committee()::toString);
+  }
+
   void requireUnexpired(long timeMillis) {
     if (timeMillis > expiresMillis) {
       throw new ChangeException(
@@ -43,14 +58,24 @@ record ChangeDescriptor(long number, long expiresMillis, int size, Hash roster) 
   }
 
   CanonicalWriter write(CanonicalWriter writer) {
-    return writer.i64(number).i64(expiresMillis).i32(size).hash(roster);
+    writer.i64(number).i64(expiresMillis);
+    writer.i32(limits.isPresent() ? size | HAS_LIMITS : size).hash(roster);
+    limits.ifPresent(raised -> raised.write(writer));
+    return writer;
   }
 
   static ChangeDescriptor read(CanonicalReader reader) throws DecodeException {
-    return new ChangeDescriptor(
-        reader.counter("sequence number"),
-        reader.counter("expiry"),
-        reader.count(Committee.MAX_MEMBERS, "number of members"),
-        reader.hash());
+    long number = reader.counter("sequence number");
+    long expiry = reader.counter("expiry");
+    int flagged = reader.i32();
+    int size = flagged & ~HAS_LIMITS;
+    if (size < 0 || size > Committee.MAX_MEMBERS) {
+      throw new DecodeException(
+          "the number of members must be 0 to %d, not %d".formatted(Committee.MAX_MEMBERS, size));
+    }
+    Hash roster = reader.hash();
+    Optional<BlockLimits> limits =
+        flagged == size ? Optional.empty() : Optional.of(BlockLimits.read(reader));
+    return new ChangeDescriptor(number, expiry, size, roster, limits);
   }
 }

@@ -23,6 +23,10 @@ public final class ChangeException extends HotShotException {
     return new ChangeException("invalid_change", message);
   }
 
+  static ChangeException impossibleLimits(String message) {
+    return new ChangeException("impossible_limits", message);
+  }
+
   /** Returns the kind of refusal, such as {@code too_few_approvals} or {@code expired}. */
   public String code() {
     return code;

@@ -1,6 +1,7 @@
 package io.hotshot4j.node.members;
 
 import io.hotshot4j.api.crypto.Verifier;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
@@ -59,7 +60,10 @@ public final class ChangeFile {
           "expires",
           "current",
           "members",
+          "limits",
           "approvals");
+
+  private static final Set<String> OPTIONAL_FIELDS = Set.of("limits", "approvals");
 
   /** ISO 8601, with an offset in any of its forms. */
   private static final DateTimeFormatter TIME =
@@ -84,7 +88,7 @@ public final class ChangeFile {
       "number" : %s,
       "expires" : "%s",
       "current" : %s,
-      "members" : %s,
+      "members" : %s,%s
       "approvals" : %s
     }
     """
@@ -97,12 +101,18 @@ public final class ChangeFile {
             change.expires(),
             objects(change.current().members().stream().map(Seat::of).map(ChangeFile::fields)),
             objects(change.next().seats().stream().map(ChangeFile::fields)),
+            change.limits().map(ChangeFile::line).orElse(""),
             objects(change.approvals().stream().map(each -> fields(change, each))));
   }
 
   /** Returns a new member's entry, in one line. It contains no secret. */
   public static String format(Seat seat) {
     return "{" + String.join(", ", fields(seat)).replace(" : ", ": ") + "}";
+  }
+
+  private static String line(BlockLimits limits) {
+    return "\n  \"limits\" : { \"maxBlockBytes\" : %s, \"maxTransactions\" : %s },"
+        .formatted(limits.maxBlockBytes(), limits.maxTransactions());
   }
 
   private static List<String> fields(Seat seat) {
@@ -266,7 +276,7 @@ public final class ChangeFile {
   private static Change change(JsonFileFieldReader root, Verifier verifier) {
     root.allowOnly(FIELDS);
     for (String field : new TreeSet<>(FIELDS)) {
-      if (!root.has(field) && !field.equals("approvals")) {
+      if (!root.has(field) && !OPTIONAL_FIELDS.contains(field)) {
         throw new IllegalArgumentException("'" + field + "' is missing");
       }
     }
@@ -285,6 +295,9 @@ public final class ChangeFile {
             root.number("number", 1, 1, View.MAX_VALUE),
             expiry(root.text("expires")),
             roster(root, "members", verifier));
+    if (root.has("limits")) {
+      change = change.raisingTo(limits(new JsonFileFieldReader(root.get("limits"), "'limits'")));
+    }
     change.next().seats().forEach(seat -> seat.verify(verifier));
     List<ChangeApproval> approvals = new ArrayList<>();
     for (Object item : list(root, "approvals")) {
@@ -297,6 +310,16 @@ public final class ChangeFile {
     Change approved = change.with(approvals);
     approved.verifyApprovals(verifier);
     return approved;
+  }
+
+  private static BlockLimits limits(JsonFileFieldReader limits) {
+    limits.allowOnly(Set.of("maxBlockBytes", "maxTransactions"));
+    if (!limits.has("maxBlockBytes") || !limits.has("maxTransactions")) {
+      throw new IllegalArgumentException("'limits' needs 'maxBlockBytes' and 'maxTransactions'");
+    }
+    return new BlockLimits(
+        (int) limits.number("maxBlockBytes", 1, 1, Integer.MAX_VALUE),
+        (int) limits.number("maxTransactions", 1, 1, Integer.MAX_VALUE));
   }
 
   private static Signature signature(JsonFileFieldReader approval) {

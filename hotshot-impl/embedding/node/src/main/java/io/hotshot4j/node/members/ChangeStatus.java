@@ -1,5 +1,6 @@
 package io.hotshot4j.node.members;
 
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import java.time.Instant;
@@ -17,7 +18,7 @@ public interface ChangeStatus {
    */
   Optional<String> staleReason();
 
-  /** Returns the current epoch and its committee. */
+  /** Returns the current epoch with its committee and limits. */
   Membership membership();
 
   /** Returns the current members with their addresses. */
@@ -43,9 +44,13 @@ public interface ChangeStatus {
 
   /**
    * Returns the next members if a change is due: approved and completely on chain, but not yet in
-   * effect. They take over once they are ready.
+   * effect. They take over once they are ready. For a raise of the limits, they are the current
+   * members.
    */
   Optional<Roster> due();
+
+  /** Returns the next limits of a block, if the change that is due raises them. */
+  Optional<BlockLimits> dueLimits();
 
   /**
    * Returns the sequence number of the change that is due: approved and completely on chain, but

@@ -1,5 +1,6 @@
 package io.hotshot4j.node.members;
 
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import java.time.Instant;
@@ -15,6 +16,7 @@ record DefaultChangeStatus(
     Optional<Hash> lastChange,
     Optional<Change> held,
     Optional<Roster> due,
+    Optional<BlockLimits> dueLimits,
     Optional<Long> dueNumber,
     Optional<Instant> dueExpiry)
     implements ChangeStatus {}

@@ -2,6 +2,7 @@ package io.hotshot4j.node.members;
 
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.StateRef;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochHistory;
@@ -11,22 +12,26 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Warns when the application names a committee, which has no effect because {@link Members}
- * overrides it. The check affects no block.
+ * Warns when the application names a committee or limits, which has no effect because {@link
+ * Members} overrides it. The check affects no block.
  */
 final class IgnoredCommitteeWarning {
   private static final WarmUpAwareLog LOG = new WarmUpAwareLog(IgnoredCommitteeWarning.class);
 
   private volatile Optional<String> problem = Optional.empty();
 
+  private volatile Optional<String> limitsProblem = Optional.empty();
+
   // The committee that the application last asked for, and the epoch of that check. Used only on
   // the application thread.
   private Optional<Committee> named = Optional.empty();
   private Epoch checkedIn = Epoch.FIRST;
 
-  /** Returns the current warning about an ignored committee, if any. Thread-safe. */
+  /**
+   * Returns the current warning about an ignored committee or ignored limits, if any. Thread-safe.
+   */
   Optional<String> problem() {
-    return problem;
+    return problem.or(() -> limitsProblem);
   }
 
   /**
@@ -37,11 +42,12 @@ final class IgnoredCommitteeWarning {
   void check(Application application, StateRef state, Membership current, EpochHistory epochs) {
     Optional<Committee> now;
     try {
+      checkLimits(application.limits(state), current.limits());
       now = application.committee(state);
     } catch (RuntimeException e) {
       // Failure policy: log and continue; the next block checks again. This check only warns, so it
       // must not hold up an approved change of members.
-      LOG.get().debug("the application failed to name a committee", e);
+      LOG.get().debug("the application failed to name a committee or limits", e);
       return;
     }
     // In a new epoch, do not warn about a committee that has already served: after a start, a
@@ -62,6 +68,19 @@ final class IgnoredCommitteeWarning {
     }
     named = now;
     checkedIn = current.epoch();
+  }
+
+  private void checkLimits(Optional<BlockLimits> wanted, BlockLimits current) {
+    Optional<String> cause =
+        wanted
+            .filter(limits -> !current.covers(limits))
+            .map(limits ->
+                "the application names limits of %s, but only the Members extension (Rollup.members() on a rollup) raises this network's limits; propose the change there"
+                    .formatted(limits));
+    if (cause.isPresent() && !cause.equals(limitsProblem)) {
+      LOG.get().warn("ignoring limits: {}", cause.get());
+    }
+    limitsProblem = cause;
   }
 
   private static boolean hasServed(Committee committee, Membership current, EpochHistory epochs) {

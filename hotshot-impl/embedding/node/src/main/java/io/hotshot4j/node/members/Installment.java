@@ -37,7 +37,8 @@ record Installment(
    */
   static Installment of(Change change, List<ChangeApproval> approvals, int from) {
     List<Seat> all = change.next().seats();
-    int room = SPACE - approvals.size() * ChangeApproval.maxBytes(approvals);
+    int limits = change.limits().isPresent() ? ChangeDescriptor.LIMITS_BYTES : 0;
+    int room = SPACE - limits - approvals.size() * ChangeApproval.maxBytes(approvals);
     int to = Math.min(all.size(), from + room / Seat.maxBytes(all));
     return new Installment(
         change.descriptor(),

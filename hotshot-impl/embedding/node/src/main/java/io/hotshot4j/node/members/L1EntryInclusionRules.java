@@ -4,9 +4,9 @@ import io.hotshot4j.api.app.BlockDraft;
 import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
@@ -50,15 +50,15 @@ final class L1EntryInclusionRules {
   }
 
   /**
-   * Throws if this node reads L1, and the largest possible batch with this committee's signatures
-   * would not fit in a block.
+   * Throws if this node reads L1, and the largest possible batch with the signatures of an epoch's
+   * members would not fit in a block.
    */
-  void requireCapacity(Committee committee) {
+  void requireCapacity(Membership epoch) {
     if (source.isPresent()) {
       var largest =
           new L1Step.Size(
-              ExpandedL1Entry.MAX_TRANSACTIONS, ExpandedL1Entry.maxBytes(committee.size()));
-      L1Step.requireCapacity(genesis, largest, NodeException::new);
+              ExpandedL1Entry.MAX_TRANSACTIONS, ExpandedL1Entry.maxBytes(epoch.committee().size()));
+      L1Step.requireCapacity(epoch.limits(), largest, NodeException::new);
     }
   }
 

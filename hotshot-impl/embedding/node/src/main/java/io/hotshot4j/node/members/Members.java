@@ -44,15 +44,16 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the members of a network decide on their successors. One operator {@linkplain #propose
- * proposes} a change, members with more than two thirds of the stake {@linkplain Change#approvedBy
- * approve} it, and one {@linkplain #submit submits} it to a member, which puts it into the headers
- * that it builds. A node holds one submitted change at most, and only in memory.
+ * Lets the members of a network decide on their successors, and raise the limits of a block. One
+ * operator {@linkplain #propose proposes} a change, members with more than two thirds of the stake
+ * {@linkplain Change#approvedBy approve} it, and one {@linkplain #submit submits} it to a member,
+ * which puts it into the headers that it builds. A node holds one submitted change at most, and
+ * only in memory.
  *
  * <p>Add one instance to each node, including observers, from the network's first start. The
  * application must read its part of headers with {@link #applicationData}, if it uses that. Its own
- * {@link Application#committee} has no effect, and is {@linkplain #ignoredCommittee reported}.
- * Thread-safe.
+ * {@link Application#committee} and {@link Application#limits} have no effect, and are {@linkplain
+ * #ignoredCommittee reported}. Thread-safe.
  *
  * <p>{@link #status} is current only if its {@code staleReason()} is empty. {@link #propose} waits
  * up to 10 s for that, and then throws. A state machine that names other members throws under state
@@ -252,9 +253,9 @@ public final class Members implements NodeExtension {
   }
 
   /**
-   * Returns a warning while the application names a committee other than the current one, which
-   * this extension ignores. The warning ends when those members take over, or the application names
-   * the current ones.
+   * Returns a warning while the application names a committee other than the current one, or higher
+   * limits, which this extension ignores. The warning ends when they take effect, or the
+   * application names the current ones.
    */
   public Optional<String> ignoredCommittee() {
     return ignored.problem();
@@ -302,13 +303,14 @@ public final class Members implements NodeExtension {
   }
 
   /**
-   * Returns a change of the current members, without approvals. It replaces any change that is on
-   * chain but not yet in effect. If it changes nothing, it withdraws all earlier changes, including
-   * those that are approved and not submitted yet. Waits up to 10 s if the node is {@linkplain
-   * ChangeStatus#staleReason out of date}. In a secp256k1 network, keys of 64 bytes are converted.
+   * Returns a change of the current members or limits, without approvals. It replaces any change
+   * that is on chain but not yet in effect. If it changes nothing, it withdraws all earlier
+   * changes, including those that are approved and not submitted yet. Waits up to 10 s if the node
+   * is {@linkplain ChangeStatus#staleReason out of date}. In a secp256k1 network, keys of 64 bytes
+   * are converted.
    *
    * @param lifetime the time for approving and submitting it
-   * @throws ChangeException if the network would refuse the members, or the node stays out of date
+   * @throws ChangeException if the network would refuse the change, or the node stays out of date
    * @throws IllegalStateException if the node has not started
    */
   public Change propose(Duration lifetime, Consumer<Proposal> edit) {
@@ -316,18 +318,24 @@ public final class Members implements NodeExtension {
     Membership in = now.membership();
     Proposal proposal =
         new Proposal(
-            in.genesis(), now.roster(), key -> MemberKeyParser.parse(key.toString(), verifier));
+            in.genesis(),
+            now.roster(),
+            in.protocolVersion(),
+            in.limits(),
+            key -> MemberKeyParser.parse(key.toString(), verifier));
     edit.accept(proposal);
     now.roster().verifyNew(proposal.roster().seats(), verifier);
     requireAddresses(now.roster(), proposal.roster());
     long number = proposal.number(now.lastNumber(), now.held().map(Change::number).orElse(0L));
-    return new Change(
-        in.domain(),
-        in.epoch(),
-        in.committee(),
-        number,
-        now.time().plus(lifetime),
-        proposal.roster());
+    Change change =
+        new Change(
+            in.domain(),
+            in.epoch(),
+            in.committee(),
+            number,
+            now.time().plus(lifetime),
+            proposal.roster());
+    return proposal.limits().map(change::raisingTo).orElse(change);
   }
 
   private ChangeStatus upToDateStatus() {
@@ -401,11 +409,15 @@ public final class Members implements NodeExtension {
         }
         change.verifyApprovals(verifier);
         MembersState.requirePossible(state.membership(), state.roster(), change.next());
+        state.requirePossibleLimits(change.descriptor());
         requireAddresses(state.roster(), change.next());
         state.roster().verifyNew(change.next().seats(), verifier);
         held.set(change);
         LOG.get()
-            .info("took change {}, which names {}", change.number(), change.next().committee());
+            .info(
+                "took change {}, which names {}",
+                change.number(),
+                change.descriptor().subject(change.next()));
       }
     }
     advance();
@@ -493,6 +505,7 @@ public final class Members implements NodeExtension {
         state.latest().map(change -> change.descriptor().hash(state.membership())),
         Optional.ofNullable(held.get()),
         state.due().map(MembersState.Complete::roster),
+        state.dueLimits(),
         state.due().map(change -> change.descriptor().number()),
         state.due().map(change -> Instant.ofEpochMilli(change.descriptor().expiresMillis())));
   }

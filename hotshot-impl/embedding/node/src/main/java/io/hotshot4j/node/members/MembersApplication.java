@@ -15,6 +15,7 @@ import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Committee;
@@ -118,7 +119,7 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
 
   @Override
   public final BlockHeight onStart(BlockHeight lastDecided) {
-    l1.requireCapacity(epochs.latest().committee());
+    l1.requireCapacity(epochs.latest());
     decidedAtStart = lastDecided.value();
     BlockHeight height = inner.onStart(lastDecided);
     if (height.value() == 0) {
@@ -171,6 +172,11 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
       host.ignored().check(inner, after, decided.state().membership(), epochs);
     }
     return membersOf(after).due().map(change -> change.roster().committee());
+  }
+
+  @Override
+  public final Optional<BlockLimits> limits(StateRef after) {
+    return membersOf(after).dueLimits();
   }
 
   private MembersState membersOf(StateRef state) {
@@ -382,7 +388,7 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
             "block {} has change {}, which names {}",
             block.height(),
             change.descriptor().number(),
-            isDue ? change.roster().committee() : "the current members");
+            isDue ? change.descriptor().subject(change.roster()) : "the current members");
   }
 
   // ---------------------------------------------------------------- left to the application

@@ -3,6 +3,7 @@ package io.hotshot4j.node.members;
 import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
@@ -119,10 +120,18 @@ final class MembersState {
   }
 
   /**
-   * Returns the epoch's latest complete change, if it names a committee other than the current one.
+   * Returns the epoch's latest complete change, if it raises the limits or names a committee other
+   * than the current one.
    */
   Optional<Complete> due() {
-    return latest.filter(found -> !found.roster().committee().equals(membership().committee()));
+    return latest.filter(found ->
+        found.descriptor().limits().isPresent()
+            || !found.roster().committee().equals(membership().committee()));
+  }
+
+  /** Returns the limits to which the change that is due raises those of a block. */
+  Optional<BlockLimits> dueLimits() {
+    return latest.flatMap(found -> found.descriptor().limits());
   }
 
   /**
@@ -183,6 +192,9 @@ final class MembersState {
 
   /** Returns the application's part of a header that ends the epoch. */
   Bytes ending(NextEpoch next) {
+    if (next.raisedLimits().isPresent() && !next.raisedLimits().equals(dueLimits())) {
+      throw ChangeException.invalid("no approved change names the next limits");
+    }
     return HeaderPart.Ending.of(number, link, rosterOf(next)).at(position).encoded();
   }
 
@@ -324,6 +336,7 @@ final class MembersState {
       @Nullable Verifier verifier) {
     ChangeDescriptor descriptor = installment.descriptor();
     descriptor.requireUnexpired(timeMillis);
+    requirePossibleLimits(descriptor);
     Optional<PartlyReceivedMemberChanges.PartialChange> begun = assembly.arriving(descriptor);
     if (begun.isPresent()) {
       if (!installment.approvals().isEmpty() || installment.seats().isEmpty()) {
@@ -380,7 +393,10 @@ final class MembersState {
     requirePossible(membership(), roster(), next);
     // In the GENERAL format, drop a withdrawal (a change to the current members), so that snapshots
     // need not store it.
-    boolean isDropped = base.format() == ChainFormat.GENERAL && next.equals(roster());
+    boolean isDropped =
+        base.format() == ChainFormat.GENERAL
+            && next.equals(roster())
+            && descriptor.limits().isEmpty();
     return new MembersState(
         base,
         descriptor.number(),
@@ -409,7 +425,9 @@ final class MembersState {
                   change.epoch(),
                   membership.epoch(),
                   change.next().equals(roster())
-                      ? "the network already has the members that it names, so there is nothing to do"
+                          && change.limits().map(membership.limits()::covers).orElse(true)
+                      ? "the network already has the %s that it names, so there is nothing to do"
+                          .formatted(change.limits().isPresent() ? "limits" : "members")
                       : "check the current members, and propose it again if you still want it"));
     }
     if (order > 0) {
@@ -440,6 +458,38 @@ final class MembersState {
           "the change has number %d, but the next one must be from %d to %d"
               .formatted(descriptor.number(), number + 1, number + MAX_JUMP));
     }
+  }
+
+  /** Throws if a change names limits, unless it raises them and keeps the members. */
+  void requirePossibleLimits(ChangeDescriptor descriptor) {
+    descriptor
+        .limits()
+        .ifPresent(limits -> {
+          requireRaise(membership(), limits);
+          if (!descriptor.roster().equals(roster().hash())) {
+            throw membersAndLimits();
+          }
+        });
+  }
+
+  /** Throws unless the engine would raise an epoch's limits to these. */
+  static void requireRaise(Membership membership, BlockLimits next) {
+    Optional<String> objection =
+        next.equals(membership.limits())
+            ? Optional.of("the limits are already " + next)
+            : membership.objectionToLimits(next);
+    if (objection.isPresent()) {
+      throw ChangeException.impossibleLimits(objection.get());
+    }
+  }
+
+  /**
+   * Returns the refusal of a change of both. An epoch may end with the new members before all of
+   * them are ready for the limits, and its end would then drop the approved raise.
+   */
+  static ChangeException membersAndLimits() {
+    return ChangeException.impossibleLimits(
+        "one change cannot both change the members and raise the limits: make one after the other");
   }
 
   /**

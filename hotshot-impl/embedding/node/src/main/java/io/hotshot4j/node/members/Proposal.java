@@ -1,5 +1,6 @@
 package io.hotshot4j.node.members;
 
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DaCommittee;
@@ -12,31 +13,54 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Derives the next members from the current ones, and reports what is risky about the result. Each
- * method throws a {@link ChangeException} if its step is impossible. Not thread-safe.
+ * Derives the next members or limits from the current ones, and reports what is risky about the
+ * result. Each method throws a {@link ChangeException} if its step is impossible. Not thread-safe.
  */
 public final class Proposal {
   private final Genesis genesis;
   private final Roster current;
   private final UnaryOperator<PublicKey> convert;
   private final Map<PublicKey, Seat> next = new LinkedHashMap<>();
+  private final Membership epoch;
+  private BlockLimits limits;
+  private boolean namesLimits;
 
-  /** Starts with the current members of a network. */
-  public Proposal(Genesis genesis, Roster current) {
-    this(genesis, current, UnaryOperator.identity());
+  /** Starts with the current members, protocol version and limits of a network. */
+  public Proposal(Genesis genesis, Roster current, int protocolVersion, BlockLimits limits) {
+    this(genesis, current, protocolVersion, limits, UnaryOperator.identity());
   }
 
   /**
-   * Starts with the current members. {@code convert} converts each key that the caller gives to the
+   * Starts with the current values. {@code convert} converts each key that the caller gives to the
    * form that the network's signature scheme uses.
    */
-  Proposal(Genesis genesis, Roster current, UnaryOperator<PublicKey> convert) {
+  Proposal(
+      Genesis genesis,
+      Roster current,
+      int protocolVersion,
+      BlockLimits limits,
+      UnaryOperator<PublicKey> convert) {
+    // A made-up first epoch is enough, because the rules for the next one depend only on these
+    // values.
+    this.epoch =
+        Membership.of(
+            new Genesis(
+                genesis.chainId(),
+                current.committee(),
+                limits.maxTransactions(),
+                limits.maxBlockBytes(),
+                genesis.availability(),
+                protocolVersion,
+                Bytes.EMPTY,
+                genesis.initialState()));
+    this.limits = limits;
     this.convert = convert;
     this.genesis = genesis;
     this.current = current;
@@ -79,6 +103,54 @@ public final class Proposal {
     return this;
   }
 
+  /** Raises the size of a block, to at most {@link Genesis#MOST_BLOCK_BYTES}. */
+  public Proposal maxBlockBytes(int bytes) {
+    return raise(now -> now.withMaxBlockBytes(bytes));
+  }
+
+  /**
+   * Raises the number of transactions in a block, to at most {@link BlockLimits#MOST_TRANSACTIONS}.
+   */
+  public Proposal maxTransactions(int count) {
+    return raise(now -> now.withMaxTransactions(count));
+  }
+
+  private Proposal raise(UnaryOperator<BlockLimits> edit) {
+    BlockLimits edited;
+    try {
+      edited = edit.apply(limits);
+    } catch (IllegalArgumentException e) {
+      throw ChangeException.impossibleLimits(String.valueOf(e.getMessage()));
+    }
+    epoch
+        .objectionToLimits(edited)
+        .ifPresent(why -> {
+          throw ChangeException.impossibleLimits(why);
+        });
+    limits = edited;
+    namesLimits = true;
+    return this;
+  }
+
+  /**
+   * Returns the next limits, if the proposal names any. Throws if they are the current ones, which
+   * would turn it into a withdrawal, or if it also changes the members.
+   */
+  public Optional<BlockLimits> limits() {
+    if (!namesLimits) {
+      return Optional.empty();
+    }
+    MembersState.requireRaise(epoch, limits);
+    if (!keepsMembers()) {
+      throw MembersState.membersAndLimits();
+    }
+    return Optional.of(limits);
+  }
+
+  private boolean keepsMembers() {
+    return List.copyOf(next.values()).equals(current.seats());
+  }
+
   private Member converted(Member member) {
     return new Member(convert.apply(member.key()), member.stake());
   }
@@ -89,38 +161,21 @@ public final class Proposal {
       throw ChangeException.invalid("the next committee would be empty: keep a member, or add one");
     }
     Roster roster = new Roster(List.copyOf(next.values()));
-    // Validate against a made-up first epoch with the current committee. That is enough, because
-    // the rules for a next committee depend only on the genesis and on the committee that it
-    // replaces.
-    MembersState.requirePossible(
-        Membership.of(
-            new Genesis(
-                genesis.chainId(),
-                current.committee(),
-                genesis.maxTransactions(),
-                genesis.maxBlockBytes(),
-                genesis.availability(),
-                genesis.protocolVersion(),
-                Bytes.EMPTY,
-                genesis.initialState())),
-        current,
-        roster);
+    MembersState.requirePossible(epoch, current, roster);
     return roster;
   }
 
   /**
    * Returns the sequence number for the change. A withdrawal (a change that keeps the current
-   * members, to cancel earlier changes) gets the highest that the network accepts, so that it
-   * supersedes every change that could be submitted now, whether or not a node has seen it, and
-   * also if that change gets into a block first.
+   * members and limits, to cancel earlier changes) gets the highest that the network accepts, so
+   * that it supersedes every change that could be submitted now, whether or not a node has seen it,
+   * and also if that change gets into a block first.
    *
    * @param last the {@linkplain ChangeStatus#lastNumber latest number in a block}
    * @param held the number of the change that the node {@linkplain ChangeStatus#held holds}, or 0
    */
   public long number(long last, long held) {
-    return List.copyOf(next.values()).equals(current.seats())
-        ? last + MembersState.MAX_JUMP
-        : Math.max(last, held) + 1;
+    return keepsMembers() && !namesLimits ? last + MembersState.MAX_JUMP : Math.max(last, held) + 1;
   }
 
   /**

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
+import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.SnapshotApplication;
@@ -16,6 +17,7 @@ import io.hotshot4j.api.storage.StoredBlock;
 import io.hotshot4j.api.storage.WriteBatch;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Committee;
@@ -26,6 +28,7 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.runtime.HotShot;
@@ -35,9 +38,11 @@ import io.hotshot4j.storage.internal.shared.StorageView;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -45,6 +50,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,6 +71,7 @@ class ChainToolsTest {
 
   /** Counts transactions. Its snapshot is larger than any block's record. */
   private static final class Counter implements SnapshotApplication {
+    private Optional<BlockLimits> limits = Optional.empty();
     private volatile long count;
     private volatile BlockHeight height = BlockHeight.GENESIS;
 
@@ -80,6 +87,11 @@ class ChainToolsTest {
     @Override
     public BlockHeight onStart(BlockHeight lastDecided) {
       return height;
+    }
+
+    @Override
+    public Optional<BlockLimits> limits(StateRef after) {
+      return limits;
     }
 
     /** Stands for a database, so that the node can prune without snapshots. */
@@ -192,6 +204,47 @@ class ChainToolsTest {
     try (HotShotNode node = force(empty, counter, NodeOptions.defaults())) {
       add(node);
       assertEquals(submitted, counter.count);
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void aBlockAboveTheLimitsOfTheGenesisIsCheckedBackedUpAndExported() throws IOException {
+    BlockLimits raised = new BlockLimits(4 << 20, 10_000);
+    Counter raising = new Counter();
+    raising.limits = Optional.of(raised);
+    // The leader waits for all three, which together exceed the records that the genesis allows.
+    Timing timing =
+        Timing.defaults()
+            .withMinTransactions(3)
+            .withProposeTimes(Duration.ZERO, Duration.ofSeconds(2));
+    try (HotShotNode node = start(home, raising, NodeOptions.defaults().withTiming(timing))) {
+      Eventually.until("the limits rise", () -> node.epochs().latest().limits().equals(raised));
+      List<BlockHeight> heights =
+          IntStream.range(0, 3)
+              .mapToObj(i -> Transaction.ofUtf8(("" + i).repeat(900_000)))
+              .map(it -> node.submitForReceipt(it).toCompletableFuture())
+              .toList()
+              .stream()
+              .map(receipt -> receipt.join().height().orElseThrow())
+              .toList();
+      assertEquals(1, heights.stream().distinct().count());
+    }
+    long last = tools(home).check(_ -> {}).last();
+    tools(home).backupWithKey(file);
+    assertEquals(last, tools(empty).restore(file).chain().last());
+    Counter counter = new Counter();
+    try (HotShotNode node = force(empty, counter, NodeOptions.defaults())) {
+      add(node);
+      assertEquals(4, counter.count);
+      assertEquals(raised, node.epochs().latest().limits());
+    }
+
+    Path exported = temporary.resolve("exported");
+    tools(home).export(exported, OptionalLong.empty(), OptionalLong.empty());
+    try (InputStream in = Files.newInputStream(exported)) {
+      NodeHome fresh = NodeHome.of(temporary.resolve("new"));
+      assertEquals(last, tools(fresh).importChain(in, "exported").last());
     }
   }
 

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
@@ -133,9 +134,13 @@ class ChangeFileTest {
     }
   }
 
+  private static Proposal proposal(Genesis first) {
+    return new Proposal(first, roster(0, 4), first.protocolVersion(), first.limits());
+  }
+
   @Test
   void aProposalWarnsOfWhatItPutsAtRisk() {
-    Proposal proposal = new Proposal(genesis(0, 4), roster(0, 4));
+    Proposal proposal = proposal(genesis(0, 4));
     assertEquals(List.of(), proposal.warnings(roster(1, 5)));
     assertTrue(proposal.warnings(roster(0, 3)).getFirst().contains("tolerates fewer faults: 0"));
     assertTrue(proposal.warnings(roster(248, 252)).getFirst().contains("contracts on L1"));
@@ -144,8 +149,7 @@ class ChangeFileTest {
     assertTrue(
         proposal.warnings(proposal.roster()).getFirst().contains("tolerates fewer faults: 0"));
 
-    Proposal dispersed =
-        new Proposal(genesis(0, 4).withAvailability(Availability.committee(2)), roster(0, 4));
+    Proposal dispersed = proposal(genesis(0, 4).withAvailability(Availability.committee(2)));
     assertEquals(List.of(), dispersed.warnings(roster(0, 5)));
     assertTrue(dispersed.warnings(roster(1, 5)).getFirst().contains("leave the DA committee"));
     List.of(0, 1, 2).forEach(seed -> dispersed.remove(key(seed).publicKey()));

@@ -19,6 +19,7 @@ import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Committee;
@@ -80,6 +81,7 @@ final class SampleNode {
   long time = NOW;
   Supplier<Optional<String>> staleReason = Optional::empty;
   Supplier<Optional<Committee>> named = Optional::empty;
+  Optional<BlockLimits> namedLimits = Optional.empty();
   int requestedBlocks;
   boolean needsPayloads;
   UnaryOperator<Payload> effective = UnaryOperator.identity();
@@ -141,6 +143,11 @@ final class SampleNode {
     @Override
     public Optional<Committee> committee(StateRef after) {
       return named.get();
+    }
+
+    @Override
+    public Optional<BlockLimits> limits(StateRef after) {
+      return namedLimits;
     }
 
     @Override
@@ -238,6 +245,10 @@ final class SampleNode {
     return application.committee(state());
   }
 
+  Optional<BlockLimits> dueLimits() {
+    return application.limits(state());
+  }
+
   /** Returns the next view that the member with an index leads. */
   View turnOf(int member) {
     View view = tip().view().next();
@@ -311,14 +322,16 @@ final class SampleNode {
     return decide(build(Optional.empty()));
   }
 
-  /** Ends the epoch with the committee that is due, or else with a higher version. */
+  /** Ends the epoch with the committee or limits that are due, or else with a higher version. */
   Block end() {
     int version = membership().protocolVersion();
     return decide(
         build(
             Optional.of(
                 due()
-                    .map(named -> NextEpoch.of(version, named))
+                    .map(named ->
+                        membership()
+                            .nextEpoch(version, named, dueLimits().orElse(membership().limits())))
                     .orElseGet(() -> NextEpoch.of(version + 1, membership().committee())))));
   }
 

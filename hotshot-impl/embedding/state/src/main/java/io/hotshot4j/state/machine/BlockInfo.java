@@ -1,6 +1,7 @@
 package io.hotshot4j.state.machine;
 
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Proposer;
@@ -32,6 +33,9 @@ public interface BlockInfo {
 
   /** Returns the members of the block's epoch. */
   Committee committee();
+
+  /** Returns the limits of the block's epoch. */
+  BlockLimits limits();
 
   /**
    * Returns the key that has signed the request with this transaction. Unless a client has signed

@@ -1,5 +1,6 @@
 package io.hotshot4j.state.machine;
 
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
@@ -104,6 +105,25 @@ public interface Store extends StateView {
    * @throws IllegalArgumentException if the client is not a member, or a key is not valid
    */
   boolean approveCommittee(Committee next);
+
+  /**
+   * Names higher limits for a block. They take effect once all members are ready for them. Naming
+   * the {@linkplain BlockInfo#limits current ones} cancels a raise. Check who asks for this first.
+   *
+   * @throws IllegalStateException if only the {@code Members} extension can make this change, as on
+   *     a rollup
+   * @throws IllegalArgumentException if a limit would fall or exceed its ceiling, or the protocol
+   *     version is below 4
+   */
+  void nameLimits(BlockLimits next);
+
+  /**
+   * Like {@link #approveCommittee}, for the limits of a block. Throws as that method and {@link
+   * #nameLimits} do.
+   *
+   * @return whether these limits are named now
+   */
+  boolean approveLimits(BlockLimits next);
 
   /**
    * Charges for computation, before it is done. Like any operation on the store, this throws an

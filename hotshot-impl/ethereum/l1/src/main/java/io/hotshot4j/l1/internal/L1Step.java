@@ -1,8 +1,8 @@
 package io.hotshot4j.l1.internal;
 
 import io.hotshot4j.api.app.BuildContext;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Committee;
-import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.l1.L1Entry;
@@ -37,20 +37,19 @@ public record L1Step(Optional<L1Position> parent, Committee committee, boolean e
   }
 
   /**
-   * Throws unless the genesis allows blocks large enough for the largest {@link L1Entry}, because a
+   * Throws unless these limits allow blocks large enough for the largest {@link L1Entry}, because a
    * signed batch of L1 messages cannot be split.
    */
   public static void requireCapacity(
-      Genesis genesis, Size largest, Function<String, RuntimeException> refusal) {
-    if (genesis.maxTransactions() < largest.transactions
-        || genesis.maxBlockBytes() < largest.bytes) {
+      BlockLimits limits, Size largest, Function<String, RuntimeException> refusal) {
+    if (limits.maxTransactions() < largest.transactions || limits.maxBlockBytes() < largest.bytes) {
       throw refusal.apply(
-          ("following L1 needs larger blocks: the genesis allows %d transactions and %d bytes, but"
+          ("following L1 needs larger blocks: the network allows %d transactions and %d bytes, but"
                   + " the largest batch from L1 needs %d and %d; start the node without an inbox or"
-                  + " bridge, or create a network with larger blocks")
+                  + " bridge, or raise the limits of a block first")
               .formatted(
-                  genesis.maxTransactions(),
-                  genesis.maxBlockBytes(),
+                  limits.maxTransactions(),
+                  limits.maxBlockBytes(),
                   largest.transactions,
                   largest.bytes));
     }

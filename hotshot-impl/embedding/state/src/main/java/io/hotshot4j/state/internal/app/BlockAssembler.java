@@ -1,9 +1,9 @@
 package io.hotshot4j.state.internal.app;
 
 import io.hotshot4j.api.app.BuildContext;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
-import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.l1.L1Entry;
@@ -125,7 +125,7 @@ final class BlockAssembler<R> {
   void onExecuted(
       BlockContext blockContext, BlockExecutor<R> run, List<SignedRequest> requests, long nanos) {
     if (requests.stream().anyMatch(request -> !request.calls().isEmpty())) {
-      Genesis limits = blockContext.epoch().genesis();
+      BlockLimits limits = blockContext.epoch().limits();
       requestAdmission.onExecuted(
           blockContext.height(),
           nanos > BUILD_NANOS / 2

@@ -3,7 +3,7 @@ package io.hotshot4j.state.internal.app;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.types.Committee;
-import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.l1.L1Batch;
 import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.l1.L1Position;
@@ -76,10 +76,10 @@ public final class L1EntrySelector {
     this.nanoTime = nanoTime;
   }
 
-  /** Throws unless a network's blocks have space for the largest signed batch of L1 messages. */
-  public static void requireCapacity(Genesis genesis) {
-    int bytes = L1EntryCodec.maxPayloadBytes(genesis.committee().size());
-    L1Step.requireCapacity(genesis, new L1Step.Size(1, bytes), HotShotException::new);
+  /** Throws unless an epoch's blocks have space for the largest signed batch of L1 messages. */
+  public static void requireCapacity(Membership epoch) {
+    int bytes = L1EntryCodec.maxPayloadBytes(epoch.genesis().committee().size());
+    L1Step.requireCapacity(epoch.limits(), new L1Step.Size(1, bytes), HotShotException::new);
   }
 
   /** Sets the source of L1 entries. Call it before the node starts. */

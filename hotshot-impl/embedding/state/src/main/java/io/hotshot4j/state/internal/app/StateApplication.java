@@ -19,6 +19,7 @@ import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
@@ -461,10 +462,25 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
 
   @Override
   public Optional<Committee> committee(StateRef after) {
+    return trieAfter(after).flatMap(CommitteeTable::named);
+  }
+
+  @Override
+  public Optional<BlockLimits> limits(StateRef after) {
+    return trieAfter(after).flatMap(CommitteeTable::namedLimits);
+  }
+
+  /** Returns the state after a block, or empty while the stored one is ahead of the chain. */
+  private Optional<Trie> trieAfter(StateRef after) {
     if (after.reference() instanceof Trie trie) {
-      return CommitteeTable.named(trie);
+      return Optional.of(trie);
     }
-    return isAhead ? Optional.empty() : CommitteeTable.named(versions.current().trie());
+    return isAhead ? Optional.empty() : Optional.of(versions.current().trie());
+  }
+
+  /** Returns the limits of the epoch of the next block to be applied. Any thread. */
+  public BlockLimits currentLimits() {
+    return Objects.requireNonNull(epochs).at(decided.height().next()).limits();
   }
 
   @Override

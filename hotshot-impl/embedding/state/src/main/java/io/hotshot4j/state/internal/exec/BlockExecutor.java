@@ -3,6 +3,7 @@ package io.hotshot4j.state.internal.exec;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
@@ -104,6 +105,7 @@ public final class BlockExecutor<R> {
       Instant time,
       Proposer proposer,
       Committee committee,
+      BlockLimits limits,
       Supplier<List<Proposer>> missed,
       Optional<PublicKey> sender,
       Optional<Hash> requestId,
@@ -162,7 +164,7 @@ public final class BlockExecutor<R> {
             meter,
             new CommitteeTable(state, blockContext.epoch(), keys, hasMembers),
             regime);
-    this.callsLeft = regime.isMigrating() ? 0 : blockContext.epoch().genesis().maxTransactions();
+    this.callsLeft = regime.isMigrating() ? 0 : blockContext.epoch().limits().maxTransactions();
   }
 
   /**
@@ -464,6 +466,7 @@ public final class BlockExecutor<R> {
         store.time(),
         blockContext.proposer(),
         blockContext.epoch().committee(),
+        blockContext.epoch().limits(),
         missedLeaders,
         client,
         request,

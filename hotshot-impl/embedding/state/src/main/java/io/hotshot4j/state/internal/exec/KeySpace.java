@@ -16,7 +16,9 @@ enum KeySpace {
   SUBTREES,
   RECIPIENTS,
   L1_SKIPS,
-  OUTPUTS;
+  OUTPUTS,
+  LIMITS,
+  LIMIT_APPROVALS;
 
   /** Returns the trie's key for a key in this space. */
   Bytes key(Bytes within) {

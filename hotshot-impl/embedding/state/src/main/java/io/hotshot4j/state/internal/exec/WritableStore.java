@@ -1,6 +1,7 @@
 package io.hotshot4j.state.internal.exec;
 
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
@@ -187,10 +188,26 @@ final class WritableStore extends ReadOnlyStateView implements Store {
   @Override
   public boolean approveCommittee(Committee next) {
     admit(next);
-    return committees.approve(
-        client.orElseThrow(
-            () -> new IllegalArgumentException("only a call has a client that can approve")),
-        next);
+    return committees.approve(approver(), next);
+  }
+
+  @Override
+  public void nameLimits(BlockLimits next) {
+    overlay.requireOpen();
+    meter.write(0);
+    committees.name(next);
+  }
+
+  @Override
+  public boolean approveLimits(BlockLimits next) {
+    overlay.requireOpen();
+    meter.write(0);
+    return committees.approve(approver(), next);
+  }
+
+  private PublicKey approver() {
+    return client.orElseThrow(
+        () -> new IllegalArgumentException("only a call has a client that can approve"));
   }
 
   private void admit(Committee next) {

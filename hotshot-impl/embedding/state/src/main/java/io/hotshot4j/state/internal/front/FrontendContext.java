@@ -37,6 +37,7 @@ public record FrontendContext<R>(
 
   /** Returns the space in a request for its length-prefixed transactions. */
   int maxCallBytes() {
-    return Math.min(pool.transactionBytes(), genesis.maxBlockBytes() - 8) - SignedRequest.OVERHEAD;
+    return Math.min(pool.transactionBytes(), application.currentLimits().maxBlockBytes() - 8)
+        - SignedRequest.OVERHEAD;
   }
 }

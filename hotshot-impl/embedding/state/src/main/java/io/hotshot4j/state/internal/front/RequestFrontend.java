@@ -249,7 +249,8 @@ public final class RequestFrontend<R> implements StateApplication.Host<R> {
   }
 
   private int endOfBatch(List<PendingCall<R>> all, int from) {
-    int max = Math.min(SignedRequest.MAX_CALLS, node.genesis().maxTransactions());
+    int max =
+        Math.min(SignedRequest.MAX_CALLS, node.application().currentLimits().maxTransactions());
     int free = Math.min(BATCH_BYTES, node.maxCallBytes()) - all.get(from).length();
     int until = from + 1;
     while (until < Math.min(all.size(), from + max) && all.get(until).length() <= free) {

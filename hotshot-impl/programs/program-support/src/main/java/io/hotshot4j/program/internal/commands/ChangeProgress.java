@@ -1,5 +1,6 @@
 package io.hotshot4j.program.internal.commands;
 
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
@@ -113,11 +114,25 @@ public final class ChangeProgress {
         : "the change is due; waiting for these members to be ready: "
             + TextFileDecoder.some(awaited)
             + (ends == null ? "" : "; a quorum is enough from " + ChangeText.time(ends))
-            + ". If this lasts, check that a node runs with each key, and its /readyz";
+            + (change.limits().isPresent()
+                ? ". A raise needs all of them; %s on a member says why it is not ready"
+                    .formatted(statusCommand)
+                : ". If this lasts, check that a node runs with each key, and its /readyz");
   }
 
   private Step ended(MembersStatus status) {
     Epoch next = change.epoch().next();
+    String height = status.epoch() == next.value() ? " at height " + status.firstHeight() : "";
+    if (change.limits().isPresent()) {
+      BlockLimits limits = node.limits(status);
+      if (!limits.covers(change.limits().get())) {
+        throw new ProgramException(
+            "epoch %s ended before the limits were raised: see %s, and propose again"
+                .formatted(change.epoch(), statusCommand));
+      }
+      return new Step(
+          true, "epoch %s has begun%s, with limits of %s".formatted(next, height, limits));
+    }
     Roster roster = node.roster(next.value());
     if (!roster.equals(change.next())) {
       throw new ProgramException(
@@ -129,7 +144,6 @@ public final class ChangeProgress {
             .map(Member::key)
             .filter(key -> roster.committee().indexOf(key).isEmpty())
             .toList();
-    String height = status.epoch() == next.value() ? " at height " + status.firstHeight() : "";
     String advice =
         "\nkeep the nodes of removed members running until %s on each says that it may leave: "
             .formatted(statusCommand);

@@ -1,5 +1,6 @@
 package io.hotshot4j.program.internal.commands;
 
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.ethereum.internal.http.Http;
 import io.hotshot4j.ethereum.internal.http.RpcException;
@@ -135,6 +136,17 @@ public final class MembersNode {
   Genesis genesis() {
     JsonNode body = send(request("config/genesis"));
     return parse(() -> GenesisFile.parse(body.toString()));
+  }
+
+  /** Returns the limits of a block in the epoch of a status. */
+  BlockLimits limits(MembersStatus status) {
+    return Optional.ofNullable(status.limits())
+        .map(this::limits)
+        .orElseGet(() -> genesis().limits());
+  }
+
+  BlockLimits limits(MembersStatus.Limits limits) {
+    return parse(limits::toBlockLimits);
   }
 
   Roster roster(long epoch) {

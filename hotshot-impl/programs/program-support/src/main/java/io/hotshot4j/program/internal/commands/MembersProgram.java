@@ -17,12 +17,12 @@ import picocli.CommandLine.Parameters;
     name = "${bundle:program} members",
     customSynopsis = "${bundle:program} members COMMAND [OPTIONS]",
     description =
-        "Changes the members of a running network. A change needs the approval of members with"
+        "Changes the members of a running network, or raises the limits of its blocks. A change needs the approval of members with"
             + " more than two thirds of the stake.",
     footer = {
       "",
       "Commands, each with its own --help:",
-      "  propose    write a change of members or stakes, or a cancellation",
+      "  propose    write a change of members, stakes or limits, or a cancellation",
       "  show       show a change and its approvals without signing it, offline",
       "  approve    show a change and sign it with a member's key, offline",
       "  submit     hand an approved change to a member, and wait for the new epoch",

@@ -1,5 +1,6 @@
 package io.hotshot4j.program.internal.commands;
 
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Member;
@@ -12,6 +13,7 @@ import io.hotshot4j.node.members.Proposal;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.program.internal.ProgramException;
+import io.hotshot4j.program.internal.cli.Converters;
 import io.hotshot4j.program.internal.members.ChangeText;
 import io.hotshot4j.program.internal.members.MembersStatus;
 import io.hotshot4j.program.internal.options.NodeConverters;
@@ -21,9 +23,11 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -36,8 +40,8 @@ import picocli.CommandLine.Option;
     name = "${bundle:program} members propose",
     sortOptions = false,
     description =
-        "Writes a change of the current members to standard output, and describes it on standard"
-            + " error. It replaces any change that is due. Without --add, --remove and --stake, it"
+        "Writes a change of the current members or limits to standard output, and describes it on standard"
+            + " error. It replaces any change that is due. Without an option that changes something, it"
             + " cancels all earlier changes, including those that are approved and not submitted"
             + " yet. The node must be up to date.")
 final class ProposeProgram extends StateProgram {
@@ -67,6 +71,22 @@ final class ProposeProgram extends StateProgram {
   private List<Member> stakes = new ArrayList<>();
 
   @Option(
+      names = "--max-block-size",
+      paramLabel = "SIZE",
+      converter = NodeConverters.BlockSize.class,
+      description =
+          "Raise the size of a block, up to 16M. Limits never fall. A raise needs protocol version"
+              + " 4, and cannot also change the members.")
+  private @Nullable Integer maxBlockBytes;
+
+  @Option(
+      names = "--max-transactions",
+      paramLabel = "COUNT",
+      converter = Converters.Count.class,
+      description = "Raise the number of transactions in a block, up to 1000000.")
+  private @Nullable Integer maxTransactions;
+
+  @Option(
       names = "--expires-in",
       paramLabel = "DURATION",
       defaultValue = "7d",
@@ -89,20 +109,28 @@ final class ProposeProgram extends StateProgram {
     }
     Genesis genesis = node.genesis();
     Roster current = node.roster(status.members());
-    Proposal proposal = new Proposal(genesis, current);
+    Proposal proposal =
+        new Proposal(genesis, current, status.protocolVersion(), node.limits(status));
     removed.forEach(key ->
         advising(
             names().command("members status") + " lists the members", () -> proposal.remove(key)));
     seats.forEach(seat -> advising("use --stake to change a stake", () -> proposal.add(seat)));
     stakes.forEach(stake -> advising("add it with --add", () -> proposal.stake(stake)));
     Roster next = advising("see --add, --remove and --stake", proposal::roster);
+    Optional<BlockLimits> limits =
+        advising(
+            status.protocolVersion() < SigningDomain.LIMITS_VERSION
+                ? "first restart each member with --protocol-version "
+                    + SigningDomain.LIMITS_VERSION
+                : "see --max-block-size and --max-transactions",
+            () -> limits(proposal));
     OptionalLong pending = pending(status);
     boolean hasEdits = !added.isEmpty() || !removed.isEmpty() || !stakes.isEmpty();
     if (next.equals(current) && hasEdits && pending.isEmpty()) {
       throw new ProgramException(
           "nothing would change: check --add, --remove and --stake, or omit them to cancel earlier changes");
     }
-    Change change =
+    Change members =
         new Change(
             new SigningDomain(status.protocolVersion(), genesis.chainId(), genesis.hash()),
             new Epoch(status.epoch()),
@@ -112,6 +140,7 @@ final class ProposeProgram extends StateProgram {
                 .plus(lifetime)
                 .truncatedTo(ChronoUnit.SECONDS),
             next);
+    Change change = limits.map(members::raisingTo).orElse(members);
     ChangeText.describe(change).forEach(this::tell);
     proposal.warnings(next).forEach(warning -> tell("warning: " + warning));
     if (change.isWithdrawal()) {
@@ -119,9 +148,18 @@ final class ProposeProgram extends StateProgram {
     } else {
       pending.ifPresent(number ->
           tell("warning: this replaces change " + number + ", which has not taken effect"));
-      tell("Before you submit it, start the nodes of new members.");
+      tell(
+          limits.isPresent()
+              ? "The raise cannot be undone, and waits until all members are ready. Upgrade verifying clients first."
+              : "Before you submit it, start the nodes of new members.");
     }
     say(ChangeFile.format(change).stripTrailing());
+  }
+
+  private Optional<BlockLimits> limits(Proposal proposal) {
+    Optional.ofNullable(maxBlockBytes).ifPresent(proposal::maxBlockBytes);
+    Optional.ofNullable(maxTransactions).ifPresent(proposal::maxTransactions);
+    return proposal.limits();
   }
 
   /**

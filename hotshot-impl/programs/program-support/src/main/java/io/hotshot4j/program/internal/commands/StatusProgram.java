@@ -21,7 +21,7 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "${bundle:program} members status",
     description =
-        "Shows whether the node is up to date, the epoch, its members and which are unreachable, a"
+        "Shows whether the node is up to date, the epoch, its limits, its members and which are unreachable, a"
             + " change that is due and who is not ready for it, and whether"
             + " the node may leave. GET /v0/members/status returns the same as JSON.",
     footer = {
@@ -30,6 +30,7 @@ import picocli.CommandLine.Mixin;
       "  up to date     Whether the node has caught up with a quorum, not counting",
       "                 rejoining members. After 'no', all lines may be outdated.",
       "  checkpoint     The last block of the previous epoch, for --checkpoint.",
+      "  limits         The largest block that the epoch allows.",
       "  unreachable    Current and next members that this node cannot reach.",
       "  last number    The latest change in a block. Changes up to it are refused.",
       "  submitted      A change that only this node has.",
@@ -40,6 +41,8 @@ import picocli.CommandLine.Mixin;
       "  not ready      Members that are offline, catching up, rejoining or do not",
       "                 allow the version: check their /readyz. After a start, the",
       "                 node may need a minute to hear from all.",
+      "  obstacle       Why this node is not ready, such as too little heap for new",
+      "                 limits. For another member's reason, use its --url.",
       "  wrong key      An Ethereum key does not match its member's entry.",
       "  may leave      Whether you can stop this node permanently, or why not.",
       "  may destroy key  For a former member: whether L1 has finalized the current",
@@ -69,6 +72,7 @@ final class StatusProgram extends StateProgram {
         status.protocolVersion()
             + (status.supported() ? "" : ", which needs a newer release on this node"));
     line("checkpoint", Objects.requireNonNullElse(status.checkpoint(), "none; no epoch has ended"));
+    line("limits", node.limits(status).toString());
     line(
         "members",
         "%d, stake %d, quorum %d, faults tolerated: %d"
@@ -88,7 +92,7 @@ final class StatusProgram extends StateProgram {
     if (due == null) {
       line("change due", "none");
     } else {
-      describe(due, committee, node.roster(due.members()));
+      describe(due, committee, node);
     }
     String role = self.member() ? ", a member" : ", an observer";
     line("this node", self.key() + role + (self.upToDate() ? "" : " as far as it knows"));
@@ -135,7 +139,8 @@ final class StatusProgram extends StateProgram {
             .formatted(status.epoch());
   }
 
-  private void describe(MembersStatus.Due due, Committee current, Roster next) {
+  private void describe(MembersStatus.Due due, Committee current, MembersNode node) {
+    Roster next = node.roster(due.members());
     Long since = due.sinceMillis();
     line(
         "change due",
@@ -146,7 +151,9 @@ final class StatusProgram extends StateProgram {
                     : "number " + due.number() + ", " + next.committee(),
                 due.protocolVersion(),
                 since == null ? "" : ", since " + ChangeText.time(since)));
-    if (due.number() != null) {
+    if (due.limits() != null) {
+      line("next limits", node.limits(due.limits()).toString());
+    } else if (due.number() != null) {
       ChangeText.difference(current, next).forEach(this::say);
     }
     Optional.ofNullable(due.heldBack()).ifPresent(why -> line("held back", why));
@@ -160,6 +167,7 @@ final class StatusProgram extends StateProgram {
         due.notReady().stream()
             .map(key -> awaited.contains(key) ? key : key + "  (being removed; not needed)")
             .toList());
+    Optional.ofNullable(due.obstacle()).ifPresent(why -> line("obstacle", why));
   }
 
   private void keys(String name, List<String> keys) {

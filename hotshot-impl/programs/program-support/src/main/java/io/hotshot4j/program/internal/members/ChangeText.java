@@ -36,6 +36,7 @@ public final class ChangeText {
         change.isWithdrawal()
             ? "next:     the same members, which cancels every change with a lower number"
             : "next:     " + change.next().committee());
+    change.limits().ifPresent(raised -> lines.add("limits:   raised to " + raised));
     lines.addAll(difference(change.current(), change.next()));
     return lines;
   }

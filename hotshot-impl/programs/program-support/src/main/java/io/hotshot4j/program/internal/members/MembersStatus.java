@@ -2,6 +2,7 @@ package io.hotshot4j.program.internal.members;
 
 import io.hotshot4j.api.EpochStatus;
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
@@ -22,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * The JSON response of {@code members/status}: the current members and any pending membership
  * change. The OpenAPI description explains each field. It shows the state after the node's latest
  * applied block, which is the network's only if the node is {@linkplain Node#upToDate up to date}.
+ *
+ * @param limits null from a node of release 8, whose limits are those of the genesis
  */
 public record MembersStatus(
     String genesis,
@@ -29,6 +32,7 @@ public record MembersStatus(
     long firstHeight,
     int protocolVersion,
     boolean supported,
+    @Nullable Limits limits,
     @Nullable String checkpoint,
     long timeMillis,
     List<Entry> members,
@@ -55,6 +59,17 @@ public record MembersStatus(
     }
   }
 
+  /** The limits of a block. */
+  public record Limits(int maxBlockSize, int maxTransactions) {
+    public static Limits of(BlockLimits limits) {
+      return new Limits(limits.maxBlockBytes(), limits.maxTransactions());
+    }
+
+    public BlockLimits toBlockLimits() {
+      return new BlockLimits(maxBlockSize, maxTransactions);
+    }
+  }
+
   /**
    * A membership change that was submitted to this node, and that decided blocks have not yet
    * carried in full.
@@ -68,15 +83,22 @@ public record MembersStatus(
     }
   }
 
-  /** A change of members or protocol version that waits for the members to be ready. */
+  /**
+   * A change of members, limits or protocol version that waits for the members to be ready.
+   *
+   * @param limits null unless the change raises them
+   * @param obstacle why this node is not ready
+   */
   public record Due(
       @Nullable Long number,
       List<Entry> members,
       int protocolVersion,
+      @Nullable Limits limits,
       @Nullable Long sinceMillis,
       @Nullable Long patienceEndsMillis,
       List<String> notReady,
-      @Nullable String heldBack) {
+      @Nullable String heldBack,
+      @Nullable String obstacle) {
     /**
      * Returns the members that the change waits for. A member that is being removed counts only
      * while the ready current members lack a quorum.
@@ -126,6 +148,7 @@ public record MembersStatus(
         root.height().value() + 1,
         membership.protocolVersion(),
         engine.isSupported(),
+        Limits.of(membership.limits()),
         root.header()
             .end()
             .map(_ -> new Checkpoint(root.height(), root.commitment()).toString())
@@ -141,12 +164,14 @@ public record MembersStatus(
 
   private static Optional<Due> due(ChangeStatus state, EpochStatus engine) {
     Roster next = state.due().orElseGet(state::roster);
+    BlockLimits limits = state.dueLimits().orElse(state.membership().limits());
     // The engine learns of a change a moment after the application.
     Optional<EpochStatus.Change> change =
         engine
             .change()
             .filter(_ -> engine.membership().equals(state.membership()))
-            .filter(found -> found.committee().equals(next.committee()));
+            .filter(found ->
+                found.committee().equals(next.committee()) && found.limits().equals(limits));
     if (state.due().isEmpty() && change.isEmpty()) {
       return Optional.empty();
     }
@@ -157,13 +182,15 @@ public record MembersStatus(
             change
                 .map(EpochStatus.Change::protocolVersion)
                 .orElse(state.membership().protocolVersion()),
+            state.dueLimits().map(Limits::of).orElse(null),
             change.map(found -> found.dueSince().toEpochMilli()).orElse(null),
             change
                 .flatMap(EpochStatus.Change::patienceEnds)
                 .map(Instant::toEpochMilli)
                 .orElse(null),
             texts(change.map(EpochStatus.Change::missing).orElse(List.of())),
-            change.flatMap(EpochStatus.Change::heldBack).orElse(null)));
+            change.flatMap(EpochStatus.Change::heldBack).orElse(null),
+            change.flatMap(EpochStatus.Change::obstacle).orElse(null)));
   }
 
   private static Node node(

@@ -1,6 +1,7 @@
 package io.hotshot4j.program.internal.options;
 
 import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.SigningDomain;
@@ -68,6 +69,22 @@ public final class NodeConverters {
       }
       return new Member(
           new Key().convert(parts[0]), Converters.number(parts[1], 1, Long.MAX_VALUE / 2));
+    }
+  }
+
+  /** The limit on the size of a block, such as 8M or 8500K. */
+  public static final class BlockSize implements ITypeConverter<Integer> {
+    @Override
+    public Integer convert(String value) {
+      try {
+        long bytes = new Converters.Size().convert(value);
+        if (bytes >= 1 << 20 && bytes <= Genesis.MOST_BLOCK_BYTES) {
+          return (int) bytes;
+        }
+      } catch (TypeConversionException _) {
+        // Its message names another range.
+      }
+      throw new TypeConversionException("'" + value + "' is not a size from 1M to 16M, such as 8M");
     }
   }
 

@@ -23,7 +23,7 @@ class StatusProgramTest {
     var node =
         new MembersStatus.Node("", false, mayLeave, List.of(), upToDate, null, List.of(), null);
     var status =
-        new MembersStatus("", 2, 51, 3, true, null, 0, List.of(), 1, null, null, null, node);
+        new MembersStatus("", 2, 51, 3, true, null, null, 0, List.of(), 1, null, null, null, node);
     String answer =
         StatusProgram.mayDestroyKey(
             status, settled == 0 ? OptionalLong.empty() : OptionalLong.of(settled));

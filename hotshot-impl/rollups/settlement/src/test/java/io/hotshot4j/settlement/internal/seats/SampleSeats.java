@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
@@ -298,6 +299,11 @@ final class SampleSeats {
     @Override
     public Optional<Roster> due() {
       return due.map(Change::next);
+    }
+
+    @Override
+    public Optional<BlockLimits> dueLimits() {
+      return due.flatMap(Change::limits);
     }
 
     @Override
