@@ -8,12 +8,20 @@ const secret = (id) => new Uint8Array(32).fill(id);
 const member = (id) =>
   concat([withLength(bytesToHex(ed25519.getPublicKey(secret(id)))), uint(id, 8)]);
 
-/** The members of epochs 1 and 2. Each has its id as its stake. */
+/** The members of epoch 1, and of all later ones. Each has its id as its stake. */
 export const COMMITTEES = [
   [1, 2, 3],
   [4, 5, 6],
 ];
-export const genesis = concat([uint(7, 8), list(COMMITTEES[0].map(member)), uint(0, 14)]);
+/** The limits of epoch 1. */
+export const LIMITS = { bytes: 4096, transactions: 10 };
+export const genesis = concat([
+  uint(7, 8),
+  list(COMMITTEES[0].map(member)),
+  uint(LIMITS.transactions, 4),
+  uint(LIMITS.bytes, 4),
+  uint(0, 6),
+]);
 export const genesisHash = hash("genesis", genesis);
 
 export function leaf(fields) {
@@ -33,20 +41,30 @@ export const child = (of, changes) =>
 
 export const closing = (of, changes) => child(of, { header: uint(0, 116), ...changes });
 
-/** A block whose state has one entry. `next` is a committee, and `version` its protocol. */
+const sizes = ({ bytes = 0, transactions = 0 }) => concat([uint(bytes, 4), uint(transactions, 4)]);
+
+/**
+ * A block whose state has one entry. `next` is a committee, `version` its protocol, and `raise` its
+ * limits.
+ */
 export function block({
   key = "0x0061",
   value = "0x01",
   time = 0,
   next,
   version = 2,
+  raise,
+  size = {},
   ...rest
 } = {}) {
   const node = rest.node ?? concat(["0x00", withLength(key), withLength(value)]);
   const state = hash("state", sha256(node), uint(3, 8));
-  const members = next?.map((id) => concat([member(id), uint(0, 4)]));
-  const tail = next ? ["0x80000000", uint(version, 4), "0x00", list(members)] : [uint(0, 4)];
-  const header = concat([uint(0, 72), uint(time, 8), state, ...tail]);
+  const members = next?.map((id, i) =>
+    concat([member(id), withLength(raise && i === 0 ? sizes(raise) : "0x")]),
+  );
+  const scheme = raise ? "0x01" : "0x00";
+  const tail = next ? ["0x80000000", uint(version, 4), scheme, list(members)] : [uint(0, 4)];
+  const header = concat([zeroHash, sizes(size), zeroHash, uint(time, 8), state, ...tail]);
   return leaf({ view: 5, epoch: 1, height: 5, parent: zeroHash, header, node, ...rest });
 }
 
@@ -60,7 +78,7 @@ function certificate({ id, view, epoch }, { signers = 0b110, type = 2, version =
     uint(view, 8),
     id,
   );
-  const signatures = COMMITTEES[epoch - 1]
+  const signatures = COMMITTEES[Math.min(epoch, 2) - 1]
     .filter((_, i) => (signers >> i) & 1)
     .map((signer) => bytesToHex(ed25519.sign(hexToBytes(statement), secret(signer))));
   const votes = [uint(signers, 1), concat(signatures)].map(withLength);

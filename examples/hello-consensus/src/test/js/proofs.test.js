@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { concat, sha256 } from "viem";
 import { uint } from "./bytes.js";
 import { COMMITTEES, block, child, closing, commit, end, proof } from "./forge.js";
-import { genesis, genesisHash } from "./forge.js";
+import { LIMITS, genesis, genesisHash } from "./forge.js";
 import { Verifier } from "./proofs.js";
 
 const next = COMMITTEES[1];
@@ -75,11 +75,39 @@ test("a proof that members have signed is refused if it breaks any rule", () => 
     [/two different ends/, endingIn(ending), endingIn(block({ next }))],
     [/changes nothing/, endingIn(block({ next: COMMITTEES[0], version: 1 }))],
     [/lowers/, endingIn(ending), endingIn(lower)],
-    [/newer client/, proof(second, [end(block({ next, version: 4 }))])],
+    [/newer client/, proof(second, [end(block({ next, version: 5 }))])],
     [/bytes follow/, `${proof(first)}00`],
     [/truncated/, "0x01ffffffff"],
   ]) {
     assert.throws(() => verify(...proofs), reason, `expected ${reason}`);
+  }
+});
+
+test("each block is held to the limits of its epoch, which only rise, from version 4 on", () => {
+  const V4 = { version: 4 };
+  const raised = { bytes: 8192, transactions: 20 };
+  const toV4 = end(block({ next, ...V4 }));
+  const raising = (raise, size) => {
+    const last = block({ epoch: 2, height: 9, view: 9, next, raise, size, ...V4 });
+    return [toV4, end(last, closing(last), V4)];
+  };
+  const sized = (size, known) => {
+    const of = block({ epoch: known.length + 1, height: 20, view: 20, size });
+    return proof(of, known, commit([of], child(of), V4));
+  };
+  assert.equal(verify(sized(LIMITS, [toV4]), sized(raised, raising(raised))), "0x01");
+  for (const [reason, forged] of [
+    [/exceeds the limits/, sized({ bytes: 4097 }, [toV4])],
+    [/exceeds the limits/, sized({ transactions: 11 }, [toV4])],
+    [/exceeds the limits/, sized({ bytes: 8193 }, raising(raised))],
+    [/exceeds the limits/, sized({}, raising(raised, { bytes: 4096 }))], // with its declaration
+    [/do not rise/, sized({}, raising(LIMITS))],
+    [/do not rise/, sized({}, raising({ bytes: 8192, transactions: 9 }))],
+    [/ceiling/, sized({}, raising({ ...raised, bytes: (16 << 20) + 1 }))],
+    [/ceiling/, sized({}, raising({ ...raised, transactions: 1_000_001 }))],
+    [/before protocol version 4/, sized({}, [end(block({ next, raise: raised, ...V4 }))])],
+  ]) {
+    assert.throws(() => verify(forged), reason, `expected ${reason}`);
   }
 });
 

@@ -1,15 +1,19 @@
 // Verifies certified proofs of state, as in doc/spec/wallets.md.
 import { ed25519 } from "@noble/curves/ed25519";
-import { concat, hexToBytes, sha256, zeroHash } from "viem";
+import { concat, hexToBytes, sha256, size as sizeOf, zeroHash } from "viem";
 import { Reader, check, hash, hex, tagged, uint } from "./bytes.js";
 
 /** @import { Hex } from "viem" */
 /** @typedef {ReturnType<typeof readLeaf>} Leaf */
-/** @typedef {{ version: number, scheme: number, members: { key: Hex, stake: bigint }[] }} Epoch */
+/** @typedef {{ bytes: number, transactions: number }} Limits */
+/** @typedef {{ version: number, scheme: number, members: { key: Hex, stake: bigint }[], limits: Limits }} Epoch */
 
 const VOTE = 2;
 const COMMIT_VOTE = 8;
-const LATEST_VERSION = 3;
+const LIMITS_VERSION = 4;
+const LATEST_VERSION = 4;
+const RAISING_SCHEME = 1;
+const MOST = { bytes: 16 << 20, transactions: 1_000_000 };
 const CLOSING_HEADER = hash("header", uint(0, 116));
 const REGIME_KEY = "0x04";
 
@@ -38,12 +42,12 @@ export class Verifier {
     const r = new Reader(genesis);
     this.#domain = concat([r.take(8), genesisHash]);
     const members = r.list(() => ({ key: r.bytes(), stake: r.u64() }));
-    r.take(8); // the limits of a block
+    const limits = { transactions: r.u32(), bytes: r.u32() };
     if (r.u8() === 1) r.u32(); // availability
     const scheme = r.u8();
     r.bytes(); // application data
     const version = r.rest ? r.u32() : 1;
-    this.#epochs = [{ version, scheme, members, root: { height: 0n, view: 0n } }];
+    this.#epochs = [{ version, scheme, members, limits, root: { height: 0n, view: 0n } }];
   }
 
   /** The latest known epoch. */
@@ -58,7 +62,7 @@ export class Verifier {
     const last = this.#acceptEnds(r.list(r.bytes));
     check(!last || last.epoch + 1n === this.epoch, "the proof lacks a known end of an epoch");
 
-    const { leaf, timestamp, state, next } = readBlock(r);
+    const { leaf, size, timestamp, state, next } = readBlock(r);
     if (!last || leaf.height > last.height) {
       check(leaf.epoch === this.epoch && !next, "the proof lacks the end of the block's epoch");
       this.#checkCommit(r, leaf);
@@ -66,6 +70,8 @@ export class Verifier {
       checkChain([leaf, ...r.list(readLeaf, Number(last.height - leaf.height - 1n)), last]);
     }
     check(leaf.height > 0n, "height 0 cannot be proved");
+    const limits = this.#epochs[Number(leaf.epoch) - 1]?.limits;
+    check(limits && covers(limits, size), "the block exceeds the limits of its epoch");
 
     return { value: provenValue(r, state, key), height: leaf.height, timestamp };
   }
@@ -95,17 +101,20 @@ export class Verifier {
 
   /** @param {Reader} r */
   #acceptEnd(r) {
-    const { leaf, next } = readBlock(r);
+    const { leaf, size, next } = readBlock(r);
     const closing = r.list(readLeaf);
     check(next && closing.length > 0 && closing.every(isClosing), "the block ends no epoch");
-    const { version, members } = this.#checkCertified(r, [leaf, ...closing], VOTE);
+    const { version, members, limits } = this.#checkCertified(r, [leaf, ...closing], VOTE);
     r.end();
     const [before, after] = [members, next.members].map((all) =>
       all.map((m) => `${m.key} ${m.stake}`).join(),
     );
     check(next.version >= version, "an end lowers the protocol version");
-    check(next.version > version || before !== after, "an end changes nothing");
-    const known = (this.#epochs[Number(leaf.epoch)] ??= { ...next, root: leaf });
+    check(next.version > version || before !== after || next.raised, "an end changes nothing");
+    check(covers(limits, size), "the block exceeds the limits of its epoch");
+    if (next.raised) checkRaise(version, limits, next.raised);
+    const epoch = { ...next, limits: next.raised ?? limits, root: leaf };
+    const known = (this.#epochs[Number(leaf.epoch)] ??= epoch);
     check(known.root.id === leaf.id, "an epoch has two different ends");
     return leaf;
   }
@@ -172,6 +181,18 @@ export class Verifier {
 const isSigned = (message, signature, key) =>
   ed25519.verify(hexToBytes(signature), hexToBytes(message), hexToBytes(key), { zip215: false });
 
+/** @type {(limits: Limits, other: Limits) => boolean} */
+const covers = (limits, other) =>
+  limits.bytes >= other.bytes && limits.transactions >= other.transactions;
+
+/** @type {(version: number, before: Limits, after: Limits) => void} */
+function checkRaise(version, before, after) {
+  const ceiling = { ...MOST, transactions: Math.max(MOST.transactions, before.transactions) };
+  check(version >= LIMITS_VERSION, "an end raises the limits before protocol version 4");
+  check(covers(after, before) && !covers(before, after), "an end's limits do not rise");
+  check(covers(ceiling, after), "an end's limits exceed the ceiling");
+}
+
 /** @param {Leaf} leaf */
 const isClosing = (leaf) => leaf.header === CLOSING_HEADER;
 
@@ -196,13 +217,29 @@ function readLeaf(r) {
 function readBlock(r) {
   const leaf = readLeaf(r);
   const mark = r.rest;
-  r.take(72); // the payload's commitments and sizes
+  r.take(32); // the payload's commitment
+  const size = { bytes: r.u32(), transactions: r.u32() };
+  r.take(32); // the commitment to its shares
   const [timestamp, state, length] = [r.u64(), r.take(32), r.u32()];
   r.take(length & 0x7fffffff);
-  const member = () => ({ key: r.bytes(), stake: r.u64(), registration: r.bytes() });
-  const next = length >>> 31 ? { version: r.u32(), scheme: r.u8(), members: r.list(member) } : null;
+  const beforeNext = r.rest;
+  const next = length >>> 31 ? readNextEpoch(r) : null;
+  size.bytes += sizeOf(r.since(beforeNext));
   check(hash("header", r.since(mark)) === leaf.header, "the header is of another leaf");
-  return { leaf, timestamp, state, next };
+  return { leaf, size, timestamp, state, next };
+}
+
+/** Reads what an ending block declares. A raise is scheme 0 with limits. @param {Reader} r */
+function readNextEpoch(r) {
+  const [version, scheme] = [r.u32(), r.u8()];
+  const members = r.list(() => ({ key: r.bytes(), stake: r.u64(), registration: r.bytes() }));
+  if (scheme !== RAISING_SCHEME) return { version, scheme, members, raised: null };
+  const [first, ...others] = members.map((member) => member.registration);
+  check(first && others.every((it) => it === "0x"), "a raise of the limits is malformed");
+  const encoded = new Reader(first);
+  const raised = { bytes: encoded.u32(), transactions: encoded.u32() };
+  encoded.end();
+  return { version, scheme: 0, members, raised };
 }
 
 /**
