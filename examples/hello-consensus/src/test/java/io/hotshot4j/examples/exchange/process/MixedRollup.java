@@ -21,19 +21,26 @@ import java.util.Map;
 import java.util.Set;
 import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Four processes of the exchange as an earlier release has compiled it. That release creates the
  * keys, the genesis and the contracts. An upgrade keeps that release's machine, and compiles it for
- * this tree's libraries.
+ * this tree's libraries, with one more call: a {@code Note} of any length, to fill blocks.
  */
 final class MixedRollup implements AutoCloseable {
   static final List<Integer> NODES = List.of(0, 1, 2, 3);
 
+  /** A node that is no member, and starts last. */
+  static final int OBSERVER = 4;
+
+  private static final int ALL = NODES.size() + 1;
+
   /** In the middle, so that each release has to post signatures of the other. */
   private static final int PAYER = 2;
 
-  private final int firstPort = ProcessNetwork.firstOfFreePorts(2 * NODES.size());
+  private final int firstPort = ProcessNetwork.firstOfFreePorts(3 * ALL);
   private final List<Program> processes = new ArrayList<>();
   private final Set<Integer> upgraded = new HashSet<>();
   private final Path directory;
@@ -58,13 +65,16 @@ final class MixedRollup implements AutoCloseable {
 
     List<String> genesis = new ArrayList<>(List.of("genesis", "--out=" + file("genesis.json")));
     for (int node : NODES) {
-      genesis.add("" + run(List.of("keys", "--member", "" + file("node" + node + "/key.pem"))));
+      genesis.add("" + run(oldClassPath, List.of("keys", "--member", key(node))));
+    }
+    for (int node : IntStream.range(0, ALL).toArray()) {
       Path log = file(node + ".log");
       processes.add(new Program("node " + node, log, log, () -> nodeCommand(node)));
     }
-    run(genesis);
+    run(oldClassPath, genesis);
     Files.writeString(file("payer"), Mnemonic.secret(Anvil.MNEMONIC, 9).toHex());
-    Path deployed = run(List.of("deploy", "--step=1", "--payer-file=" + file("payer")));
+    Path deployed =
+        run(oldClassPath, List.of("deploy", "--step=1", "--payer-file=" + file("payer")));
     bridge = Files.readString(deployed).strip();
   }
 
@@ -82,7 +92,7 @@ final class MixedRollup implements AutoCloseable {
 
   /** Starts all nodes with the old libraries, and waits until they are ready. */
   void start() {
-    processes.forEach(process -> process.start(environment));
+    NODES.forEach(node -> processes.get(node).start(environment));
     NODES.forEach(this::awaitReady);
   }
 
@@ -97,9 +107,38 @@ final class MixedRollup implements AutoCloseable {
     awaitReady(node);
   }
 
+  /** Starts a node with a new key and an empty directory, and waits until it has caught up. */
+  void startObserver() throws IOException {
+    run(newClassPath, List.of("keys", key(OBSERVER)));
+    startUpgraded(OBSERVER);
+  }
+
+  /** Checks the stored chain of a stopped node, and returns the report. */
+  String check(int node) throws IOException {
+    return Files.readString(run(newClassPath, List.of("check", "" + file("node" + node))));
+  }
+
+  /** Runs a {@code members} command of this tree against a node, and returns its output. */
+  String members(int node, String... arguments) throws IOException {
+    String url = "--url=http://127.0.0.1:" + operatorPort(node);
+    List<String> all = Stream.concat(Stream.of("members"), Stream.of(arguments)).toList();
+    return Files.readString(
+        run(newClassPath, Stream.concat(all.stream(), Stream.of(url)).toList()));
+  }
+
+  /** Proposes a change, has three members approve it, and waits until it has taken effect. */
+  String change(String edit) throws IOException {
+    String change = "" + Files.writeString(file("change.json"), members(0, "propose", edit));
+    for (int node : NODES.subList(0, 3)) {
+      run(newClassPath, List.of("members", "approve", change, "--key=" + key(node)));
+    }
+    return members(1, "submit", change, "--timeout=3m");
+  }
+
   /** Returns the upgraded nodes and the end of each log. */
   String describe() {
     return processes.stream()
+        .limit(upgraded.contains(OBSERVER) ? ALL : NODES.size())
         .map(process -> process.name() + ":\n" + process.tail())
         .collect(Collectors.joining("\n", "upgraded: " + upgraded + "\n", ""));
   }
@@ -114,7 +153,12 @@ final class MixedRollup implements AutoCloseable {
     String name = Exchange.class.getName().replace('.', '/') + ".java";
     String source =
         Files.readString(release.resolve("examples/hello-consensus/src/main/java/" + name))
-            .replace("Account.recipientOf(deposit)", "Account.recipientOf(state, deposit)");
+            .replace("Account.recipientOf(deposit)", "Account.recipientOf(state, deposit)")
+            .replace(
+                "record Cancel(",
+                "record Note(long fee, String text) implements Call {} record Cancel(")
+            .replace(
+                "case Cancel _ ->", "case Note _ -> Outcome.done(\"noted\"); case Cancel _ ->");
     Path copy = Files.writeString(file("Exchange.java"), source);
     Path classes = Files.createDirectories(file("classes"));
     String[] arguments = {"-proc:none", "-d", "" + classes, "" + copy};
@@ -129,7 +173,7 @@ final class MixedRollup implements AutoCloseable {
   }
 
   private List<String> nodeCommand(int node) {
-    int firstPeerPort = firstPort + NODES.size();
+    int firstPeerPort = firstPort + ALL;
     List<String> command =
         exchange(
             upgraded.contains(node) ? newClassPath : oldClassPath,
@@ -142,7 +186,14 @@ final class MixedRollup implements AutoCloseable {
                 "--peer-host=127.0.0.1",
                 "--peer-port=" + (firstPeerPort + node),
                 "--peers=127.0.0.1:" + firstPeerPort + ",127.0.0.1:" + (firstPeerPort + 1)));
-    if (!upgraded.contains(node)) {
+    if (upgraded.contains(node)) {
+      command.addAll(
+          List.of(
+              "--protocol-version=4",
+              "--operator-port=" + operatorPort(node),
+              "--peer-observers=1",
+              "--retain=all"));
+    } else {
       command.add("--first-start");
     }
     if (node == PAYER) {
@@ -151,21 +202,29 @@ final class MixedRollup implements AutoCloseable {
     return command;
   }
 
-  /** Runs a command of the old release, and returns the file with its output. */
-  private Path run(List<String> arguments) throws IOException {
+  /** Runs a command, and returns the file with its output. */
+  private Path run(String classPath, List<String> arguments) throws IOException {
     String name = arguments.getFirst();
     Path output = Files.createTempFile(directory, name, ".out");
     try (Program command =
-        new Program(name, file(name + ".log"), output, () -> exchange(oldClassPath, arguments))) {
+        new Program(name, file(name + ".log"), output, () -> exchange(classPath, arguments))) {
       command.start(environment);
       return command.awaitSuccess().outputFile();
     }
   }
 
   private static List<String> exchange(String classPath, List<String> arguments) {
-    List<String> command = Program.java("-cp", classPath, Exchange.class.getName());
+    List<String> command = Program.java("-Xmx1g", "-cp", classPath, Exchange.class.getName());
     command.addAll(arguments);
     return command;
+  }
+
+  private int operatorPort(int node) {
+    return firstPort + 2 * ALL + node;
+  }
+
+  private String key(int node) {
+    return "" + file("node" + node + "/key.pem");
   }
 
   private Path file(String name) {

@@ -3,6 +3,7 @@ package io.hotshot4j.examples.exchange.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
@@ -23,18 +24,26 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Upgrades a rollup's four nodes from the previous release, while a wallet keeps calling. */
+/**
+ * Upgrades a rollup's four nodes from the previous release, and then raises the size of its blocks,
+ * while a wallet keeps calling.
+ */
 @Tag("full")
 @Timeout(2400)
 class RollupUpgradeTest {
@@ -45,6 +54,11 @@ class RollupUpgradeTest {
   private static final long DEPOSIT_GWEI = 1_000_000_000;
   private static final long WITHDRAWAL_GWEI = 7;
 
+  /** The longest frame that the transports carry with blocks of 4 MiB. */
+  private static final int FORMER_FRAME_BYTES = 7_488_000;
+
+  private static final int NOTE_BYTES = 400_000;
+
   @Test
   void everyMixDecidesAndSettlesAndEachCallRunsOnce(@TempDir Path directory) throws Exception {
     Path release = PreviousRelease.tree();
@@ -54,6 +68,7 @@ class RollupUpgradeTest {
         User user = new User(rollup, l1.url())) {
       try {
         upgrade(rollup, user);
+        raiseTheLimits(rollup, user);
       } catch (ScenarioException e) {
         throw new AssertionError(e.getMessage() + "\n" + rollup.describe(), e);
       }
@@ -65,6 +80,7 @@ class RollupUpgradeTest {
     user.deposit();
     user.startTransfers();
     user.withdrawAndClaim();
+    assertEquals(1, user.provenBlock(BlockHeight.GENESIS).leaf().epoch().value());
     for (int node : MixedRollup.NODES) {
       Confirmed beforeStop = user.awaitTransfers();
       rollup.stop(node);
@@ -74,10 +90,28 @@ class RollupUpgradeTest {
       user.deposit();
       user.withdrawAndClaim();
     }
+  }
+
+  private static void raiseTheLimits(MixedRollup rollup, User user) throws Exception {
+    Eventually.retryUntil(
+        "the network has version 4",
+        () -> rollup.members(0, "status").contains("protocol version: 4\n"));
+    assertEquals(2, user.provenBlock(user.awaitTransfers().height()).leaf().epoch().value());
+    String done = rollup.change("--max-block-size=8M");
+    assertTrue(done.matches("(?s)epoch 3 has begun.* 8388608 bytes.*"), done);
+
+    BlockHeight large = user.fillABlock();
+    assertEquals(3, user.provenBlock(large).leaf().epoch().value());
+    rollup.startObserver();
+    user.deposit();
+    user.withdrawAndClaim();
     user.stopTransfers();
-    for (int node : MixedRollup.NODES) {
+    for (int node = 0; node <= MixedRollup.OBSERVER; node++) {
       user.assertBalances(node);
     }
+    rollup.stop(MixedRollup.OBSERVER);
+    String report = rollup.check(MixedRollup.OBSERVER);
+    assertTrue(report.contains("blocks 1 to "), report);
   }
 
   private record Confirmed(Request request, BlockHeight height) {}
@@ -137,6 +171,38 @@ class RollupUpgradeTest {
       load = CompletableFuture.runAsync(loop, thread);
     }
 
+    /** Sends notes until those of one block exceed the former frames, and returns its height. */
+    BlockHeight fillABlock() {
+      String note = "{\"Note\":{\"fee\":\"0\",\"text\":\"%s\"}}".formatted("x".repeat(NOTE_BYTES));
+      Map<BlockHeight, Integer> bytes = new ConcurrentHashMap<>();
+      CompletableFuture<BlockHeight> filled = new CompletableFuture<>();
+      Runnable sender =
+          () -> {
+            while (!filled.isDone()) {
+              BlockHeight height = execute(client, client.signUnchecked(note));
+              if (bytes.merge(height, NOTE_BYTES, Integer::sum) > FORMER_FRAME_BYTES) {
+                filled.complete(height);
+              }
+            }
+          };
+      // A leader's blocks double only while they are full, so this needs a backlog.
+      try (ExecutorService senders = Executors.newVirtualThreadPerTaskExecutor()) {
+        IntStream.range(0, 64)
+            .mapToObj(_ -> CompletableFuture.runAsync(sender, senders))
+            .forEach(it ->
+                it.whenComplete((_, failure) ->
+                    Optional.ofNullable(failure).ifPresent(filled::completeExceptionally)));
+        return filled.orTimeout(3, TimeUnit.MINUTES).join();
+      } finally {
+        System.out.println("bytes of notes by height: " + new TreeMap<>(bytes));
+      }
+    }
+
+    /** Returns a block that the client has verified, with the ends of the epochs before it. */
+    Block provenBlock(BlockHeight atLeast) throws InterruptedException {
+      return client.prove(Counters.of("gold", Account.class).storeKey(RECIPIENT), atLeast).block();
+    }
+
     /** Waits for several more transfers, and returns the last of them. */
     Confirmed awaitTransfers() {
       int last = transfers.size() + 5;
@@ -194,10 +260,12 @@ class RollupUpgradeTest {
       return Eventually.retry("a call runs", () -> Optional.of(at.execute(request).height()));
     }
 
-    private static long balance(RollupClient at, String asset, Account owner)
-        throws InterruptedException {
+    private long balance(RollupClient at, String asset, Account owner) throws InterruptedException {
       Counters<Account> table = Counters.of(asset, Account.class);
-      return table.values().decode(at.prove(table.storeKey(owner)).value().orElseThrow());
+      return table
+          .values()
+          .decode(
+              at.prove(table.storeKey(owner), transfers.getLast().height()).value().orElseThrow());
     }
   }
 }
