@@ -18,9 +18,9 @@
  *       streamed snapshot the verifier makes this check: it accepts only the chunks of that state.
  *   <li><b>A6</b> Rejections are permanent: a transaction that {@code objectionTo} or {@code
  *       objectionToPending} has rejected is invalid in every later block.
- *   <li><b>A7</b> {@code committee} is a deterministic function of the state, and keeps naming the
- *       same members until they have taken over or the change is canceled. If payloads are
- *       dispersed, it must follow from headers alone.
+ *   <li><b>A7</b> {@code committee} and {@code limits} are deterministic functions of the state,
+ *       and keep naming the same values until they are in force or the change is canceled. If
+ *       payloads are dispersed, they must follow from headers alone.
  * </ul>
  *
  * <p>Only applying a block or restoring a snapshot changes the decided state; building, validating

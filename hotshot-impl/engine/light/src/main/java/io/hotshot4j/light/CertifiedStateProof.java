@@ -115,7 +115,7 @@ public record CertifiedStateProof(
     if (finality.isPresent()) {
       return block.header().end().isPresent()
           ? Optional.of("the end of its epoch is missing")
-          : verifier.objectionTo(block.leaf(), finality.get());
+          : verifier.objectionTo(block, finality.get());
     }
     Leaf end = ends.getLast().block().leaf();
     Leaf top = block.leaf();

@@ -141,7 +141,16 @@ public final class FinalityVerifier {
   /** Returns whether the proofs show that the leaf is an ancestor of a final block. */
   public boolean isFinal(Leaf leaf, BlockProof below, Block newer, CommitProof proof) {
     return below.verify(leaf, newer)
-        && (isEnd(newer.leaf()) || (proof.fits(newer) && isFinal(newer.leaf(), proof)));
+        && (isEnd(newer.leaf()) || (proof.fits(newer) && objectionTo(newer, proof).isEmpty()));
+  }
+
+  /**
+   * Returns why the proof does not show that the block is final, or how the block exceeds the
+   * limits of its epoch. Empty if neither applies.
+   */
+  public Optional<String> objectionTo(Block block, CommitProof proof) {
+    return objectionTo(block.leaf(), proof)
+        .or(() -> epochs.at(block.height()).limits().objectionTo(block.header()));
   }
 
   /** Returns why the proof does not show that the leaf is final, or empty if it does. */

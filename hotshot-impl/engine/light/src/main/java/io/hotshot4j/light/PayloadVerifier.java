@@ -4,9 +4,9 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
-import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import java.util.Optional;
 import java.util.function.Function;
@@ -20,18 +20,18 @@ import java.util.function.Function;
  * empty, and a proof against the commitment alone is meaningless.
  */
 public final class PayloadVerifier {
-  private final Genesis genesis;
+  private final Membership epoch;
   private final Function<Bytes, Hash> dispersal;
 
   /**
-   * Creates a verifier for one network.
+   * Creates a verifier for the blocks of one epoch.
    *
    * @param dispersal computes the share commitment of a non-empty payload; with {@code
    *     hotshot-vid}, {@code bytes -> VidScheme.of(committee).commitment(bytes,
    *     NamespaceRanges.NONE)}. Unused if payloads are not dispersed
    */
-  public PayloadVerifier(Genesis genesis, Function<Bytes, Hash> dispersal) {
-    this.genesis = genesis;
+  public PayloadVerifier(Membership epoch, Function<Bytes, Hash> dispersal) {
+    this.epoch = epoch;
     this.dispersal = dispersal;
   }
 
@@ -63,7 +63,7 @@ public final class PayloadVerifier {
    * succeeds. A proof that a namespace is absent never needs the payload.
    */
   public boolean isVouchedFor() {
-    return !genesis.availability().isDispersed();
+    return !epoch.genesis().availability().isDispersed();
   }
 
   /**
@@ -71,10 +71,12 @@ public final class PayloadVerifier {
    *
    * @param header the block's header
    * @param encoded the untrusted payload
-   * @return the tree, or empty if this is not the block's payload
+   * @return the tree, or empty if this is not the block's payload or the block exceeds the epoch's
+   *     limits
    */
   public Optional<NamespaceTree> payload(BlockHeader header, Bytes encoded) {
-    if (encoded.length() != header.payloadLength()) {
+    if (encoded.length() != header.payloadLength()
+        || epoch.limits().objectionTo(header).isPresent()) {
       return Optional.empty();
     }
     try {

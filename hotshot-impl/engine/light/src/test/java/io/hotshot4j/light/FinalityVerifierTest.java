@@ -1,9 +1,11 @@
 package io.hotshot4j.light;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Epoch;
@@ -34,6 +36,18 @@ class FinalityVerifierTest {
     assertTrue(verifier.isFinal(second.leaf(), direct));
     assertTrue(
         verifier.isFinal(second.leaf(), proof(List.of(second.leaf()), child.leaf(), 1, 2, 3)));
+  }
+
+  @Test
+  void aCertifiedBlockAboveTheLimitsOfItsEpochIsRefused() {
+    int most = chain.genesis().maxBlockBytes();
+    for (int length : new int[] {most, most + 1}) {
+      var header = new BlockHeader(Hash.ZERO, length, 1, Hash.ZERO, 1, Hash.ZERO, Bytes.EMPTY);
+      Block large = Block.extending(first.leaf(), first.view().next(), Epoch.FIRST, header);
+      Leaf above = SampleBlocks.child(large, Hash.ZERO, 1).leaf();
+      CommitProof proof = proof(List.of(large.leaf()), above, 0, 1, 2);
+      assertEquals(length > most, verifier.objectionTo(large, proof).isPresent());
+    }
   }
 
   @Test

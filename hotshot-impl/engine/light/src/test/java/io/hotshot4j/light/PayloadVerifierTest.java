@@ -5,13 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Sha256;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.api.types.View;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -42,7 +45,7 @@ class PayloadVerifierTest {
   }
 
   private static Optional<Payload> verified(Genesis genesis, BlockHeader header, Payload payload) {
-    return new PayloadVerifier(genesis, Sha256::hash)
+    return new PayloadVerifier(Membership.of(genesis), Sha256::hash)
         .payload(header, payload.encoded())
         .map(NamespaceTree::payload);
   }
@@ -64,10 +67,24 @@ class PayloadVerifierTest {
 
   @Test
   void whereAllKeepPayloadsTheHeaderIsEnough() {
-    assertTrue(new PayloadVerifier(ALL, Sha256::hash).isVouchedFor());
-    assertFalse(new PayloadVerifier(DISPERSED, Sha256::hash).isVouchedFor());
+    assertTrue(new PayloadVerifier(Membership.of(ALL), Sha256::hash).isVouchedFor());
+    assertFalse(new PayloadVerifier(Membership.of(DISPERSED), Sha256::hash).isVouchedFor());
     assertEquals(Optional.of(SENT), verified(ALL, header(SENT, Payload.EMPTY), SENT));
     assertEquals(Optional.empty(), verified(ALL, header(SENT, Payload.EMPTY), PHANTOM));
+  }
+
+  @Test
+  void aLaterEpochHasItsOwnLimits() {
+    Membership first = Membership.of(ALL);
+    var raise = first.nextEpoch(4, ALL.committee(), ALL.limits().withMaxTransactions(3));
+    Block ending =
+        Block.extending(
+            first.root().leaf(), new View(1), first.epoch(), ALL.header().ending(raise));
+    var second = new PayloadVerifier(first.next(ending), Sha256::hash);
+    Payload three = payload("a", "b", "c");
+    Payload four = payload("a", "b", "c", "d");
+    assertTrue(second.payload(header(three, three), three.encoded()).isPresent());
+    assertFalse(second.payload(header(four, four), four.encoded()).isPresent());
   }
 
   @Test
@@ -77,6 +94,8 @@ class PayloadVerifierTest {
     Payload cut = Payload.of(List.of(Transaction.of(Bytes.ofUtf8("12345678"))));
     BlockHeader header = header(cut, cut);
     Bytes damaged = cut.encoded().slice(0, cut.encoded().length() - 1);
-    assertEquals(Optional.empty(), new PayloadVerifier(ALL, Sha256::hash).payload(header, damaged));
+    assertEquals(
+        Optional.empty(),
+        new PayloadVerifier(Membership.of(ALL), Sha256::hash).payload(header, damaged));
   }
 }

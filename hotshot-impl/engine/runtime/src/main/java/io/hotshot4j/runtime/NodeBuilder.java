@@ -161,8 +161,8 @@ public final class NodeBuilder {
    * Limits the network's rate of blocks, empty ones included, to one per interval (default zero: no
    * limit). That saves disk space and CPU time under light load. Unused intervals are saved for up
    * to a minute, and that many blocks then do not wait. Nor does a block with more than a 32nd of
-   * the bytes or transactions that the genesis allows, or the two after it. Any other block waits
-   * for one interval at most.
+   * the bytes or transactions that its epoch allows, or the two after it. Any other block waits for
+   * one interval at most.
    *
    * <p>The limit applies when this member leads, so set it on all members. They may use different
    * values. It is capped at the maximum propose time and at a quarter of the view timeout. With

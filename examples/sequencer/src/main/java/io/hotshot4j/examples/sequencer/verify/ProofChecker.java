@@ -73,6 +73,11 @@ public final class ProofChecker {
     if (!isHeaderOfLeaf(document.block())) {
       return Verdict.no("the block's header does not match the commitment in its leaf");
     }
+    Optional<String> excess =
+        membership(document.block()).limits().objectionTo(document.block().header());
+    if (excess.isPresent()) {
+      return Verdict.no(excess.get());
+    }
     if (!hasRightProposer(document.block())
         || document instanceof ProofDocument.OfOlderBlock older
             && !hasRightProposer(older.below())) {
@@ -80,7 +85,8 @@ public final class ProofChecker {
     }
     PayloadVerifier payloads =
         new PayloadVerifier(
-            genesis, bytes -> scheme(document.block()).commitment(bytes, NamespaceRanges.NONE));
+            membership(document.block()),
+            bytes -> scheme(document.block()).commitment(bytes, NamespaceRanges.NONE));
     if (encoded.isPresent()
         && payloads.payload(document.block().header(), encoded.get()).isEmpty()) {
       return Verdict.no("this is not the payload of block " + document.height());

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
@@ -177,6 +178,16 @@ class MessageVerifierTest {
     assertRejected(new BlockResponse(block, fixture.qc(hash("other"), 8, 0, 1, 2), Bytes.EMPTY));
     assertRejected(new BlockResponse(block, fixture.qc(parent.commitment(), 8, 0, 1), Bytes.EMPTY));
     assertRejected(new BlockResponse(block, justify, Bytes.ofUtf8("another payload")));
+  }
+
+  @Test
+  void aBlockAboveTheLimitsOfItsEpochIsRejected() {
+    int most = genesis.maxTransactions();
+    for (int count : new int[] {most, most + 1}) {
+      var header = new BlockHeader(Hash.ZERO, 100, count, Hash.ZERO, 1, Hash.ZERO, Bytes.EMPTY);
+      Block large = Block.extending(parent.leaf(), NINE, Epoch.FIRST, header);
+      assertEquals(count == most, accepts(new BlockResponse(large, justify, Bytes.EMPTY)));
+    }
   }
 
   @Test
