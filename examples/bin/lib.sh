@@ -34,16 +34,12 @@ use_sequencer_archive() {
 
 use_module sequencer
 
-# The JVM flags that suit the program; a launcher may replace them.
+# The flags that the program adds to jvm.options; a launcher may replace them.
 heap=512m
 tuning=-Xms32m
 
 # For a program that mostly waits, or ends before the optimizing compiler would pay off.
 brief_tuning="$tuning -XX:TieredStopAtLevel=1"
-
-say() {
-  echo "$(basename "$0"): $*" >&2
-}
 
 is_built() {
   [ -f "$jar" ] && [ -d "$(dirname "$jar")/lib" ]
@@ -56,28 +52,10 @@ require_build() {
   fi
 }
 
-# Java cannot open files with non-ASCII names in the C locale. It also falls back to that locale if any
-# category names one that is not installed, in which case locale prints a complaint.
-use_usable_locale() {
-  case $(locale charmap 2>&1) in
-    '' | ANSI_X3.4* | *ASCII | *' '*)
-      installed=$(locale -a 2>/dev/null | LC_ALL=C grep -aiE '^(C|en_US)\.utf-?8$' | head -n 1)
-      export LC_ALL="${installed:-C.UTF-8}"
-      ;;
-  esac
-}
-
 # launch CLASS [ARGUMENT...]
 launch() {
   require_build
-  java=java
-  if [ -n "${JAVA_HOME:-}" ] && [ -x "$JAVA_HOME/bin/java" ]; then
-    java=$JAVA_HOME/bin/java
-  fi
-  if ! command -v "$java" >/dev/null 2>&1; then
-    say "no java found; install a JDK (25 or later) or set JAVA_HOME"
-    exit 1
-  fi
+  find_java
   use_usable_locale
   # The JVM ignores the class data archive if it does not match.
   [ -f "$archive" ] || archive=
@@ -85,11 +63,10 @@ launch() {
   shift
   # The flags are split into words on purpose, but are not file patterns.
   set -f
-  choose_flags "$heap"
+  choose_flags "$heap" "$(cat "$bin/jvm.options")"
   # shellcheck disable=SC2086
   exec "$java" ${archive:+"-XX:SharedArchiveFile=$archive" "-Xlog:cds*=off"} \
-    $tuning -XX:+ExitOnOutOfMemoryError \
-    --enable-native-access=ALL-UNNAMED \
+    $tuning --enable-native-access=ALL-UNNAMED \
     ${HOTSHOT4J_JAVA_OPTS:-} "-Dhotshot4j.bin=$bin" \
     -cp "$classpath" "$package.cli.$class" "$@"
 }

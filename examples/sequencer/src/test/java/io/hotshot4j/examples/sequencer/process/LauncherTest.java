@@ -104,6 +104,7 @@ class LauncherTest {
       process.environment().put(variable, options);
       String flags = Program.run(process.directory(directory.toFile()));
       assertEquals(hasOurCollector, flags.contains("-XX:+UseSerialGC"), flags);
+      assertTrue(flags.contains("-XX:MaxInlineLevel=4"), flags);
       assertEquals(hasOurHeap, flags.contains("-Xmx512m"), flags);
     }
   }
@@ -112,7 +113,7 @@ class LauncherTest {
   private String runUnbuiltDemo(String arguments) {
     String script =
         """
-        mkdir "$1/examples" && cp -R ../demo ../bin "$1/examples" && cd "$1" || exit
+        mkdir "$1/examples" && cp -RL ../demo ../bin "$1/examples" && cd "$1" || exit
         echo 'echo mvn "$@"; exit 1' > mvn && chmod +x mvn
         PATH=$1:$PATH sh examples/demo\s\
         """;
