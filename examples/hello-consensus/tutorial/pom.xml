@@ -29,25 +29,6 @@
     </resources>
     <plugins>
       <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <version>3.8.1</version>
-        <configuration>
-          <mainClass>${main.class}</mainClass>
-        </configuration>
-        <executions>
-          <!-- Puts the current hotshot.js into the jar. Remove this if your page has its own bundler. -->
-          <execution>
-            <phase>prepare-package</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <executable>${java.home}/bin/java</executable>
-              <commandlineArgs>-classpath %classpath ${main.class} bundle target/classes/page/hotshot.js</commandlineArgs>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <artifactId>maven-shade-plugin</artifactId>
         <version>3.6.2</version>
         <executions><execution><goals><goal>shade</goal></goals></execution></executions>
@@ -74,6 +55,35 @@
             </transformer>
           </transformers>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <version>3.8.1</version>
+        <configuration>
+          <mainClass>${main.class}</mainClass>
+        </configuration>
+        <executions>
+          <!-- Puts the current hotshot.js into the jar. Remove this if your page has its own bundler. -->
+          <execution>
+            <phase>prepare-package</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <commandlineArgs>-classpath %classpath ${main.class} bundle target/classes/page/hotshot.js</commandlineArgs>
+            </configuration>
+          </execution>
+          <!-- Writes the file that operators run. It needs the shaded jar, so this plugin comes last. -->
+          <execution>
+            <id>executable</id>
+            <phase>package</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <commandlineArgs>-jar target/${project.artifactId}.jar package target/${project.artifactId}</commandlineArgs>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

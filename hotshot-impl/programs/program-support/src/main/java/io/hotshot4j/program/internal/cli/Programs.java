@@ -60,6 +60,8 @@ public final class Programs {
       Map<String, String> variables,
       Map<String, String> environment) {
     nameSettings(names);
+    // Jetty would start the JVM's whole MBean server to learn this, which only pads a queue.
+    System.getProperties().putIfAbsent("org.eclipse.jetty.util.referencesPerCacheLine", "16");
     Sources sources = new Sources(names, variables, environment);
     Programs programs = new Programs(sources);
     CommandLine program = new CommandLine(command);

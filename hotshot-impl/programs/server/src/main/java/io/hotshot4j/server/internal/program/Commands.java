@@ -59,6 +59,7 @@ import picocli.CommandLine.Parameters;
       "  recover-from  have a member take part in a joint recovery",
       "  export        write the chain in a home to a file that anyone can verify",
       "  import        create a home from an exported chain",
+      "  package       write this program as one executable file, for operators",
       "  bundle        write the JavaScript client for a web page",
       "  types         write TypeScript types for calls, queries and tables"
     })
@@ -134,6 +135,7 @@ public final class Commands extends Program {
                       ReplicatedState::chainTools, new FileOutputStream(FileDescriptor.out)));
           case "import" -> plain.apply(new ImportProgram(ReplicatedState::chainTools, System.in));
           case "exit" -> ExitProgram.commandLine(names, environment);
+          case "package" -> plain.apply(new PackageProgram());
           case "bundle" -> plain.apply(new BundleProgram(rollup.page()));
           case "types" -> plain.apply(new TypesProgram(rollup.types()));
           default ->

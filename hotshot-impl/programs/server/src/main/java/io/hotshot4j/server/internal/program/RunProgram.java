@@ -62,6 +62,7 @@ final class RunProgram extends Program {
   public Integer call() {
     service.begin();
     RollupNode node = start(arguments.warmUp.isOn());
+    ClassArchive.requested().ifPresent(it -> it.makeWhen(() -> node.state().readiness().isReady()));
     return Programs.runUntil(node.state().ended(), node);
   }
 

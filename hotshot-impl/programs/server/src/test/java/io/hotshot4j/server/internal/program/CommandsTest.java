@@ -104,7 +104,7 @@ class CommandsTest {
 
   @Test
   void everyCommandHasHelpInTheProgramsOwnWords() {
-    assertEquals(1 + 25 + 5 + 7, checkHelp(""));
+    assertEquals(1 + 26 + 5 + 7, checkHelp(""));
   }
 
   /** Returns the number of commands that it has checked. */
@@ -603,7 +603,7 @@ class CommandsTest {
   @Test
   void withoutL1TheHelpOffersNothingThatNeedsIt() {
     program = LEDGER;
-    assertEquals(1 + 21 + 5, checkHelp(""));
+    assertEquals(1 + 22 + 5, checkHelp(""));
     for (String command : List.of("", "dev ", "genesis ", "run ", "approve ")) {
       String help = succeed(command + "--help");
       assertFalse(
