@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.state.receipt.BlockReceipt;
 import io.hotshot4j.state.receipt.CallPage;
+import io.hotshot4j.state.receipt.CallReceipt;
 import io.hotshot4j.state.receipt.PastCall;
 import io.hotshot4j.state.receipt.ReceiptUnavailableException;
 import io.hotshot4j.state.request.RequestException;
@@ -23,15 +24,17 @@ import java.util.stream.IntStream;
 
 /**
  * Finds the calls of a client or a request in the receipts, from the newest back. It remembers a
- * fingerprint of each client and request in the blocks that it has read, so later searches skip
- * most of them, and applying a block costs nothing more. That takes at most 8 bytes for each
- * retained call. Any thread.
+ * fingerprint of each client and request in the blocks that it has read, so later searches read
+ * only the blocks that have their calls, and applying a block costs nothing more. That takes at
+ * most 8 bytes for each retained call. Any thread.
  */
 public final class CallSearch {
   /** The most calls in a page. */
   public static final int MAX_CALLS = 1_000;
 
-  private static final int GROUP = ReceiptLog.BATCH;
+  /** The number of blocks in a group, each of which has one bit of an int. */
+  private static final int GROUP = Integer.SIZE;
+
   private static final int PAGE_BYTES = 256 << 10;
 
   /**
@@ -42,11 +45,9 @@ public final class CallSearch {
 
   private static final Pattern CURSOR = Pattern.compile("(\\d{1,18})-(\\d{1,9})");
 
-  /**
-   * The sorted hash codes of the clients and request ids in each completely read group of blocks,
-   * keyed by the group's first height.
-   */
-  private final ConcurrentNavigableMap<Long, int[]> fingerprints = new ConcurrentSkipListMap<>();
+  /** What is known of each group of blocks, by the group's first height. */
+  private final ConcurrentNavigableMap<Long, Fingerprints> fingerprints =
+      new ConcurrentSkipListMap<>();
 
   private final Lock turn = new ReentrantLock(true);
 
@@ -73,6 +74,44 @@ public final class CallSearch {
     }
   }
 
+  /** The clients and request ids in those blocks of a group that have been read. Immutable. */
+  private static final class Fingerprints {
+    static final Fingerprints NONE = new Fingerprints(0, new int[0]);
+
+    private final int blocks;
+    private final int[] sorted;
+
+    private Fingerprints(int blocks, int[] sorted) {
+      this.blocks = blocks;
+      this.sorted = sorted;
+    }
+
+    /** Returns a subject's hash code, shifted to make room for the block's place in its group. */
+    static int of(Bytes subject, int place) {
+      return subject.hashCode() * GROUP + place;
+    }
+
+    boolean covers(int place) {
+      return (blocks >>> place & 1) == 1;
+    }
+
+    /** Returns a bit for each block that has not been read, or may have calls of a subject. */
+    int candidates(Bytes subject) {
+      int found = ~blocks;
+      int lowest = of(subject, 0);
+      int at = Arrays.binarySearch(sorted, lowest);
+      for (at = at < 0 ? ~at : at; at < sorted.length && (sorted[at] & -GROUP) == lowest; at++) {
+        found |= 1 << (sorted[at] - lowest);
+      }
+      return found;
+    }
+
+    Fingerprints plus(int moreBlocks, IntStream more) {
+      int[] all = IntStream.concat(IntStream.of(sorted), more).sorted().distinct().toArray();
+      return new Fingerprints(blocks | moreBlocks, all);
+    }
+  }
+
   private record Match(PastCall call, Position position) {}
 
   /**
@@ -89,6 +128,10 @@ public final class CallSearch {
       throw new IOException("this node has not reached the cursor's height");
     }
     return new Search(log, subject, limit, before).run();
+  }
+
+  private static List<Bytes> subjectsOf(PastCall call) {
+    return List.of(call.client().encoded(), Bytes.wrap(call.id().toByteArray()));
   }
 
   private static long size(PastCall call) {
@@ -123,10 +166,7 @@ public final class CallSearch {
       long last = before.index() == 0 ? before.height() - 1 : before.height();
       while (last >= oldest && !isFull && readBytes < READ_BYTES) {
         long first = last - last % GROUP;
-        int[] known = fingerprints.get(first);
-        if (known == null || Arrays.binarySearch(known, subject.hashCode()) >= 0) {
-          read(first);
-        }
+        read(first, last);
         last = first - 1;
       }
       Optional<Position> next =
@@ -140,29 +180,40 @@ public final class CallSearch {
     }
 
     /**
-     * Reads the receipts of the {@code GROUP} blocks from height {@code first}, and keeps the
-     * newest matching calls that fit into the result page.
+     * Reads those receipts of a group, up to height {@code last}, that may have matching calls, and
+     * keeps the newest of these that fit into the result page. The log may not count the last one
+     * yet: a block's state becomes readable just before it does.
      */
-    private void read(long first) throws IOException {
-      // Read up to the requested height even if log.newest() is lower: a block's state becomes
-      // readable just before the log counts its receipt.
-      long newest = Math.max(log.newest(), before.height() - (before.index() == 0 ? 1 : 0));
-      long last = Math.min(first + GROUP - 1, newest);
-      boolean isWhole = last == first + GROUP - 1;
+    private void read(long first, long last) throws IOException {
+      Fingerprints known = fingerprints.getOrDefault(first, Fingerprints.NONE);
+      int candidates = known.candidates(subject);
+      if (candidates == 0) {
+        return;
+      }
       Deque<Match> matches = new ArrayDeque<>();
       IntStream.Builder seen = IntStream.builder();
+      int learned = 0;
       var reader = new ReceiptReader(new BlockHeight(Math.max(first, oldest)), turn);
       while (reader.height() <= last) {
+        int place = (int) (reader.height() - first);
+        if ((candidates >>> place & 1) == 0) {
+          reader.skip();
+          continue;
+        }
         try {
-          add(
-              reader.poll(log, last).orElseThrow(() -> new IOException("the node is restarting")),
-              matches,
-              seen);
+          BlockReceipt block =
+              reader.poll(log, last).orElseThrow(() -> new IOException("the node is restarting"));
+          add(block, matches);
           readBytes += reader.lastBytes;
+          if (!known.covers(place)) {
+            learned |= 1 << place;
+            for (CallReceipt call : block.calls()) {
+              subjectsOf((PastCall) call).forEach(it -> seen.add(Fingerprints.of(it, place)));
+            }
+          }
         } catch (ReceiptUnavailableException e) {
           // A receipt is missing. Drop the matches below it and report that the history begins
           // above it, so that a page never hides a gap.
-          isWhole = false;
           oldest = e.oldestAvailable().value();
           matches.forEach(it -> foundBytes -= size(it.call()));
           matches.clear();
@@ -170,22 +221,19 @@ public final class CallSearch {
           reader = new ReceiptReader(e.oldestAvailable(), turn);
         }
       }
-      if (isWhole) {
-        fingerprints.put(first, seen.build().sorted().toArray());
+      if (learned != 0) {
+        fingerprints.put(first, known.plus(learned, seen.build()));
       }
       found.addAll(matches);
     }
 
-    private void add(BlockReceipt block, Deque<Match> matches, IntStream.Builder seen) {
+    private void add(BlockReceipt block, Deque<Match> matches) {
 
       for (int i = 0; i < block.calls().size(); i++) {
         PastCall call = (PastCall) block.calls().get(i);
-        List<Bytes> subjects =
-            List.of(call.client().encoded(), Bytes.wrap(call.id().toByteArray()));
-        subjects.forEach(it -> seen.add(it.hashCode()));
 
         Position position = new Position(block.height().value(), i);
-        if (subjects.contains(subject) && position.isBefore(before)) {
+        if (subjectsOf(call).contains(subject) && position.isBefore(before)) {
           matches.addFirst(new Match(call, position));
           foundBytes += size(call);
           while (found.size() + matches.size() > (foundBytes > PAGE_BYTES ? 1 : limit)) {

@@ -43,6 +43,11 @@ final class ReceiptReader {
     return next;
   }
 
+  /** Passes over the next receipt without reading it. */
+  void skip() {
+    next++;
+  }
+
   /** Throws if the next receipt is older than the log. */
   void requireRetained(ReceiptLog log) {
     long oldest = log.oldest();

@@ -16,8 +16,10 @@ import io.hotshot4j.state.internal.app.TestBackend;
 import io.hotshot4j.state.internal.store.BackendBatchSettings;
 import io.hotshot4j.state.internal.store.VersionedStore;
 import io.hotshot4j.state.receipt.BlockReceipt;
+import io.hotshot4j.state.receipt.CallPage;
 import io.hotshot4j.state.receipt.CallReceipt;
 import io.hotshot4j.state.receipt.CallReceipt.Status;
+import io.hotshot4j.state.receipt.PastCall;
 import io.hotshot4j.state.receipt.ReceiptUnavailableException;
 import java.io.IOException;
 import java.time.Instant;
@@ -30,6 +32,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -119,6 +122,48 @@ class ReceiptLogTest {
     assertEquals(List.of(1L, 2L), range(1, 5, 10));
     var gap = assertThrows(ReceiptUnavailableException.class, () -> range(3, 5, 10));
     assertEquals(4, gap.oldestAvailable().value());
+  }
+
+  @Test
+  void aSearchReadsOnlyTheBlocksOfItsCallsAndThoseThatAreNew() throws IOException {
+    start(LARGE);
+    List<Bytes> ids = new ArrayList<>();
+    CallSearch search = new CallSearch();
+    AtomicInteger reads = new AtomicInteger();
+    backend.onRead = reads::incrementAndGet;
+    for (int height = 1; height <= 70; height++) {
+      grow(ReceiptLogEntry.INLINE_BYTES); // Its receipt takes a read of its own.
+      PastCall call = (PastCall) from(height).poll(log()).orElseThrow().calls().getFirst();
+      ids.add(Bytes.wrap(call.id().toByteArray()));
+      int wanted = height * 2 / 3;
+      reads.set(0);
+
+      CallPage page = search.page(log(), node.tip.height(), ids.get(wanted), Optional.empty(), 9);
+
+      assertEquals(List.of(wanted + 1L), heights(page));
+      assertTrue(reads.get() <= 4, "two entries and two receipts, not " + reads + " reads");
+    }
+  }
+
+  @Test
+  void everySearchReportsAGapInBlocksThatItHasNeverRead() throws IOException {
+    start(LARGE);
+    for (int i = 0; i < 5; i++) {
+      grow(10);
+    }
+    Bytes client = from(1).poll(log()).orElseThrow().calls().getFirst().client().encoded();
+    backend.records.put(ReceiptLogEntry.id(3), Bytes.ofUtf8("damaged"));
+    CallSearch search = new CallSearch();
+
+    for (Bytes subject : List.of(client, Bytes.EMPTY, client)) {
+      CallPage page = search.page(log(), node.tip.height(), subject, Optional.empty(), 9);
+      assertEquals(subject.isEmpty() ? List.of() : List.of(5L, 4L), heights(page));
+      assertEquals(4, page.oldest().value());
+    }
+  }
+
+  private static List<Long> heights(CallPage page) {
+    return page.calls().stream().map(call -> call.height().value()).toList();
   }
 
   @Test
