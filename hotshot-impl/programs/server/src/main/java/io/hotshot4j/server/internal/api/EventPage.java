@@ -14,6 +14,7 @@ import io.hotshot4j.state.receipt.BlockReceipt;
 import io.hotshot4j.state.receipt.MessageReceipt;
 import io.hotshot4j.state.receipt.ReceiptUnavailableException;
 import io.hotshot4j.state.receipt.Subscription;
+import java.lang.ref.SoftReference;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -46,10 +47,19 @@ final class EventPage {
     }
   }
 
-  /** A place in the stream: a block, and the number of its events that have been sent. */
-  record Position(long height, int events) {
+  /**
+   * A place in the stream: a block, and the number of its events that have been sent.
+   *
+   * @param block inside a message, the receipt, which would otherwise be read again for each page.
+   *     The reference is soft, so that slow readers cannot fill the heap
+   */
+  record Position(long height, int events, @Nullable SoftReference<BlockReceipt> block) {
     static Position before(long height) {
-      return new Position(height, 0);
+      return new Position(height, 0, null);
+    }
+
+    boolean isAt(Position other) {
+      return height == other.height && events == other.events;
     }
 
     boolean isInsideMessage() {
@@ -79,6 +89,11 @@ final class EventPage {
    */
   static Text read(ReplicatedState<?> node, Position from, long last) throws InterruptedException {
     EventPage page = new EventPage(from);
+    BlockReceipt begun = from.block() == null ? null : from.block().get();
+    if (begun != null) {
+      page.add(begun, from.height());
+      return page.whole.join();
+    }
     try (Subscription receipts =
         node.subscribe(new BlockHeight(from.height()), block -> page.add(block, last))) {
       var _ =
@@ -122,7 +137,7 @@ final class EventPage {
     }
     for (int i = next.events(); i < events.size(); i++) {
       if (length >= MAX_BYTES) {
-        return new Position(height, i);
+        return new Position(height, i, new SoftReference<>(block));
       }
       append(i == 0 ? "" : ",");
       append(Json.bytes(Responses.Emitted.of(events.get(i))));

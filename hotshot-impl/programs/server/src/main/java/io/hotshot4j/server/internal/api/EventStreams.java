@@ -128,7 +128,7 @@ final class EventStreams implements AutoCloseable {
    * that page, or empty if no stream got it.
    */
   private Optional<Position> sendPage(Position from, long last) {
-    List<Reader> readers = take(reader -> reader.next().equals(from));
+    List<Reader> readers = take(reader -> reader.next().isAt(from));
     if (readers.isEmpty()) {
       return Optional.empty();
     }
