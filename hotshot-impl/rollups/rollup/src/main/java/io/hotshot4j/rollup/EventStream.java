@@ -10,6 +10,7 @@ import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +35,7 @@ final class EventStream {
   private static final long STALL_NANOS = 120_000_000_000L;
 
   private static final String DATA = "data:";
+  private static final int BUFFER_BYTES = 16 << 10;
 
   /** About the heap that an event takes besides its data. */
   private static final long EVENT_OVERHEAD = 192;
@@ -84,8 +86,9 @@ final class EventStream {
     progressNanos = nodes.time.nanoTime();
     long id = -1;
     Optional<List<Event>> events = Optional.of(List.of());
+    ByteBuffer received = ByteBuffer.allocate(BUFFER_BYTES).limit(0);
     while (isWanted) {
-      Line line = new Line(in);
+      Line line = new Line(in, received);
       String start = new String(line.readNBytes(DATA.length()), UTF_8);
       if (start.equals(DATA)) {
         events = readEvents(line);
@@ -153,42 +156,56 @@ final class EventStream {
   /** The bytes of a stream up to its next line break. */
   private final class Line extends InputStream {
     private final InputStream in;
+
+    /** The bytes that have been read from the stream, and that no line has taken yet. */
+    private final ByteBuffer received;
+
     private boolean hasEnded;
 
     /** The bytes since the line's start or its last event. */
     private int length;
 
-    Line(InputStream in) {
+    Line(InputStream in, ByteBuffer received) {
       this.in = in;
+      this.received = received;
     }
 
     @Override
     public int read() throws IOException {
-      if (hasEnded) {
-        return -1;
+      byte[] one = new byte[1];
+      return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
+    }
+
+    @Override
+    public int read(byte[] into, int offset, int max) throws IOException {
+      if (hasEnded || max == 0) {
+        return max == 0 ? 0 : -1;
       }
       if (!nodes.isActive() || nodes.time.nanoTime() - progressNanos >= STALL_NANOS) {
         throw new IOException("the stream has no new blocks");
       }
-      int read = in.read();
-      if (read < 0 || ++length > NodeRotation.MAX_RESPONSE_BYTES) {
-        throw new IOException(read < 0 ? "the stream has ended" : "an event exceeds 16 MiB");
-      }
-      hasEnded = read == '\n';
-      return hasEnded ? -1 : read;
-    }
-
-    /** Unlike the inherited method, this never swallows a failure. */
-    @Override
-    public int read(byte[] into, int offset, int max) throws IOException {
-      for (int count = 0; count < max; count++) {
-        int read = read();
+      while (!received.hasRemaining()) {
+        int read = in.read(received.array());
         if (read < 0) {
-          return count == 0 ? -1 : count;
+          throw new IOException("the stream has ended");
         }
-        into[offset + count] = (byte) read;
+        received.position(0).limit(read);
       }
-      return max;
+      int most = Math.min(max, received.remaining());
+      int count = 0;
+      while (count < most && received.get(received.position() + count) != '\n') {
+        count++;
+      }
+      received.get(into, offset, count);
+      if (count < most) {
+        received.get();
+        hasEnded = true;
+      }
+      length += count;
+      if (length > NodeRotation.MAX_RESPONSE_BYTES) {
+        throw new IOException("an event exceeds 16 MiB");
+      }
+      return count == 0 ? -1 : count;
     }
   }
 }

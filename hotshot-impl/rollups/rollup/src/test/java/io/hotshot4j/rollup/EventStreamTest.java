@@ -13,8 +13,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class EventStreamTest {
   private final List<Integer> counts = new ArrayList<>();
@@ -43,6 +46,31 @@ class EventStreamTest {
     stream.maxBlockBytes = Long.MAX_VALUE;
     requireEnd("id: 1\n" + data(350_000) + "id: 2\n" + data(1), "the stream has ended");
     assertEquals(List.of(350_000, 1), counts);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 7, 5_000})
+  void takesAllBytesThatHaveArrivedAtOnceHoweverTheyAreCut(int piece) {
+    byte[] text = ("id: 1\n" + data(500) + "id: 2\n\nid: 3\n" + data(1)).getBytes(UTF_8);
+    AtomicInteger reads = new AtomicInteger();
+    var in =
+        new ByteArrayInputStream(text) {
+          @Override
+          public synchronized int read(byte[] into, int offset, int max) {
+            reads.incrementAndGet();
+            return super.read(into, offset, Math.min(max, piece));
+          }
+        };
+
+    assertThrows(IOException.class, () -> stream.read(in));
+
+    assertEquals(List.of(500, 1), counts);
+    assertEquals(Math.ceilDiv(text.length, piece) + 1, reads.get());
+  }
+
+  @Test
+  void anEndlessLineFailsTheStream() {
+    requireEnd("x".repeat(NodeRotation.MAX_RESPONSE_BYTES + 1), "exceeds 16 MiB");
   }
 
   @Test
