@@ -132,13 +132,15 @@ final class ExitProofFiles {
   }
 
   private void write(Bytes address, long gwei, Optional<Bytes> proof) throws IOException {
-    var left = new LargestFirst(() -> proofs.withdrawalsTo(address), SORTED_AT_ONCE);
     String balance =
         ",\"gwei\":\"" + gwei + "\"" + proof.map(it -> ",\"proof\":" + hex(it)).orElse("");
-    write(fileOf(address, 0), balance, left);
-    for (long number = 1; left.hasNext(); number++) {
-      write(fileOf(address, number), "", left);
-      progress.at("withdrawals proved", withdrawals, proofs.withdrawals());
+    try (var left = new LargestFirst()) {
+      left.addAll(proofs.withdrawalsTo(address).iterator(), SORTED_AT_ONCE, directory);
+      write(fileOf(address, 0), balance, left);
+      for (long number = 1; left.hasNext(); number++) {
+        write(fileOf(address, number), "", left);
+        progress.at("withdrawals proved", withdrawals, proofs.withdrawals());
+      }
     }
     accounts++;
   }
