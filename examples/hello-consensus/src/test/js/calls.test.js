@@ -142,6 +142,19 @@ test("a call is kept for its account from the signature until its outcome", asyn
   assert.deepEqual(first.pendingCalls(), []);
 });
 
+test("calls at once do not parse each other's entries, and another tab's still count", async (t) => {
+  const world = new World(t);
+  const [client, other] = [await world.connect(), await world.connect()];
+  const requests = await Promise.all(Array.from({ length: 30 }, () => client.sign("x")));
+  const { mock } = t.mock.method(JSON, "parse");
+  await Promise.all(requests.map(client.submit));
+  assert.equal(mock.calls.filter((it) => it.arguments[0].includes("request")).length, 0);
+
+  world.both.requests = down;
+  const { request } = await other.call("", FIELDS).catch((error) => error);
+  assert.equal(client.pendingCalls()[0].request, request);
+});
+
 const past = (request, status) => ({
   calls: [{ id: requestId(request), status, height: "6", reason: "why", events: [] }],
 });

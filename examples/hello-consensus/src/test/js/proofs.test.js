@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { ed25519 } from "@noble/curves/ed25519";
 import { concat, sha256 } from "viem";
 import { uint } from "./bytes.js";
 import { COMMITTEES, block, child, closing, commit, end, proof } from "./forge.js";
@@ -109,6 +110,18 @@ test("each block is held to the limits of its epoch, which only rise, from versi
   ]) {
     assert.throws(() => verify(forged), reason, `expected ${reason}`);
   }
+});
+
+test("signatures are verified once for a block, and never count for another", (t) => {
+  const { mock } = t.mock.method(ed25519, "verify");
+  verify(proof(first));
+  const signers = mock.callCount();
+  verify(proof(first), proof(first), proof(first));
+  assert.deepEqual([signers > 0, mock.callCount()], [true, 2 * signers]);
+
+  const signaturesOf = (leaf) => commit([leaf], child(leaf)).slice(-128 * signers);
+  const forged = proof(rival).replace(signaturesOf(rival), signaturesOf(first));
+  assert.throws(() => verify(proof(first), forged), /signature is invalid/);
 });
 
 test("with a checkpoint, former members neither prove anything nor block the real chain", () => {

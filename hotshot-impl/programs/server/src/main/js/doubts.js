@@ -32,6 +32,7 @@ export class Doubts {
       `hotshot4j requests ${options.genesisHash}`,
       isValid,
       options.storage,
+      /* isImmutable */ true,
     );
   }
 

@@ -14,6 +14,7 @@ const LIMITS_VERSION = 4;
 const LATEST_VERSION = 4;
 const RAISING_SCHEME = 1;
 const MOST = { bytes: 16 << 20, transactions: 1_000_000 };
+const MAX_MEMBERS = 4096;
 const CLOSING_HEADER = hash("header", uint(0, 116));
 const REGIME_KEY = "0x04";
 
@@ -26,6 +27,8 @@ export class Verifier {
   #checkpoint;
   /** @type {(Epoch & { root: { height: bigint, view: bigint, id?: Hex } })[]} */
   #epochs;
+  /** The valid signatures of the latest statement, which all proofs at one height repeat. */
+  #verified = { statement: "", signatures: new Set() };
 
   /**
    * @param {Hex} genesis from any node
@@ -163,13 +166,23 @@ export class Verifier {
     for (let i = 0; i < 8 * signers.length; i++) {
       if (!((signers[i >> 3] >> (i % 8)) & 1)) continue;
       check(members[i], "a signer is not a member");
-      check(isSigned(statement, signatures.take(64), members[i].key), "a signature is invalid");
+      this.#checkSignature(statement, signatures.take(64), members[i].key);
       stake += members[i].stake;
     }
     signatures.end();
     const total = members.reduce((sum, member) => sum + member.stake, 0n);
     check(3n * stake > 2n * total, "the signers are not a quorum");
     return epoch;
+  }
+
+  /** @param {Hex} statement @param {Hex} signature @param {Hex} key */
+  #checkSignature(statement, signature, key) {
+    if (this.#verified.statement !== statement)
+      this.#verified = { statement, signatures: new Set() };
+    const { signatures } = this.#verified;
+    if (signatures.has(signature + key)) return;
+    check(isSigned(statement, signature, key), "a signature is invalid");
+    if (signatures.size < MAX_MEMBERS) signatures.add(signature + key);
   }
 }
 

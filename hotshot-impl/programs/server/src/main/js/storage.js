@@ -29,9 +29,20 @@ export class StoredList {
    * @type {T[] | null}
    */
   #unsaved = null;
+  #isImmutable;
+  /**
+   * If entries are immutable, those that were last written, which need not be parsed and checked
+   * while the storage has the same text.
+   * @type {{ text: string, entries: T[] } | null}
+   */
+  #written = null;
 
-  /** @param {string} key @param {(entry: any) => entry is T} isValid @param {TextStorage} [storage] */
-  constructor(key, isValid, storage) {
+  /**
+   * @param {string} key @param {(entry: any) => entry is T} isValid @param {TextStorage} [storage]
+   * @param {boolean} isImmutable whether the caller writes only valid entries, and changes none
+   */
+  constructor(key, isValid, storage, isImmutable = false) {
+    this.#isImmutable = isImmutable;
     this.#key = key;
     this.#isValid = isValid;
     this.#storage = () => storage ?? window.localStorage;
@@ -40,7 +51,10 @@ export class StoredList {
   /** Returns the entries that can be read. @returns {T[]} */
   list() {
     try {
-      return this.#unsaved ?? this.#stored().filter(this.#isValid);
+      if (this.#unsaved) return this.#unsaved;
+      return this.#written && this.#written.text === this.#storage().getItem(this.#key)
+        ? this.#written.entries
+        : this.#stored().filter(this.#isValid);
     } catch {
       return [];
     }
@@ -67,9 +81,11 @@ export class StoredList {
 
   /** Replaces the entries, or throws unless the storage then has them. @param {T[]} entries */
   write(entries) {
+    const storage = this.#storage(); // Without one, nothing needs to be encoded.
     const text = JSON.stringify(entries);
-    this.#storage().setItem(this.#key, text);
-    check(this.#storage().getItem(this.#key) === text, "the storage has not kept its entry");
+    storage.setItem(this.#key, text);
+    check(storage.getItem(this.#key) === text, "the storage has not kept its entry");
+    if (this.#isImmutable) this.#written = { text, entries };
     this.#unsaved = null;
   }
 }
