@@ -25,8 +25,10 @@ public interface Screening {
    * Returns how urgent a pending transaction is. If not all fit in the next block, {@link
    * Application#build} is offered higher priorities first. A transaction that {@code build} leaves
    * out comes last for a while. At most 256 transactions of one sending node get priority {@link
-   * Long#MAX_VALUE}; further ones get 0. Called on the application thread for the whole pool, so it
-   * must be fast. If it throws, the transaction has the lowest priority.
+   * Long#MAX_VALUE}; further ones get 0. Called on the application thread, so it must be fast. Each
+   * block asks for the new transactions, and again for at least 1,024 others in turn, so a change
+   * takes several blocks to reorder a larger backlog. If it throws, the transaction has the lowest
+   * priority.
    */
   default long priority(Transaction pending) {
     return 0;

@@ -108,10 +108,7 @@ final class PendingTransaction {
   /** How often the application has left it out of a block that had room. */
   private int skips;
 
-  /**
-   * The number of further priority sorts that rank this transaction last, because it was skipped.
-   * Used on the application lane.
-   */
+  /** The number of further turns that rank this transaction last, because it was skipped. */
   private int restingTurns;
 
   PendingTransaction(Transaction transaction, TransactionPoolPartition quota) {
@@ -124,7 +121,7 @@ final class PendingTransaction {
   }
 
   /**
-   * Records that the application skipped the transaction, and ranks it last for a number of sorts.
+   * Records that the application skipped the transaction, and ranks it last for a number of turns.
    * The number doubles with each skip, so that only repeatedly skipped transactions wait long.
    */
   void onSkipped() {
@@ -146,12 +143,12 @@ final class PendingTransaction {
   }
 
   /**
-   * Returns whether the transaction ranks last in this priority sort because the application
-   * skipped it recently. If so, reduces the number of sorts for which that penalty remains.
+   * Counts the turns since the transaction was last ranked, and returns whether it still ranks last
+   * because the application has skipped it.
    */
-  boolean takeRestingTurn() {
-    boolean isResting = restingTurns > 0;
-    restingTurns -= isResting ? 1 : 0;
+  boolean rest(long turns) {
+    boolean isResting = restingTurns >= turns;
+    restingTurns = (int) Math.max(0, restingTurns - turns);
     return isResting;
   }
 

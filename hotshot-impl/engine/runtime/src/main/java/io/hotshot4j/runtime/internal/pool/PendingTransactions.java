@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +16,10 @@ import org.jspecify.annotations.Nullable;
  * that are in undecided blocks or were offered in vain. Guarded by the pool.
  */
 final class PendingTransactions {
-  private final Map<Hash, PendingTransaction> byHash = new LinkedHashMap<>();
+  /** In the order in which they have arrived, or were last skipped. */
+  private final SequencedMap<Hash, PendingTransaction> byHash = new LinkedHashMap<>();
+
+  private final PriorityRanking ranking = new PriorityRanking();
 
   /** The pending transactions that a leader has had and left out. */
   private final Map<Hash, PendingTransaction> passedOver = new LinkedHashMap<>();
@@ -94,6 +98,7 @@ final class PendingTransactions {
     removed.removed = true;
     byHash.remove(removed.transaction.hash());
     passedOver.remove(removed.transaction.hash());
+    ranking.forget(removed);
     removed.quota.remove(removed);
     if (removed.quota == own) {
       forwards.onRemoved(removed);
@@ -105,13 +110,17 @@ final class PendingTransactions {
     publishCount();
   }
 
-  void moveToEnd(List<PendingTransaction> sorted) {
-    for (PendingTransaction each : sorted) {
-      Hash hash = each.transaction.hash();
-      if (byHash.remove(hash, each)) {
-        byHash.put(hash, each);
-      }
-    }
+  /** Returns the transactions in the order in which they are proposed, for one iteration. */
+  Iterable<PendingTransaction> inOrder() {
+    return ranking.inOrder(byHash.sequencedValues());
+  }
+
+  PriorityRanking.Turn beginRanking(int maxCount) {
+    return ranking.begin(byHash.sequencedValues(), maxCount);
+  }
+
+  void finishRanking(PriorityRanking.Turn turn) {
+    ranking.finish(turn);
   }
 
   void markPassedOver(List<Transaction> selected, Set<Hash> used) {
@@ -131,6 +140,7 @@ final class PendingTransactions {
       PendingTransaction known = byHash.remove(each);
       if (known != null) {
         byHash.put(each, known);
+        ranking.forget(known);
         known.onSkipped();
         if (inVain) {
           markInVain(known);

@@ -433,22 +433,20 @@ public final class TransactionPool {
   }
 
   /**
-   * Sorts a pool that exceeds the next block, so that {@link #select} returns the urgent part. On
+   * Ranks a pool that exceeds the next block, so that {@link #select} returns the urgent part. On
    * the application lane, which computes the priorities outside the lock.
    */
   public void prioritize(Screening screening, int maxCount, int maxPayloadBytes) {
-    List<PendingTransaction> all;
+    PriorityRanking.Turn turn;
     synchronized (this) {
       if (selection.fitsNextBlock(maxCount, maxPayloadBytes)) {
         return;
       }
-      all = List.copyOf(pending.all());
+      turn = pending.beginRanking(maxCount);
     }
-    List<PendingTransaction> sorted = TransactionPrioritySorter.sorted(all, screening, stacks);
-    if (!sorted.equals(all)) {
-      synchronized (this) {
-        pending.moveToEnd(sorted);
-      }
+    turn.ask(screening, stacks);
+    synchronized (this) {
+      pending.finishRanking(turn);
     }
   }
 

@@ -56,7 +56,7 @@ final class TransactionSelection {
     int minTransactions = window.minTransactions();
     long wanted = window.wantedBytes();
     int count = 0;
-    for (PendingTransaction each : pending.all()) {
+    for (PendingTransaction each : pending.inOrder()) {
       if (count >= maxCount || room < 5 || (wanted <= 0 && count >= minTransactions)) {
         break;
       }

@@ -27,6 +27,7 @@ import io.hotshot4j.runtime.internal.pool.PendingReceipts;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -60,6 +61,8 @@ class ScreeningTest {
   private final Tasks worker = new Tasks();
   private final Set<String> refused = new HashSet<>();
   private final List<String> done = new ArrayList<>();
+  private final Set<String> raised = new HashSet<>();
+  private int prioritiesAsked;
   private final Screened application = new Screened();
   private final ForwardScreeningQueue queue =
       pool.screenForwards(application, worker::execute, () -> {});
@@ -89,6 +92,10 @@ class ScreeningTest {
         throw new StackOverflowError();
       }
       failIfAsked(pending, "priority");
+      prioritiesAsked++;
+      if (raised.contains(pending.utf8())) {
+        return 100;
+      }
       return pending.utf8().startsWith("!") ? Long.MAX_VALUE : pending.bytes().length();
     }
 
@@ -227,6 +234,56 @@ class ScreeningTest {
     assertEquals(List.of("ddd", "cc", "a", "b", "postponed"), select(9));
     pool.prioritize(application, 3, 1 << 20);
     assertEquals(List.of("postponed"), select(1));
+  }
+
+  /** Ranks the pool, and removes and returns the transactions of one block. */
+  private List<String> takeBlock(int count) {
+    pool.prioritize(application, count, 1 << 22);
+    List<String> block = select(count);
+    block.forEach(each -> pool.withdraw(Transaction.ofUtf8(each).hash()));
+    return block;
+  }
+
+  private List<String> submitNumbers(int count) {
+    List<String> all = IntStream.range(0, count).mapToObj(String::valueOf).toList();
+    all.forEach(each -> pool.submit(Transaction.ofUtf8(each)));
+    return all;
+  }
+
+  @Test
+  void drainingABacklogAsksForFewPrioritiesPerTransaction() {
+    List<String> expected = new ArrayList<>(submitNumbers(20_000));
+    expected.sort(Comparator.comparingInt(String::length).reversed());
+    List<String> drained = new ArrayList<>();
+
+    while (pool.size() > 200) {
+      drained.addAll(takeBlock(200));
+    }
+    drained.addAll(takeBlock(200));
+
+    assertEquals(expected, drained);
+    assertTrue(prioritiesAsked < 7 * 20_000, "asked " + prioritiesAsked + " times");
+  }
+
+  @Test
+  void anArrivalOvertakesABacklogAtOnceAndAChangedPriorityWithinARound() {
+    submitNumbers(4_000);
+    takeBlock(1);
+    raised.add("3999");
+    pool.submit(Transaction.ofUtf8("urgent"));
+
+    List<String> blocks = Stream.generate(() -> takeBlock(1).getFirst()).limit(5).toList();
+
+    assertEquals(List.of("urgent", "1001", "1002", "3999", "1003"), blocks);
+  }
+
+  @Test
+  void aSenderGetsTheHighestPriorityAgainOnceItsTransactionsHaveLeft() {
+    IntStream.range(0, 300).forEach(i -> pool.submit(Transaction.ofUtf8("!" + i)));
+    pool.submit(Transaction.ofUtf8("ordinary"));
+    takeBlock(256);
+
+    assertEquals(List.of("!256"), takeBlock(1));
   }
 
   @Test
