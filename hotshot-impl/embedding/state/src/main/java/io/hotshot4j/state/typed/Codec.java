@@ -113,7 +113,8 @@ public final class Codec<T> {
     @SuppressWarnings("unchecked") // The shape is that of T.
     T value = (T) shape.read(in);
     in.expectEnd();
-    if (!encode(value).equals(json)) {
+    // A scalar accepts only its own encoding, but a record's constructor may change its values.
+    if (!(shape instanceof Scalar) && !encode(value).equals(json)) {
       throw new IllegalArgumentException(
           "expected values that the records' constructors leave unchanged");
     }
