@@ -5,11 +5,13 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.state.internal.trie.SubtreeRef;
 import io.hotshot4j.state.internal.trie.TrieNode;
+import io.hotshot4j.state.internal.trie.TrieNodeCache;
 import io.hotshot4j.state.internal.trie.TrieNodeLoader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
@@ -25,24 +27,57 @@ final class CachingTrieNodeLoader implements TrieNodeLoader {
    */
   private static final long BATCH_BYTES = 16 << 20;
 
+  /** The largest subtree that is loaded whole while the cache warms up: about 60 accounts. */
+  private static final long WARMED_SUBTREE_BYTES = 4 << 10;
+
+  /** The weight that may still be loaded before it is needed. It starts at half the cache. */
+  private final AtomicLong warmingBytes;
+
   private final IntSupplier idsPerRead;
-  private final LruCache<Long, TrieNode> cache;
+  private final TrieNodeCache cache;
   private final StateRecordReader backend;
 
   CachingTrieNodeLoader(StateRecordReader backend, long cacheBytes, IntSupplier idsPerRead) {
     this.idsPerRead = idsPerRead;
     this.backend = backend;
-    this.cache = new LruCache<>(cacheBytes, TrieNode::weight);
+    this.cache = new TrieNodeCache(cacheBytes);
+    this.warmingBytes = new AtomicLong(cacheBytes / 2);
   }
 
   @Override
   public TrieNode load(SubtreeRef ref) {
     TrieNode node = inMemory(ref);
-    if (node == null) {
-      node = decode(ref, read(List.of(ref.id())));
-      cache.put(ref.id(), node);
+    return node != null ? node : loadStored(ref);
+  }
+
+  private TrieNode loadStored(SubtreeRef ref) {
+    TrieNode node = cache.add(ref, decode(ref, read(List.of(ref.id()))));
+    if (ref.size() <= WARMED_SUBTREE_BYTES && warmingBytes.get() > 0) {
+      warm(node.children());
     }
     return node;
+  }
+
+  /**
+   * Loads small subtrees into the cache, level by level. After a start, most look-ups miss, and a
+   * record costs several times less in a batch than alone.
+   */
+  private void warm(List<SubtreeRef> roots) {
+    try {
+      for (List<SubtreeRef> level = roots; !level.isEmpty(); ) {
+        List<SubtreeRef> below = new ArrayList<>();
+        loadAll(
+            level,
+            (ref, node) -> {
+              warmingBytes.addAndGet(-node.weight());
+              below.addAll(cache.add(ref, node).children());
+            });
+        level = below;
+      }
+    } catch (BackendException _) {
+      // Failure policy: an unreadable record fails only a look-up that needs it.
+      warmingBytes.set(0);
+    }
   }
 
   /**
@@ -80,22 +115,17 @@ final class CachingTrieNodeLoader implements TrieNodeLoader {
   @Override
   public @Nullable TrieNode inMemory(SubtreeRef ref) {
     TrieNode unsaved = ref.unsaved();
-    if (unsaved != null) {
-      return unsaved;
-    }
-    // Compare the hash: no hash covers the ids, so a damaged id may refer to another cached node.
-    TrieNode cached = cache.get(ref.id());
-    return cached != null && cached.hash().equals(ref.hash()) ? cached : null;
+    return unsaved != null ? unsaved : cache.get(ref);
   }
 
   /** Moves a node that has been written from its trie to the cache. */
   void onSaved(SubtreeRef ref) {
-    cache.put(ref.id(), load(ref));
+    cache.add(ref, load(ref));
     ref.onSaved();
   }
 
   void evict(SubtreeRef ref) {
-    cache.remove(ref.id());
+    cache.remove(ref);
   }
 
   Map<Long, Bytes> read(List<Long> ids) {

@@ -24,8 +24,8 @@ record FlushBatch(
     if (ref != null && node != null) {
       ref.assign(firstId + created.size());
       created.add(ref);
-      for (SubtreeRef child : node.children()) {
-        number(child, firstId, created);
+      for (int i = 0; i < node.childCount(); i++) {
+        number(node.childAt(i), firstId, created);
       }
     }
   }

@@ -27,7 +27,7 @@ public final class LruCache<K, V> {
     }
   }
 
-  synchronized void remove(K key) {
+  public synchronized void remove(K key) {
     release(values.remove(key));
   }
 

@@ -45,8 +45,8 @@ final class UnflushedChanges {
     }
     bytes += node.weight();
     long space = (long) RECORD_OVERHEAD + node.recordLength();
-    for (SubtreeRef child : node.children()) {
-      space += create(child);
+    for (int i = 0; i < node.childCount(); i++) {
+      space += create(node.childAt(i));
     }
     return space;
   }

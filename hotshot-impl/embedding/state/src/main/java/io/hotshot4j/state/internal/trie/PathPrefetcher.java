@@ -28,6 +28,10 @@ public final class PathPrefetcher {
 
   private final Trie trie;
   private final Map<Hash, TrieNode> held = new HashMap<>();
+
+  /** Whether cached nodes are held too, because the cache has lost one since its prefetch. */
+  private boolean holdsCached;
+
   private List<Descent> waiting = new ArrayList<>();
 
   private record Descent(Bytes key, SubtreeRef next) {}
@@ -52,25 +56,32 @@ public final class PathPrefetcher {
   public Trie with(
       SortedMap<Bytes, Optional<Bytes>> writes, Consumer<SubtreeRef> replaced, Workers workers) {
     loadWaiting();
-    if (workers.threads() > 1) {
-      try {
-        List<SubtreeRef> gone = new ArrayList<>();
-        SubtreeRef root =
-            new Trie(this::requireInMemory, trie.root())
-                .merge(trie.root(), 0, new ArrayList<>(writes.entrySet()), gone::add, workers);
-        gone.forEach(replaced);
-        return new Trie(trie.nodes(), root);
-      } catch (NoSuchElementException _) {
-        // A node has been saved and evicted from the cache since the prefetch, so merge here.
-      }
+    try {
+      return merge(writes, replaced, workers);
+    } catch (NoSuchElementException _) {
+      holdsCached = true;
+      writes.keySet().forEach(this::add);
+      loadWaiting();
+      // Only a node that has been saved and evicted since this prefetch is loaded alone.
+      return new Trie(
+          trie.nodes(), new Trie(this::load, trie.root()).with(writes, replaced).root());
     }
-    return new Trie(trie.nodes(), new Trie(this::load, trie.root()).with(writes, replaced).root());
+  }
+
+  /** Merges without reading from storage, and throws if a node is not in memory. */
+  private Trie merge(
+      SortedMap<Bytes, Optional<Bytes>> writes, Consumer<SubtreeRef> replaced, Workers workers) {
+    List<SubtreeRef> gone = new ArrayList<>();
+    SubtreeRef root =
+        new TrieMerge(this::requireInMemory, writes, workers).into(trie.root(), gone::add);
+    gone.forEach(replaced);
+    return new Trie(trie.nodes(), root);
   }
 
   /** Returns a node without adding to {@code held}, so several threads may call this at once. */
   private TrieNode requireInMemory(SubtreeRef ref) {
-    TrieNode node = ref.unsaved() == null ? held.get(ref.hash()) : null;
-    return Optional.ofNullable(node != null ? node : trie.nodes().inMemory(ref)).orElseThrow();
+    TrieNode node = trie.nodes().inMemory(ref);
+    return node != null ? node : Optional.ofNullable(held.get(ref.hash())).orElseThrow();
   }
 
   private TrieNode load(SubtreeRef ref) {
@@ -90,15 +101,12 @@ public final class PathPrefetcher {
   }
 
   private @Nullable TrieNode inMemory(SubtreeRef ref) {
-    TrieNode node = ref.unsaved();
+    TrieNode node = trie.nodes().inMemory(ref);
     if (node == null) {
-      node = held.get(ref.hash());
+      return held.get(ref.hash());
     }
-    if (node == null) {
-      node = trie.nodes().inMemory(ref);
-      if (node != null) {
-        hold(ref, node);
-      }
+    if (holdsCached && ref.unsaved() == null) {
+      hold(ref, node);
     }
     return node;
   }

@@ -4,23 +4,43 @@ import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refers to a subtree. A new node stays in memory until it is stored, and is loaded by id after.
+ * Refers to a subtree. A new node stays in memory until it is stored, and is loaded by id after,
+ * unless the {@link TrieNodeCache} keeps it here.
  */
 public final class SubtreeRef {
-  private final Hash hash;
+  // The hash. In an object of its own, it would cost a cache miss for each child of a new branch.
+  private final long first;
+  private final long second;
+  private final long third;
+  private final long fourth;
+
   private final long size;
   private volatile long id;
   private volatile @Nullable TrieNode unsaved;
   private boolean isDecided;
 
+  // The state of TrieNodeCache, which alone uses these fields.
+  volatile @Nullable TrieNode cached;
+  boolean isUsed;
+  boolean isQueued;
+
   /** Refers to a stored node. */
   public SubtreeRef(Hash hash, long size, long id) {
-    this.hash = hash;
-    this.size = size;
+    ByteBuffer words = ByteBuffer.wrap(hash.toByteArray());
+    this(words.getLong(), words.getLong(), words.getLong(), words.getLong(), size);
     this.id = id;
+  }
+
+  private SubtreeRef(long first, long second, long third, long fourth, long size) {
+    this.first = first;
+    this.second = second;
+    this.third = third;
+    this.fourth = fourth;
+    this.size = size;
   }
 
   /** Refers to a new node. */
@@ -32,18 +52,19 @@ public final class SubtreeRef {
 
   /** Reads what {@link #write} has written. */
   public static SubtreeRef read(CanonicalReader reader) throws DecodeException {
-    return new SubtreeRef(reader.hash(), reader.i64(), 0);
+    return new SubtreeRef(reader.i64(), reader.i64(), reader.i64(), reader.i64(), reader.i64());
   }
 
   /**
    * Writes the hash and the size, which are the same on every replica, but not the local record id.
    */
   public CanonicalWriter write(CanonicalWriter writer) {
-    return writer.hash(hash).i64(size);
+    return writer.i64(first).i64(second).i64(third).i64(fourth).i64(size);
   }
 
   public Hash hash() {
-    return hash;
+    ByteBuffer words = ByteBuffer.allocate(Hash.LENGTH);
+    return Hash.of(words.putLong(first).putLong(second).putLong(third).putLong(fourth).array());
   }
 
   /** Returns the total length of the subtree's keys and values. */

@@ -6,7 +6,8 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Sha256;
-import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,8 @@ public final class TrieNode {
   private static final int SHORT_VALUE_BYTES = 256;
   private static final int LEAF = 0;
   private static final int BRANCH = 1;
+  private static final int REF_BYTES = Hash.LENGTH + Long.BYTES;
+  private static final SubtreeRef[] NO_CHILDREN = {};
 
   /** The key of a leaf, or the prefix of a branch, padded with a zero nibble. */
   final Bytes path;
@@ -36,31 +39,39 @@ public final class TrieNode {
   final int depth;
   final Bytes value;
   private final int slots;
-  private final List<SubtreeRef> children;
-  private @Nullable Hash hash;
+  private final SubtreeRef[] children;
 
-  private TrieNode(Bytes path, int depth, Bytes value, int slots, List<SubtreeRef> children) {
+  /** The length of the canonical form. */
+  private final int length;
+
+  private TrieNode(Bytes path, int depth, Bytes value, int slots, SubtreeRef[] children) {
     this.path = path;
     this.depth = depth;
     this.value = value;
     this.slots = slots;
     this.children = children;
+    this.length = 9 + path.length() + value.length() + REF_BYTES * children.length;
   }
 
   static TrieNode leaf(Bytes key, Bytes value) {
-    return new TrieNode(key, 2 * key.length() + 1, value, 0, List.of());
+    return new TrieNode(key, 2 * key.length() + 1, value, 0, NO_CHILDREN);
   }
 
   /**
    * Returns a branch whose prefix is the first {@code depth} nibbles of a key. Bit i of {@code
    * slots} is set if the branch has a child at index i.
    */
-  static TrieNode branch(Bytes key, int depth, int slots, List<SubtreeRef> children) {
+  static TrieNode branch(Bytes key, int depth, int slots, SubtreeRef[] children) {
     byte[] path = key.slice(0, (depth + 1) / 2).toByteArray();
     if (depth % 2 == 1) {
       path[path.length - 1] &= (byte) 0xf0;
     }
     return new TrieNode(Bytes.wrap(path), depth, Bytes.EMPTY, slots, children);
+  }
+
+  /** Returns a branch with the prefix of this one, and other children. */
+  TrieNode withChildren(int filled, SubtreeRef[] others) {
+    return new TrieNode(path, depth, Bytes.EMPTY, filled, others);
   }
 
   /**
@@ -97,11 +108,26 @@ public final class TrieNode {
 
   /** Returns the children in the order of their keys. */
   public List<SubtreeRef> children() {
-    return children;
+    return Collections.unmodifiableList(Arrays.asList(children));
+  }
+
+  /** Returns the number of children. Unlike {@link #children}, it allocates nothing. */
+  public int childCount() {
+    return Integer.bitCount(slots);
+  }
+
+  /** Returns a child by its index in {@link #children}. */
+  public SubtreeRef childAt(int index) {
+    return children[index];
+  }
+
+  /** Returns the slots that have a child, as one bit each. */
+  int slots() {
+    return slots;
   }
 
   @Nullable SubtreeRef child(int slot) {
-    return (slots >> slot & 1) == 0 ? null : children.get(childrenBefore(slot));
+    return (slots >> slot & 1) == 0 ? null : children[childrenBefore(slot)];
   }
 
   int childrenBefore(int slot) {
@@ -128,22 +154,17 @@ public final class TrieNode {
 
   /** Returns an estimate of the heap that this node takes, in bytes. */
   public int weight() {
-    return 200 + path.length() + value.length() + 100 * children.size();
+    return 191 + length + (100 - REF_BYTES) * childCount();
   }
 
-  /** Returns the hash of the canonical form, which is computed once. */
-  public Hash hash() {
-    Hash known = hash;
-    if (known == null) {
-      known = write(new CanonicalWriter(length())).sha256();
-      hash = known;
-    }
-    return known;
+  /** Computes the hash of the canonical form. */
+  Hash hash() {
+    return write(new CanonicalWriter(length)).sha256();
   }
 
   /** Returns the length of the canonical form. */
   int length() {
-    return 9 + path.length() + value.length() + 40 * children.size();
+    return length;
   }
 
   /** Writes the canonical form, which is hashed and sent in snapshots. */
@@ -160,7 +181,7 @@ public final class TrieNode {
 
   /** Returns the length of the stored form. */
   public int recordLength() {
-    return length() + Long.BYTES * children.size();
+    return length + Long.BYTES * childCount();
   }
 
   /** Returns the stored form: the canonical one, followed by the ids of the children. */
@@ -184,7 +205,6 @@ public final class TrieNode {
     if (!Sha256.hash(input.slice(0, node.length())).equals(expected)) {
       throw new DecodeException("a node does not have the expected hash " + expected);
     }
-    node.hash = expected;
     return node;
   }
 
@@ -192,9 +212,9 @@ public final class TrieNode {
     int depth = reader.count(2 * MAX_KEY_BYTES, "depth of a branch");
     Bytes path = reader.raw((depth + 1) / 2);
     int slots = reader.count((1 << SLOTS) - 1, "slots of a branch");
-    List<SubtreeRef> children = new ArrayList<>(Integer.bitCount(slots));
-    while (children.size() < Integer.bitCount(slots)) {
-      children.add(SubtreeRef.read(reader));
+    SubtreeRef[] children = new SubtreeRef[Integer.bitCount(slots)];
+    for (int i = 0; i < children.length; i++) {
+      children[i] = SubtreeRef.read(reader);
     }
     return branch(path, depth, slots, children);
   }

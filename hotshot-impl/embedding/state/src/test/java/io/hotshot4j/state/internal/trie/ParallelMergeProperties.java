@@ -161,13 +161,13 @@ class ParallelMergeProperties {
 
   @Example
   void onlyALargeBlockUsesThePoolAndItNeedNotRun() {
-    for (int count : List.of(Trie.MIN_PARALLEL_WRITES - 1, Trie.MIN_PARALLEL_WRITES)) {
+    for (int count : List.of(TrieMerge.MIN_PARALLEL_WRITES - 1, TrieMerge.MIN_PARALLEL_WRITES)) {
       List<Runnable> queued = new ArrayList<>();
       Trie empty = new Trie(new Storage(), null);
       var writes = writes(new Random(1), count, 0);
       Trie next = prefetch(empty, writes).with(writes, _ -> {}, new Workers(16, queued::add));
       assertEquals(empty.with(writes, _ -> {}).commitment(), next.commitment());
-      assertEquals(count < Trie.MIN_PARALLEL_WRITES, queued.isEmpty());
+      assertEquals(count < TrieMerge.MIN_PARALLEL_WRITES, queued.isEmpty());
     }
   }
 
