@@ -23,6 +23,7 @@ public final class Request {
   /** How far the expiry may be ahead of the time of the block that executes the request. */
   public static final Duration MAX_LIFETIME = Duration.ofMillis(SignedRequest.MAX_LIFETIME_MILLIS);
 
+  /** {@code RequestEnvelopes} reads this field by its name. */
   private final SignedRequest envelope;
 
   private Request(SignedRequest envelope) {

@@ -4,6 +4,7 @@ import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.l1.L1Entry;
@@ -12,7 +13,9 @@ import io.hotshot4j.state.internal.exec.BlockContext;
 import io.hotshot4j.state.internal.exec.BlockExecutor;
 import io.hotshot4j.state.internal.exec.ExecutionAbandoned;
 import io.hotshot4j.state.internal.exec.NodeLocalFailure;
+import io.hotshot4j.state.internal.exec.PostponementCause;
 import io.hotshot4j.state.internal.exec.SpeculativeState;
+import io.hotshot4j.state.internal.store.LruCache;
 import io.hotshot4j.state.internal.wire.Eip712RequestCodec;
 import io.hotshot4j.state.internal.wire.L1EntryCodec;
 import io.hotshot4j.state.internal.wire.SignedRequest;
@@ -51,6 +54,17 @@ final class BlockAssembler<R> {
    * block is late, but not because of a mere JVM pause.
    */
   private static final long MIN_CALL_NANOS = 5_000_000_000L;
+
+  /** The heap for the causes of postponed requests: about 20,000 that have read one key. */
+  private static final long POSTPONED_BYTES = 8 << 20;
+
+  private record Postponement(PostponementCause cause, long nanos) {}
+
+  /**
+   * The requests that this leader need not execute while the values that they read are the same.
+   */
+  private final LruCache<Hash, Postponement> postponed =
+      new LruCache<>(POSTPONED_BYTES, it -> 128 + it.cause().weight());
 
   private final RequestAdmission requestAdmission;
   private final RequestQuarantine quarantine;
@@ -230,7 +244,7 @@ final class BlockAssembler<R> {
       for (int i = 0; i < requests.size() && count < limit && !isFull(); i++) {
         boolean hasRoom = hasRoomFor(requests.get(i));
         hasLackedRoom |= !hasRoom;
-        count += hasRoom && offer(requests.get(i).decode()) ? 1 : 0;
+        count += hasRoom && !stillWaits(requests.get(i)) && offer(requests.get(i).decode()) ? 1 : 0;
         if (!hasRoom && (weightLeft <= 0 || transactionsLeft <= 0)) {
           break;
         }
@@ -257,10 +271,22 @@ final class BlockAssembler<R> {
       return hasCalled && now - deadlineNanos > 0;
     }
 
+    /**
+     * Returns whether the machine would postpone a request again. The request gets another try from
+     * time to time anyway, because its check or the epoch may have changed.
+     */
+    private boolean stillWaits(Candidate request) {
+      Postponement last = postponed.get(request.id());
+      return last != null
+          && nanoTime.getAsLong() - last.nanos() < RequestAdmission.RECHECK_NANOS
+          && run.wouldPostpone(last.cause());
+    }
+
     private boolean offer(SignedRequest request) {
       long start = nanoTime.getAsLong();
       skipped.or(quarantine.skips(request));
       hasRefused = false;
+      postponed.remove(request.id());
       boolean isTaken = execute(request);
       if (isTaken) {
         taken.add(request);
@@ -286,7 +312,11 @@ final class BlockAssembler<R> {
     private boolean execute(SignedRequest request) {
       for (boolean isFirst = true; ; isFirst = false) {
         try {
-          return run.add(request, call -> skips(request, call)).isEmpty();
+          boolean isAdded = run.add(request, call -> skips(request, call)).isEmpty();
+          run.lastPostponement()
+              .ifPresent(
+                  it -> postponed.put(request.id(), new Postponement(it, nanoTime.getAsLong())));
+          return isAdded;
         } catch (NodeLocalFailure | ExecutionAbandoned e) {
           if (running < 0) {
             throw e; // A hook has failed.

@@ -24,11 +24,15 @@ import io.hotshot4j.support.internal.thread.Workers;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs {@link StateMachine#check} on requests against the decided state, to admit and prioritize
@@ -55,12 +59,19 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker, 
    */
   private static final int FULL_BLOCKS = 256;
 
+  /**
+   * The age at which a check is repeated even if the keys that it has read are unchanged. A check
+   * may also depend on something outside the state, such as a clock.
+   */
+  public static final long RECHECK_NANOS = 5_000_000_000L;
+
   private final StateMachine<?> machine;
   private final VersionedStore versions;
   private final RequestSignatureCache signatures;
   private final Supplier<ExecutionVersions> regime;
   private final Function<Transaction, Optional<String>> objections;
   private final Predicate<PublicKey> heavyClients;
+  private final LongSupplier nanoTime;
   private final boolean isChecking;
   private final StateKeyChangeTracker changes = new StateKeyChangeTracker();
 
@@ -91,6 +102,9 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker, 
     private final int calls;
     private volatile long priority;
 
+    /** The last check of the whole request, if it has accepted all calls. */
+    private volatile @Nullable PassedCheck passed;
+
     /** Whether the request could not run. It is tried last, so that it cannot crowd out others. */
     private volatile boolean isPostponed;
 
@@ -119,14 +133,21 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker, 
     Hash id() {
       return id;
     }
+
+    void forgetCheck() {
+      passed = null;
+    }
   }
 
-  private record Checked(SignedRequest request, long priority) {}
+  private record Checked(
+      SignedRequest request, long priority, StateKeyChangeTracker.ReadSet reads) {}
 
-  /** A verified request that is decoded only if a block takes it, since a backlog may be long. */
-  record Candidate(Transaction encoded, Hash id, int calls) {
+  private record PassedCheck(StateKeyChangeTracker.ReadSet reads, long nanos) {}
+
+  /** A verified request, of which a leader needs no more than this unless its block takes it. */
+  record Candidate(Transaction encoded, Hash id, int calls, RequestSignatureCache source) {
     SignedRequest decode() throws DecodeException {
-      return SignedRequest.decodeAgain(encoded, id);
+      return source.decode(encoded);
     }
   }
 
@@ -143,7 +164,9 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker, 
       RequestSignatureCache signatures,
       Supplier<ExecutionVersions> regime,
       Function<Transaction, Optional<String>> objections,
-      Predicate<PublicKey> heavyClients) {
+      Predicate<PublicKey> heavyClients,
+      LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
     this.machine = machine;
     this.versions = versions;
     this.signatures = signatures;
@@ -283,12 +306,23 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker, 
     return !answers.isEmpty() && answers.stream().noneMatch(Admission::isAccepted);
   }
 
-  /** Sets the priority with which this node includes a verified request in its blocks. */
-  public void prioritize(SignedRequest request, long priority) {
+  /**
+   * Records the check of a verified request: the priority with which this node includes it in its
+   * blocks, and the keys that must change before a leader checks it again.
+   *
+   * @param priority the lowest of its calls, which is {@code Long.MIN_VALUE} if one is refused
+   * @param reads null unless the check has covered all calls
+   */
+  public void onChecked(
+      SignedRequest request, long priority, StateKeyChangeTracker.@Nullable ReadSet reads) {
     AdmissionState admissionState =
         isChecking && !request.calls().isEmpty() ? signatures.standing(request.encoded()) : null;
     if (admissionState != null) {
       admissionState.priority = priority;
+      admissionState.passed =
+          reads == null || priority == Long.MIN_VALUE
+              ? null
+              : new PassedCheck(reads, nanoTime.getAsLong());
     }
   }
 
@@ -315,7 +349,7 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker, 
     signatures.verifyAll(accepted.stream().map(Checked::request).toList());
     for (Checked each : accepted) {
       if (objections.apply(each.request().encoded()).isEmpty()) {
-        prioritize(each.request(), each.priority());
+        onChecked(each.request(), each.priority(), each.reads());
         Optional.ofNullable(signatures.standing(each.request().encoded()))
             .ifPresent(it -> it.isCopy = true);
         admitted.add(each.request().encoded());
@@ -325,14 +359,16 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker, 
 
   private Optional<Checked> accepted(Transaction forwarded) {
     try {
-      SignedRequest request = SignedRequest.decode(forwarded);
+      SignedRequest request = signatures.decode(forwarded);
       if (regime.get().objectionTo(request).isPresent()) {
         return Optional.empty();
       }
-      List<Admission> answers = isChecking ? check(request.client(), request.calls()) : List.of();
+      StateKeyChangeTracker.ReadSet reads = changes.newReadSet();
+      List<Admission> answers =
+          isChecking ? check(request.client(), request.calls(), reads) : List.of();
       return isRefused(answers)
           ? Optional.empty()
-          : Optional.of(new Checked(request, priority(answers)));
+          : Optional.of(new Checked(request, priority(answers), reads));
     } catch (DecodeException _) {
       return Optional.empty();
     }
@@ -366,7 +402,36 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker, 
         Comparator.comparingInt(Ranked::group)
             .thenComparing(Comparator.comparingLong(Ranked::priority).reversed())
             .thenComparing(each -> !each.isLate()));
-    return all.stream().map(Ranked::request).toList();
+    List<Candidate> sorted = new ArrayList<>(all.stream().map(Ranked::request).toList());
+    orderPostponed(all, sorted);
+    return sorted;
+  }
+
+  /**
+   * Lets each client's postponed requests of one priority swap places, so that they are in the
+   * order of their expiries and sequence numbers. That is usually the order in which they were
+   * signed, and so the one in which they can all run in one block.
+   */
+  private static void orderPostponed(List<Ranked> ranked, List<Candidate> sorted)
+      throws DecodeException {
+    record Owner(PublicKey client, long priority) {}
+    record Place(int index, SignedRequest request) {}
+    Map<Owner, List<Place>> byOwner = new HashMap<>();
+    for (int i = 0; i < ranked.size(); i++) {
+      if (ranked.get(i).group() == 1) {
+        SignedRequest request = sorted.get(i).decode();
+        byOwner
+            .computeIfAbsent(
+                new Owner(request.client(), ranked.get(i).priority()), _ -> new ArrayList<>())
+            .add(new Place(i, request));
+      }
+    }
+    Comparator<SignedRequest> asSigned =
+        Comparator.comparingLong(SignedRequest::expiry).thenComparingLong(SignedRequest::sequence);
+    for (List<Place> places : byOwner.values()) {
+      var next = places.stream().sorted(Comparator.comparing(Place::request, asSigned)).iterator();
+      places.forEach(each -> sorted.set(each.index(), ranked.get(next.next().index()).request()));
+    }
   }
 
   /**
@@ -406,22 +471,31 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker, 
     boolean isStale = state.isCopy && waited > STALE_NANOS;
     int group = priority == Long.MIN_VALUE ? 2 : state.isPostponed || isStale ? 1 : 0;
     boolean isLate = group == 0 && !state.isCopy && waited > LATE_NANOS;
-    return new Ranked(new Candidate(pending, state.id, state.calls), group, priority, isLate);
+    return new Ranked(
+        new Candidate(pending, state.id, state.calls, signatures), group, priority, isLate);
   }
 
   /**
-   * Checks a call again and returns whether the machine now refuses it, in which case a leader must
-   * skip it. Also updates the request's priority.
+   * Returns whether the machine now refuses a call, in which case a leader must skip it. Unless the
+   * last check still holds, it checks the call again, and updates the request's priority.
    */
   boolean refuses(SignedRequest request, int call) {
-    if (!isChecking) {
+    if (!isChecking || isStillAccepted(request)) {
       return false;
     }
     Admission answer = check(request.client(), List.of(request.calls().get(call))).getFirst();
     if (call == 0 || answer.priority() < priority(request.encoded())) {
-      prioritize(request, answer.priority());
+      onChecked(request, answer.priority(), null);
     }
     return !answer.isAccepted();
+  }
+
+  private boolean isStillAccepted(SignedRequest request) {
+    AdmissionState known = signatures.standing(request.encoded());
+    PassedCheck last = known == null ? null : known.passed;
+    return last != null
+        && !last.reads().mayHaveChanged()
+        && nanoTime.getAsLong() - last.nanos() < RECHECK_NANOS;
   }
 
   /** Notes that this node has tried a request as a leader, and it could not run. */

@@ -5,6 +5,7 @@ import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.ethereum.internal.types.KeyRecovery;
@@ -25,13 +26,16 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Decodes requests and verifies each signature once, for the pool and the block. Any thread. */
+/** Decodes each request and verifies its signature once, for the pool and the block. Any thread. */
 public final class RequestSignatureCache {
   /**
    * The number of verified requests to cache, which takes about 33 MB. It exceeds the sum of a
    * node's own requests, the forwarded ones and those of a few blocks.
    */
   static final int REMEMBERED = 163_840;
+
+  /** The heap for decoded requests that wait for a block: about 20,000 transfers. */
+  private static final long DECODED_BYTES = 16 << 20;
 
   /** The size of a batch, which takes one or two milliseconds. */
   private static final int PER_TASK = 64;
@@ -48,6 +52,11 @@ public final class RequestSignatureCache {
   private final Consumer<SignedRequest> onVerified;
   private final LruCache<Hash, AdmissionState> valid = new LruCache<>(REMEMBERED, _ -> 1);
 
+  /** The short requests that are verified and not applied yet. */
+  private final LruCache<Hash, SignedRequest> decoded =
+      new LruCache<>(
+          DECODED_BYTES, it -> 500 + it.encoded().bytes().length() + 64 * it.calls().size());
+
   /** The requests that are being verified. A second thread waits for the first one's result. */
   private final Map<Hash, CompletableFuture<Void>> running = new ConcurrentHashMap<>();
 
@@ -63,13 +72,32 @@ public final class RequestSignatureCache {
 
   /** Returns the request in a transaction, if its client has signed it for this network. */
   public SignedRequest open(Transaction transaction) throws DecodeException {
-    AdmissionState known = standing(transaction);
-    if (known != null) {
-      return SignedRequest.decodeAgain(transaction, known.id());
-    }
-    SignedRequest request = SignedRequest.decode(transaction);
+    SignedRequest request = decode(transaction);
     verify(request);
     return request;
+  }
+
+  /** Returns the request in a transaction, without verifying it. */
+  SignedRequest decode(Transaction transaction) throws DecodeException {
+    SignedRequest waiting = decoded.get(transaction.hash());
+    if (waiting != null) {
+      return waiting;
+    }
+    AdmissionState known = standing(transaction);
+    return known != null
+        ? SignedRequest.decodeAgain(transaction, known.id())
+        : SignedRequest.decode(transaction);
+  }
+
+  /** Keeps only the summaries of a block's requests, which retries need. */
+  void onApplied(Payload payload) {
+    for (Transaction each : payload.transactions()) {
+      decoded.remove(each.hash());
+      AdmissionState known = standing(each);
+      if (known != null) {
+        known.forgetCheck();
+      }
+    }
   }
 
   /** Throws unless the client has signed a request for this network. */
@@ -141,6 +169,9 @@ public final class RequestSignatureCache {
       if (request.isEthereum()
           ? Eip712RequestCodec.isSigned(domain.genesis(), request, wallets)
           : confirmed.get(claim++)) {
+        if (request.isShort()) {
+          decoded.put(request.encoded().hash(), request);
+        }
         valid.put(request.encoded().hash(), new AdmissionState(request));
         onVerified.accept(request);
       } else {

@@ -159,7 +159,13 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     this.quarantine = new RequestQuarantine(l1, nanoTime);
     this.requestAdmission =
         new RequestAdmission(
-            machine, versions, signatures, this::regime, this::objectionTo, quarantine::isHeavy);
+            machine,
+            versions,
+            signatures,
+            this::regime,
+            this::objectionTo,
+            quarantine::isHeavy,
+            nanoTime);
     SpeculativeExecutor.RunFactory<R> runs =
         (parent, blockContext, interrupts) ->
             new BlockExecutor<>(
@@ -695,6 +701,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
         records ->
             versions.commit(decision, layer.trie(), layer.replaced(), layer.writes(), records));
     speculation.prune();
+    signatures.onApplied(decision.payload());
     reporter.onApplied(block.height());
     if (layer.delivery().isPresent() || !regime().equals(before) || l1.awaitsOperators()) {
       onChanged(before);

@@ -100,7 +100,12 @@ public final class BlockExecutor<R> {
   private @Nullable FailureStackLog stacks;
   private Workers workers = Workers.NONE;
 
+  /** What the last request has read, if the machine has postponed all its calls. */
+  private Optional<List<Bytes>> postponedReads = Optional.empty();
+
+  /** What a step knows of its block. {@code onRead} learns that it depends on the block. */
   private record Info(
+      Runnable onRead,
       BlockHeight height,
       Instant time,
       Proposer proposer,
@@ -112,7 +117,38 @@ public final class BlockExecutor<R> {
       Optional<L1Message> l1Message)
       implements BlockInfo {
     @Override
+    public BlockHeight height() {
+      onRead.run();
+      return height;
+    }
+
+    @Override
+    public Instant time() {
+      onRead.run();
+      return time;
+    }
+
+    @Override
+    public Proposer proposer() {
+      onRead.run();
+      return proposer;
+    }
+
+    @Override
+    public Committee committee() {
+      onRead.run();
+      return committee;
+    }
+
+    @Override
+    public BlockLimits limits() {
+      onRead.run();
+      return limits;
+    }
+
+    @Override
     public List<Proposer> missedLeaders() {
+      onRead.run();
       return missed.get();
     }
 
@@ -373,11 +409,13 @@ public final class BlockExecutor<R> {
    */
   public Optional<String> add(SignedRequest request, IntPredicate skips) {
     begin();
+    postponedReads = Optional.empty();
     Optional<String> objection = regime.objectionTo(request).or(() -> objection(request));
     if (objection.isPresent()) {
       return objection;
     }
     Info info = callInfo(request.client(), request.id());
+    state.trackReads();
     long workBefore = work;
     List<CallResult<R>> results = new ArrayList<>(request.calls().size());
     boolean isSettled = request.calls().isEmpty();
@@ -393,7 +431,9 @@ public final class BlockExecutor<R> {
       results.add(result);
       isSettled |= result.status() != CallResult.Status.LATER;
     }
+    Optional<List<Bytes>> reads = state.takeReads();
     if (!isSettled) {
+      postponedReads = hasSkipped ? Optional.empty() : reads;
       work = workBefore;
       return Optional.of(hasSkipped ? SKIPPED : "is postponed by the state machine");
     }
@@ -413,6 +453,19 @@ public final class BlockExecutor<R> {
             request, state, regime, blockContext.epoch().committee())
         .ifPresent(index -> L1ProgressTable.addSkip(state, index));
     return Optional.empty();
+  }
+
+  /**
+   * Returns why the machine has postponed the request that {@link #add} has just refused, unless
+   * that has another reason, or depends on the block, a scan or too much of the state.
+   */
+  public Optional<PostponementCause> lastPostponement() {
+    return postponedReads.flatMap(keys -> PostponementCause.of(keys, state, regime));
+  }
+
+  /** Returns whether the request with this cause would be postponed again if it came next. */
+  public boolean wouldPostpone(PostponementCause cause) {
+    return cause.holdsIn(state, regime);
   }
 
   /** Executes a call as the first of this block, which is then discarded. It logs nothing. */
@@ -462,6 +515,7 @@ public final class BlockExecutor<R> {
   private Info info(
       Optional<PublicKey> client, Optional<Hash> request, Optional<L1Message> message) {
     return new Info(
+        state::dependOnAll,
         blockContext.height(),
         store.time(),
         blockContext.proposer(),

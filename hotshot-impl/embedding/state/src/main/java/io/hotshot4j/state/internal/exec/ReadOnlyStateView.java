@@ -120,6 +120,7 @@ public class ReadOnlyStateView implements StateView, TableScan.View {
   }
 
   private void dependOnAll() {
+    overlay.dependOnAll();
     if (reads != null) {
       reads.addAll();
     }

@@ -35,6 +35,10 @@ final class WriteOverlay {
   private final List<Undo> undo = new ArrayList<>();
   private final DeletedKeyRanges deletedRanges = new DeletedKeyRanges();
   private long changes;
+
+  /** The keys that were read since {@link #trackReads}; null if the reader depends on more. */
+  private @Nullable List<Bytes> readKeys;
+
   private long bytesWritten;
   private long bytesAtBegin;
   private long bytesAtKeep;
@@ -55,8 +59,29 @@ final class WriteOverlay {
 
   Optional<Bytes> get(Bytes key) {
     requireOpen();
+    if (readKeys != null) {
+      readKeys.add(key);
+      readKeys = readKeys.size() > PostponementCause.MAX_READS ? null : readKeys;
+    }
     Optional<Bytes> written = writes.get(key);
     return written != null ? written : fromBase(() -> base.get(key));
+  }
+
+  /** Begins to record which keys are read. */
+  void trackReads() {
+    readKeys = new ArrayList<>(PostponementCause.MAX_READS + 1);
+  }
+
+  /** Notes that the reader depends on more than single keys, such as a scan or the time. */
+  void dependOnAll() {
+    readKeys = null;
+  }
+
+  /** Ends the recording, and returns the keys unless the reader depends on more. */
+  Optional<List<Bytes>> takeReads() {
+    Optional<List<Bytes>> keys = Optional.ofNullable(readKeys);
+    readKeys = null;
+    return keys;
   }
 
   /** Sets a key, or deletes it if the value is empty. */
@@ -267,6 +292,7 @@ final class WriteOverlay {
 
     Scan(Bytes prefix, Bytes position, boolean isBackward) {
       super(Long.MAX_VALUE, Spliterator.ORDERED);
+      dependOnAll();
       this.prefix = prefix;
       this.position = position;
       this.isBackward = isBackward;

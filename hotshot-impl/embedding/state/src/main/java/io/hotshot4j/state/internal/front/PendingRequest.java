@@ -2,6 +2,7 @@ package io.hotshot4j.state.internal.front;
 
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.state.internal.app.DecidedStateReader;
+import io.hotshot4j.state.internal.app.RequestAdmission;
 import io.hotshot4j.state.internal.exec.StateKeyChangeTracker;
 import io.hotshot4j.state.internal.wire.SignedRequest;
 import java.util.List;
@@ -9,11 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 /** An undecided request, with the callers that wait for it. */
 final class PendingRequest<R> {
-  /**
-   * The age at which an admission check is repeated even if the keys that it read are unchanged. A
-   * check may also depend on something outside the state, such as a clock.
-   */
-  private static final long RECHECK_NANOS = 5_000_000_000L;
 
   enum Kind {
     /** Calls that this node signs. */
@@ -84,10 +80,16 @@ final class PendingRequest<R> {
     checkedNanos = nowNanos;
   }
 
+  /** Returns the keys that the last check has read, or null before the first one. */
+  StateKeyChangeTracker.@Nullable ReadSet reads() {
+    return reads;
+  }
+
   /** Returns whether the request has been checked, and the result may be out of date. */
   boolean needsRecheck(long nowNanos) {
     StateKeyChangeTracker.ReadSet keys = reads;
-    return keys != null && (keys.mayHaveChanged() || nowNanos - checkedNanos >= RECHECK_NANOS);
+    return keys != null
+        && (keys.mayHaveChanged() || nowNanos - checkedNanos >= RequestAdmission.RECHECK_NANOS);
   }
 
   /** Records the signed form, once this node has created or verified the signature. */

@@ -347,7 +347,7 @@ final class RequestCheckRunner<R> {
   private Runnable recheck(PendingRequest<R> pending, SignedRequest request) {
     List<Admission> answers = check(pending, request.client());
     if (!isRefused(request, answers)) {
-      requestAdmission.prioritize(request, RequestAdmission.priority(answers));
+      requestAdmission.onChecked(request, RequestAdmission.priority(answers), pending.reads());
       List<Admission> accepted = answers.stream().filter(Admission::isAccepted).toList();
       return () -> listener.onRechecked(pending, RequestAdmission.priority(accepted));
     }

@@ -4,7 +4,6 @@ import io.hotshot4j.api.Termination;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.state.internal.app.StateApplication;
 import io.hotshot4j.state.internal.exec.ExecutedRequest;
@@ -121,12 +120,7 @@ public final class RequestFrontend<R> implements StateApplication.Host<R> {
 
   /** Executes a request unless it has run before. */
   public CompletableFuture<Applied<R>> execute(Request signed) {
-    SignedRequest request;
-    try {
-      request = SignedRequest.decode(Transaction.of(signed.encoded()));
-    } catch (DecodeException e) {
-      return failed(Reason.INVALID, true, String.valueOf(e.getMessage()));
-    }
+    SignedRequest request = RequestEnvelopes.of(signed);
     if (request.isPrematureAt(node.now())) {
       String why = "the request expires at %s, but may expire at most 1 hour from now";
       return failed(Reason.INVALID, true, why.formatted(signed.expiry()));

@@ -319,6 +319,7 @@ final class RequestSubmitter<R> implements RequestCheckRunner.Listener<R> {
   private void submit(PendingRequest<R> pending, SignedRequest request) {
     pending.onSubmitted(node.scheduler().nanoTime(), seen.height().value());
     if (!isFollowedByOthers(pending, request)) {
+      requestAdmission.onChecked(request, pending.rank().priority(), pending.reads());
       CompletableFuture<SubmitResult> answer = offer(request, pending.rank());
       answer.whenCompleteAsync(
           (result, failure) -> onSubmitted(pending, request, result, failure),
@@ -341,9 +342,7 @@ final class RequestSubmitter<R> implements RequestCheckRunner.Listener<R> {
     } else if (result == SubmitResult.TOO_LARGE) {
       fail(
           pending, Reason.INVALID, pending.isShared(), "the request exceeds the pool's size limit");
-    } else if (result != SubmitResult.POOL_FULL) {
-      requestAdmission.prioritize(request, pending.rank().priority());
-    } else if (open.contains(pending)) {
+    } else if (result == SubmitResult.POOL_FULL && open.contains(pending)) {
       onPoolFull(pending, request);
     }
   }

@@ -50,6 +50,9 @@ public record SignedRequest(
   /** The most that an envelope adds to its length-prefixed calls. */
   public static final int OVERHEAD = 29 + PeerId.MAX_LENGTH + Signature.MAX_LENGTH;
 
+  /** The length up to which a decoded request has its own copy of its bytes. */
+  private static final int MAX_COPIED_BYTES = 4096;
+
   private static final int VERSION = 1;
 
   /** Signs a request. */
@@ -101,9 +104,9 @@ public record SignedRequest(
     return start(VERSION, OVERHEAD, client, sequence, expiry).i32(0).sha256();
   }
 
-  /** Decodes a request without verifying it. The calls are slices of the input. */
+  /** Decodes a request without verifying it. The calls are slices of {@link #encoded}. */
   public static SignedRequest decode(Transaction encoded) throws DecodeException {
-    SignedRequest request = decode(encoded, Sha256::hash);
+    SignedRequest request = decode(isShort(encoded) ? encoded.detached() : encoded, Sha256::hash);
     if (request.isEthereum()) {
       Eip712RequestCodec.requireWellFormed(request);
     }
@@ -139,6 +142,18 @@ public record SignedRequest(
     // Copy the key: verifiers cache keys, so a slice would keep its whole block in memory.
     PublicKey client = new PublicKey(Bytes.wrap(key.toByteArray()));
     return new SignedRequest(client, sequence, expiry, calls, id, signature, encoded);
+  }
+
+  private static boolean isShort(Transaction encoded) {
+    return encoded.bytes().length() <= MAX_COPIED_BYTES;
+  }
+
+  /**
+   * Returns whether this request is short. If it comes from {@link #decode}, it then keeps no block
+   * or network message in memory.
+   */
+  public boolean isShort() {
+    return isShort(encoded);
   }
 
   /** Returns whether the client is an Ethereum account. */

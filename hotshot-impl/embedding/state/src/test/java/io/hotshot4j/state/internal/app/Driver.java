@@ -97,7 +97,7 @@ public final class Driver {
     this(member, new TestBackend(), GENESIS, wrap);
   }
 
-  Driver(
+  public Driver(
       int member,
       TestBackend backend,
       Genesis genesis,
