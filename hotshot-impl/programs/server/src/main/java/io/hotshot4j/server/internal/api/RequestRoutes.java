@@ -9,6 +9,9 @@ import io.hotshot4j.program.internal.http.SubmitTokens;
 import io.hotshot4j.state.ReplicatedState;
 import io.hotshot4j.state.request.Applied;
 import io.hotshot4j.state.request.Request;
+import io.hotshot4j.state.request.RequestException;
+import io.hotshot4j.state.request.RequestException.Reason;
+import io.hotshot4j.support.internal.thread.FutureFailures;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +23,11 @@ import tools.jackson.databind.util.RawValue;
  * The HTTP routes that submit users' signed requests, and answer with their outcomes. Nothing
  * blocks, and no thread waits for a block.
  */
-record RequestRoutes(ReplicatedState<?> node, MachineTypes types, Optional<SubmitTokens> tokens) {
+record RequestRoutes(
+    ReplicatedState<?> node,
+    MachineTypes types,
+    Optional<SubmitTokens> tokens,
+    SlowStart slowStart) {
   private static final String BINARY = "application/octet-stream";
   private static final String TEXT = "text/plain";
   private static final int MAX_BYTES = PoolLimits.MAX_TRANSACTION_BYTES;
@@ -30,6 +37,14 @@ record RequestRoutes(ReplicatedState<?> node, MachineTypes types, Optional<Submi
    * response.
    */
   private static final int PENDING_BYTES = 1024;
+
+  /** It is in doubt, because another node may have the request. */
+  private static final Responses.Failure COLD =
+      new Responses.Failure(
+          503,
+          "busy",
+          "this node is warming up, and cannot serve more requests in time yet; send the request again",
+          true);
 
   record Done(String height, @Nullable Object result, List<Responses.Emitted> events) {}
 
@@ -48,7 +63,7 @@ record RequestRoutes(ReplicatedState<?> node, MachineTypes types, Optional<Submi
               isHex ? RequestBodies.hex(Bytes.wrap(body)) : RequestBodies.binary(Bytes.wrap(body));
           exchange.awaitNode();
           exchange.after(
-              execute(exchange, request),
+              execute(exchange, request, slowStart.refuses()),
               reply -> exchange.send(reply.status(), reply.json().toByteArray()));
         });
   }
@@ -61,7 +76,9 @@ record RequestRoutes(ReplicatedState<?> node, MachineTypes types, Optional<Submi
           List<Request> requests = RequestBodies.batch(Bytes.wrap(body));
           exchange.reserve((long) PENDING_BYTES * requests.size());
           exchange.awaitNode();
-          var replies = requests.stream().map(request -> execute(exchange, request)).toList();
+          boolean isRefused = slowStart.refuses();
+          var replies =
+              requests.stream().map(request -> execute(exchange, request, isRefused)).toList();
           exchange.after(
               CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new)),
               _ ->
@@ -91,12 +108,23 @@ record RequestRoutes(ReplicatedState<?> node, MachineTypes types, Optional<Submi
     return type;
   }
 
-  private CompletableFuture<Reply> execute(Exchange exchange, Request request) {
-    return node.execute(request)
-        .handle((applied, failure) ->
-            failure == null
-                ? done(exchange, applied)
-                : failed(exchange, Responses.Failure.of(failure)));
+  private CompletableFuture<Reply> execute(Exchange exchange, Request request, boolean isRefused) {
+    if (isRefused) {
+      return CompletableFuture.completedFuture(failed(exchange, COLD));
+    }
+    var outcome = node.execute(request);
+    SlowStart.Waiting waiting = slowStart.begin();
+    return outcome.handle((applied, failure) -> {
+      waiting.end(failure == null || wasExecuted(failure));
+      return failure == null
+          ? done(exchange, applied)
+          : failed(exchange, Responses.Failure.of(failure));
+    });
+  }
+
+  private static boolean wasExecuted(Throwable failure) {
+    return FutureFailures.cause(failure) instanceof RequestException e
+        && (e.reason() == Reason.REFUSED || e.reason() == Reason.THREW);
   }
 
   /**

@@ -76,7 +76,9 @@ public final class RollupApi implements AutoCloseable {
   }
 
   private void addDirectRoutes(RoutesConfig routes, Builder served, Guards guards) {
-    RequestRoutes requests = new RequestRoutes(served.node, served.types, guards.tokens());
+    RequestRoutes requests =
+        new RequestRoutes(
+            served.node, served.types, guards.tokens(), new SlowStart(System::nanoTime));
     post(routes, "/v0/requests", true, requests::single);
     post(routes, "/v0/requests/batch", false, requests::batch);
     ReadRoutes reads = new ReadRoutes(served.node);

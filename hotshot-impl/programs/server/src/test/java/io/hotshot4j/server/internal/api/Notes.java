@@ -44,6 +44,9 @@ final class Notes implements StateMachine<Long> {
     if (words.length != 2) {
       return Outcome.never("expected NAME LENGTH");
     }
+    if (words[0].equals("after")) {
+      return COUNTS.value(state, words[1]) > 0 ? Outcome.done(0L) : Outcome.later();
+    }
     int length = Integer.parseInt(words[1]);
     TEXTS.put(state, words[0], "x".repeat(length));
     if (length > 0) {

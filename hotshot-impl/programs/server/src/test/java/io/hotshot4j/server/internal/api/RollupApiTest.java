@@ -12,6 +12,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
@@ -45,8 +46,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -87,9 +90,13 @@ class RollupApiTest {
   }
 
   private JsonNode batch(List<Request> requests) {
+    return batch(visitor, requests);
+  }
+
+  private static JsonNode batch(Visitor sender, List<Request> requests) {
     CanonicalWriter body = new CanonicalWriter(1024);
     requests.forEach(request -> body.bytes(request.encoded()));
-    return visitor.post("/v0/requests/batch", BINARY, body.toBytes());
+    return sender.post("/v0/requests/batch", BINARY, body.toBytes());
   }
 
   private static String header(HttpResponse<?> response, String name) {
@@ -153,6 +160,30 @@ class RollupApiTest {
     assertError(422, "threw", outcomes.path(2));
     assertEquals(256, batch(Collections.nCopies(256, sign("many 0"))).findValues("height").size());
     assertError(413, "too_large", batch(Collections.nCopies(257, sign("more 0"))));
+  }
+
+  @Test
+  void aNewNodeRefusesMoreRequestsThanItHasShownItCanServe() throws Exception {
+    try (RollupApi cold = Notes.api(cluster.node(0)).start(Notes.settings(Access.OPEN));
+        var threads = Executors.newSingleThreadExecutor()) {
+      Visitor sender = new Visitor(cold.port());
+      List<Request> waiting =
+          Stream.generate(() -> sign("after opened")).limit(SlowStart.INITIAL).toList();
+      var outcomes = threads.submit(() -> batch(sender, waiting));
+      Hash last = Transaction.of(waiting.getLast().encoded()).hash();
+      Eventually.until("the batch is pending", () -> cluster.node(0).engine().isPending(last));
+      Request excess = sign("excess 0");
+
+      JsonNode refusal = sender.execute(excess);
+      JsonNode ofBatch = batch(sender, List.of(excess));
+      execute("opened 0");
+
+      assertError(503, "busy", refusal);
+      assertTrue(refusal.required("in_doubt").asBoolean());
+      assertError(503, "busy", ofBatch.path(0));
+      assertEquals(SlowStart.INITIAL, outcomes.get().findValues("height").size());
+      assertEquals("1", sender.execute(excess).path("result").asString());
+    }
   }
 
   @Test
