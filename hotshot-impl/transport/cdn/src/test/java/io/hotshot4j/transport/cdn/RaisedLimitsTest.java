@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.transport.SendResult;
+import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.cdn.internal.protocol.CdnTrafficLane;
 import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
 import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
@@ -68,6 +69,28 @@ class RaisedLimitsTest extends CdnTestBase {
     receiver.learn(ends.raise(RAISED).last());
     Await.until("the server's new limit", () -> sendBlock(sender, receiver) == SendResult.SENT);
     assertFalse(sender.heard.stream().anyMatch(it -> it.startsWith("disconnected")));
+  }
+
+  @Test
+  void aClientThatIsBehindSkipsALargeFrameAndLosesNoOther() {
+    CdnServer server = configured(0);
+    Node sender = member(0, server.port());
+    Node behind = member(1, server.port());
+    Transport transport = sender.client.transport();
+    Await.until(
+        "both bulk connections",
+        () ->
+            transport.send(behind.peer(), ByteBuffer.allocate(20_000)) == SendResult.SENT
+                && !behind.inbox.frames.isEmpty());
+    sender.learn(ends.raise(RAISED).last());
+    transport.onBlockLimit(RAISED);
+    Await.until("the server's new limit", () -> sendBlock(sender, behind) == SendResult.SENT);
+    transport.send(behind.peer(), ByteBuffer.allocate(30_000));
+    int length;
+    do {
+      length = behind.inbox.next().bytes().remaining();
+    } while (length == 20_000);
+    assertEquals(30_000, length);
   }
 
   @Test
