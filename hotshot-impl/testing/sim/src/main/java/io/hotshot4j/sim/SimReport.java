@@ -1,5 +1,6 @@
 package io.hotshot4j.sim;
 
+import io.hotshot4j.sim.check.LimitsChecker.Coverage;
 import io.hotshot4j.sim.kit.Violation;
 import io.hotshot4j.sim.mutant.Mutant;
 import io.hotshot4j.sim.plan.FaultKind;
@@ -22,6 +23,7 @@ import java.util.Optional;
  * @param payloadsAhead the number of payloads sent before their parent was certified
  * @param faults how often each kind of fault was injected
  * @param struck how often each kind was drawn, including faults that the restriction suppressed
+ * @param limits how often the chain reached each case of the limits
  * @param scenario a description of the scenario that the seed generated
  */
 public record SimReport(
@@ -36,11 +38,13 @@ public record SimReport(
     long payloadsAhead,
     Map<FaultKind, Long> faults,
     Map<FaultKind, Long> struck,
+    Map<Coverage, Long> limits,
     String scenario) {
   /** Copies the maps. */
   public SimReport {
     faults = Map.copyOf(faults);
     struck = Map.copyOf(struck);
+    limits = Map.copyOf(limits);
   }
 
   /** Returns the Maven command that replays this run. */

@@ -1,7 +1,9 @@
 package io.hotshot4j.sim;
 
 import io.hotshot4j.api.ForkException;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
@@ -137,7 +139,13 @@ public final class Simulation {
             .withChainId(keys.below(1_000))
             .withAvailability(scenario.availability)
             .withProtocolVersion(config.protocolVersion());
-    if (config.seed() % 3 == 0) {
+    Optional<BlockLimits> small = scenario.limits(Epoch.FIRST);
+    if (small.isPresent()) {
+      genesis =
+          genesis
+              .withMaxBlockBytes(small.get().maxBlockBytes())
+              .withMaxTransactions(small.get().maxTransactions());
+    } else if (config.seed() % 3 == 0) {
       // Then a block of two transactions is load enough for the next leader to send its payload.
       genesis = genesis.withMaxTransactions(SimPool.PER_BLOCK);
     }
@@ -296,6 +304,7 @@ public final class Simulation {
         world.payloadsAhead,
         counts,
         plan.struck(),
+        world.checkers.limitsCoverage(),
         scenario + "; faults: " + plan);
   }
 }

@@ -37,6 +37,9 @@ class CanaryTest {
   }
 
   private static SimConfig config(Mutant mutant, int seed) {
+    if (mutant.isAboutLimits()) {
+      return SimConfig.swarmWithChanges(seed).withRaises();
+    }
     if (!mutant.isAboutEpochs()) {
       return SimConfig.of(seed, seed % 3 == 0 ? 7 : 4).withDispersal(mutant.isAboutDispersal());
     }

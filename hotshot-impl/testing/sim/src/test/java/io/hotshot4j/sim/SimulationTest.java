@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.hotshot4j.sim.check.LimitsChecker.Coverage;
 import io.hotshot4j.sim.kit.FreshSeeds;
 import io.hotshot4j.sim.plan.FaultKind;
 import io.hotshot4j.sim.plan.Restriction;
@@ -18,9 +19,11 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -42,6 +45,9 @@ class SimulationTest {
   /** Between them, these replace all members and raise the version in both availability modes. */
   private static final List<Long> CHANGING_SEEDS = List.of(7L, 45L);
 
+  /** The first of the seeds that raise the limits, above those that run twice. */
+  private static final long RAISING_SEED = 101;
+
   private static final int THREADS = 2;
   private static final Path FAILURES = Path.of("target", "sim-failures");
 
@@ -59,6 +65,7 @@ class SimulationTest {
             Stream.of(
                     LongStream.rangeClosed(FAST_SEEDS + 1, SEEDS).mapToObj(SimConfig::swarm),
                     LongStream.rangeClosed(1, REPEATED_SEEDS).mapToObj(SimConfig::swarmWithChanges),
+                    raising(),
                     LongStream.range(fresh, fresh + SEEDS).mapToObj(Soak::mixed))
                 .flatMap(Function.identity())
                 .toList(),
@@ -127,6 +134,31 @@ class SimulationTest {
           report.config().dispersed() && report.summary().contains("version 3"), report::summary);
       assertEquals(4, report.faults().getOrDefault(FaultKind.EPOCH_END, 0L), report::summary);
     }
+  }
+
+  @Test
+  @Tag("slow")
+  void limitsRiseUnderEveryAttackOnThem() throws InterruptedException, IOException {
+    Tally tally = new Tally();
+    List<SimReport> reports = Runs.inParallel(raising().toList(), THREADS, tally::add);
+    failOnViolation(reports);
+    tally
+        .faults()
+        .forEach((kind, count) -> assertTrue(count > 0 || !kind.isAboutLimits(), "no " + kind));
+    for (boolean dispersed : List.of(false, true)) {
+      assertEquals(
+          EnumSet.allOf(Coverage.class),
+          reports.stream()
+              .filter(report -> report.config().dispersed() == dispersed)
+              .flatMap(report -> report.limits().keySet().stream())
+              .collect(Collectors.toSet()),
+          "dispersed: " + dispersed);
+    }
+  }
+
+  private static Stream<SimConfig> raising() {
+    return LongStream.range(RAISING_SEED, RAISING_SEED + 24)
+        .mapToObj(seed -> SimConfig.swarmWithChanges(seed).withRaises());
   }
 
   /** One network switches to version 2, and the other starts with it. */

@@ -2,6 +2,7 @@ package io.hotshot4j.sim.adversary;
 
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Hash;
@@ -23,13 +24,17 @@ import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.core.safety.Unsigned.UnsignedReport;
+import io.hotshot4j.sim.check.LimitsChecker;
 import io.hotshot4j.sim.kit.Dice;
+import io.hotshot4j.sim.kit.Transactions;
 import io.hotshot4j.sim.plan.FaultKind;
 import io.hotshot4j.sim.world.SimApplication;
 import io.hotshot4j.sim.world.SimNode;
 import io.hotshot4j.sim.world.World;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Writes the adversary's messages: well signed, and as wrong as the plan of the seed asks for. */
 final class Forger extends Attacker {
@@ -38,6 +43,8 @@ final class Forger extends Attacker {
 
   /** A proposal with everything that belongs to it. */
   record Offer(Proposal proposal, Optional<DaProposal> payload, BlockResponse response) {}
+
+  private record Content(BlockHeader header, Payload payload) {}
 
   Forger(World world, Membership membership, Knowledge knowledge, Dice dice) {
     super(world, membership, dice);
@@ -64,21 +71,34 @@ final class Forger extends Attacker {
     Block parent = knowledge.block(justify.leaf()).orElse(membership.root());
     View leafView = falseView ? parent.view().next() : new View(view);
     boolean closing = isClosing(parent);
-    Payload payload = closing ? Payload.EMPTY : payload();
+    Optional<Content> large =
+        closing
+            ? Optional.empty()
+            : large(parent, () -> world.endOf(membership).filter(_ -> dice.chance(0.5)));
+    Payload payload =
+        closing ? Payload.EMPTY : large.map(Content::payload).orElseGet(this::payload);
     BlockHeader header =
-        closing ? BlockHeader.closing() : maybeEnding(member, header(parent, payload));
+        closing
+            ? BlockHeader.closing()
+            : large
+                .map(Content::header)
+                .orElseGet(() -> maybeEnding(member, header(parent, payload)));
     Block block = Block.extending(parent.leaf(), leafView, membership.epoch(), header);
     if (falseHeight) {
       block = atOtherHeight(block);
     }
     Optional<TimeoutCertificate> evidence =
         justify.view().value() == view - 1 && dice.chance(0.9) ? Optional.empty() : tc;
-    Proposal proposal = proposal(member, new View(view), block, justify, evidence);
+    return offer(proposal(member, new View(view), block, justify, evidence), payload);
+  }
+
+  private static Offer offer(Proposal proposal, Payload payload) {
     Optional<DaProposal> part =
         payload.encoded().isEmpty()
             ? Optional.empty()
-            : Optional.of(new DaProposal(new View(view), payload.encoded()));
-    return new Offer(proposal, part, new BlockResponse(block, justify, payload.encoded()));
+            : Optional.of(new DaProposal(proposal.view(), payload.encoded()));
+    return new Offer(
+        proposal, part, new BlockResponse(proposal.block(), proposal.justify(), payload.encoded()));
   }
 
   /** Returns the seat that a node signs for. A node that is not a member claims the first. */
@@ -99,10 +119,91 @@ final class Forger extends Attacker {
           dice.chance(0.3) ? membership.committee() : Committee.ofEqualStake(List.of(member.key));
       return header.ending(NextEpoch.of(membership.protocolVersion(), chosen));
     }
-    List<NextEpoch> changes = world.changesAfter(membership);
-    return !changes.isEmpty() && strikes(FaultKind.RIVAL_ENDING_BLOCK, 0.7)
-        ? header.ending(changes.getFirst())
-        : header;
+    Optional<NextEpoch> named = world.endOf(membership);
+    if (named.isEmpty()) {
+      return header;
+    }
+    return withOtherLimits(named.get())
+        .or(() -> named.filter(_ -> strikes(FaultKind.RIVAL_ENDING_BLOCK, 0.7)))
+        .map(header::ending)
+        .orElse(header);
+  }
+
+  /** Returns an end with false limits or without its raise, if such a fault strikes. */
+  private Optional<NextEpoch> withOtherLimits(NextEpoch end) {
+    if (strikes(FaultKind.FALSE_LIMITS, 0.4)) {
+      return Optional.of(end.withoutRaise().raisingTo(falseLimits()));
+    }
+    return Optional.of(end.withoutRaise())
+        .filter(_ -> end.raisedLimits().isPresent() && strikes(FaultKind.DROPPED_RAISE, 0.4));
+  }
+
+  /**
+   * Replaces a replica's proposal by one that differs only in size or limits, if a fault strikes.
+   */
+  Optional<Offer> againstLimits(SimNode member, Proposal sound) {
+    BlockHeader header = sound.block().header();
+    return knowledge
+        .block(sound.justify().leaf())
+        .filter(_ -> !header.isClosing())
+        .flatMap(parent ->
+            header
+                .end()
+                .flatMap(this::withOtherLimits)
+                .map(end -> new Content(header(parent, Payload.EMPTY).ending(end), Payload.EMPTY))
+                .or(() -> large(parent, header::end)))
+        .map(content -> offer(with(member, sound, content.header()), content.payload()));
+  }
+
+  /** Returns limits that are lower, unchanged, above the ceiling, or possible but not named. */
+  private BlockLimits falseLimits() {
+    BlockLimits now = world.checkers.limits.of(membership.epoch());
+    int bytes = now.maxBlockBytes();
+    int count = now.maxTransactions();
+    return dice.pick(
+        List.of(
+            now,
+            new BlockLimits(Math.max(1_024, bytes - 1), count + 2),
+            new BlockLimits(bytes + 2, Math.max(1, count - 1)),
+            now.withMaxTransactions(LimitsChecker.CEILING.maxTransactions() + 1),
+            now.withMaxBlockBytes(bytes + 2),
+            LimitsChecker.CEILING));
+  }
+
+  /**
+   * Returns a block at the edge of this epoch's limits or the next one's, if that fault strikes.
+   */
+  private Optional<Content> large(Block parent, Supplier<Optional<NextEpoch>> end) {
+    BlockLimits now = world.checkers.limits.of(membership.epoch());
+    Optional<BlockLimits> next = world.endOf(membership).flatMap(NextEpoch::raisedLimits);
+    if (next.isPresent() && strikes(FaultKind.EARLY_LIMITS, 0.3)) {
+      return Optional.of(
+          filling(parent, next.get().maxBlockBytes(), next.get().maxTransactions(), end.get()));
+    }
+    if (!strikes(FaultKind.BLOCK_AT_LIMIT, 0.6)) {
+      return Optional.empty();
+    }
+    int excess = dice.below(3);
+    return Optional.of(
+        filling(
+            parent,
+            now.maxBlockBytes() + (excess == 1 ? 1 : 0),
+            now.maxTransactions() + (excess == 2 ? 1 : 0),
+            end.get()));
+  }
+
+  /** Returns a block of exactly this size. The bytes of its end count too. */
+  private Content filling(Block parent, int bytes, int count, Optional<NextEpoch> end) {
+    int free = bytes - end.map(NextEpoch::encodedLength).orElse(0);
+    List<Transaction> transactions = new ArrayList<>();
+    while (transactions.size() < count - 1) {
+      transactions.add(transaction(0));
+      free -= Payload.encodedLength(transactions.getLast());
+    }
+    transactions.add(transaction(Transactions.longestIn(free)));
+    Payload payload = Payload.of(transactions);
+    BlockHeader header = header(parent, payload);
+    return new Content(end.map(header::ending).orElse(header), payload);
   }
 
   /** The very same, except that it claims another height. */
@@ -165,9 +266,13 @@ final class Forger extends Attacker {
     if (dice.chance(world.dispersed() ? 0.2 : 0.7)) {
       return Payload.EMPTY;
     }
-    Transaction transaction = Transaction.ofUtf8("Byzantine " + created++);
+    return Payload.of(List.of(transaction(0)));
+  }
+
+  private Transaction transaction(int leastLength) {
+    Transaction transaction = Transactions.padded("Byzantine " + created++, leastLength);
     world.checkers.delivery.onCreated(transaction);
-    return Payload.of(List.of(transaction));
+    return transaction;
   }
 
   /** Every header differs from every other by its timestamp. */

@@ -1,5 +1,6 @@
 package io.hotshot4j.sim.adversary;
 
+import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.core.message.BlockRequest;
@@ -187,6 +188,10 @@ final class Traitor extends Attacker implements Mouth {
       Proposal content = forger.withContent(self, proposal);
       return Words.two(content, dice.chance(0.5) ? proposal : content);
     }
+    Optional<Forger.Offer> altered = forger.againstLimits(self, proposal);
+    if (altered.isPresent()) {
+      return offer(altered.get(), proposal);
+    }
     if (strikes(FaultKind.SLOW_LEADER, 0.7)) {
       return Words.same(proposal).after(0.99);
     }
@@ -217,6 +222,16 @@ final class Traitor extends Attacker implements Mouth {
       return Words.two(bare, proposal);
     }
     return Words.same(proposal);
+  }
+
+  /** Sends the payload of a forged proposal, which replaces the sound one for some or all. */
+  private Words offer(Forger.Offer forged, Proposal sound) {
+    knowledge.learn(forged.proposal());
+    BlockHeader header = forged.proposal().block().header();
+    for (SimNode node : world.members(membership)) {
+      utter(node.index, forged.payload().flatMap(whole -> dispersal.part(header, whole, node)), 0);
+    }
+    return Words.two(forged.proposal(), dice.chance(0.3) ? sound : forged.proposal());
   }
 
   private Words twist(Vote vote) {

@@ -26,7 +26,9 @@ import io.hotshot4j.sim.kit.Violation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /** Passes the actions of honest nodes to all checkers, which may throw a {@link Violation}. */
@@ -44,6 +46,7 @@ public final class Checkers {
   public final ExactlyOnceChecker exactlyOnce;
   public final IdempotenceChecker idempotence = new IdempotenceChecker();
   public final LivenessChecker liveness;
+  public final LimitsChecker limits;
 
   /** Checks the first epoch; {@link #onStored} and {@link #onFinished} check any. */
   public final AvailabilityChecker availability;
@@ -59,6 +62,8 @@ public final class Checkers {
   private final ChainChecker chain;
   private final BoundaryChecker boundary;
   private final MonotoneChecker monotone;
+  private final Map<LimitsChecker.Coverage, Long> coverage =
+      new EnumMap<>(LimitsChecker.Coverage.class);
   private long proposals;
   private long decidedByCommitVotes;
 
@@ -96,6 +101,7 @@ public final class Checkers {
         new ExactlyOnceChecker(
             (Block block) -> in(block.leaf().epoch()).leader(block.view()), byzantine);
     liveness = new LivenessChecker(members);
+    limits = new LimitsChecker(genesis, reached -> coverage.merge(reached, 1L, Long::sum));
     availability = first.availability;
     current = new EpochCheckers[nodes];
     Arrays.fill(current, first);
@@ -113,6 +119,8 @@ public final class Checkers {
   /** Called once for each epoch after the first, in order, with the node in each of its seats. */
   public void onEpoch(Membership membership, List<Integer> nodes) {
     ledger.add(membership.root());
+    limits.onEnd(membership.root());
+    limits.onMembership(membership);
     epochs.add(
         new EpochCheckers(
             membership, nodes, LeaderSchedule.of(membership), byzantine, crypto, vid, ledger));
@@ -170,6 +178,7 @@ public final class Checkers {
       case UnsignedVote vote -> {
         epoch.committed.onVote(seat, vote.view(), vote.leaf());
         epoch.availability.onVote(seat, disk, vote);
+        ledger.block(vote.leaf()).ifPresent(limits::onAccepted);
       }
       case UnsignedDaVote vote -> epoch.availability.onDaVote(seat, disk, vote);
       case UnsignedProposal _ -> proposals++;
@@ -199,10 +208,16 @@ public final class Checkers {
     agreement.onDecided(node, decided.block());
     chain.onDecided(node, decided, epoch.proofs);
     boundary.onDecided(node, epoch.membership, decided.block());
+    limits.onDecided(decided.block());
     epoch.certificates.onBelieved(decided.proof());
     if (decided.proof().commitCertificate().isPresent()) {
       decidedByCommitVotes++;
     }
+  }
+
+  /** Returns how often the chain has reached each case of the limits. */
+  public Map<LimitsChecker.Coverage, Long> limitsCoverage() {
+    return Map.copyOf(coverage);
   }
 
   /** Returns how often an honest node has decided a block by a commit certificate. */

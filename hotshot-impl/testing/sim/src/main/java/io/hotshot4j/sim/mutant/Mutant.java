@@ -1,8 +1,11 @@
 package io.hotshot4j.sim.mutant;
 
+import io.hotshot4j.api.types.BlockHeader;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Leaf;
+import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.rules.AvailabilityRule;
@@ -154,7 +157,21 @@ public enum Mutant {
   /** Does not verify the signature of a commit vote. */
   COMMIT_VOTE_SIGNATURE_UNCHECKED,
   /** Accepts a quorum certificate in place of a commit certificate. */
-  QC_AS_COMMIT_CERTIFICATE;
+  QC_AS_COMMIT_CERTIFICATE,
+
+  // ---------------------------------------------------------------- where limits rise
+  /** Votes for a block with any number of bytes. */
+  BYTES_UNCHECKED,
+  /** Votes for a block with any number of transactions. */
+  COUNT_UNCHECKED,
+  /** Does not count the end that a block declares towards its bytes. */
+  END_NOT_COUNTED,
+  /** Checks an ending block against the limits that it raises to. */
+  RAISED_TOO_EARLY,
+  /** Keeps the limits of the genesis in every epoch. */
+  NEVER_RAISED,
+  /** Votes for any possible raise, whatever limits the application names. */
+  RAISE_UNCHECKED;
 
   /** Returns whether the defect has an effect only with dispersed payloads. */
   public boolean isAboutDispersal() {
@@ -168,7 +185,12 @@ public enum Mutant {
 
   /** Returns whether the defect has an effect only in protocol version 2. */
   public boolean isAboutCommitVotes() {
-    return compareTo(COMMIT_VOTE_FOR_ENDING_BLOCK) >= 0;
+    return compareTo(COMMIT_VOTE_FOR_ENDING_BLOCK) >= 0 && !isAboutLimits();
+  }
+
+  /** Returns whether the defect has an effect only if the limits are small and rise. */
+  public boolean isAboutLimits() {
+    return compareTo(BYTES_UNCHECKED) >= 0;
   }
 
   /** Returns a copy of the rules with which a member that has this defect casts commit votes. */
@@ -282,6 +304,32 @@ public enum Mutant {
               });
       default -> sound;
     };
+  }
+
+  /** Returns a copy of the rules with this defect's check of a block against the limits. */
+  public Ruleset withLimits(Ruleset rules, Genesis genesis) {
+    return isAboutLimits()
+        ? withVoting(
+            rules,
+            VoteRule.V5_WITHIN_LIMITS,
+            ballot -> objectionToSize(ballot.proposal().block().header(), ballot.limits(), genesis))
+        : rules;
+  }
+
+  private Optional<String> objectionToSize(BlockHeader header, BlockLimits sound, Genesis genesis) {
+    int end = header.end().map(NextEpoch::encodedLength).orElse(0);
+    BlockLimits applied =
+        switch (this) {
+          case BYTES_UNCHECKED -> sound.withMaxBlockBytes(Genesis.MOST_BLOCK_BYTES);
+          case COUNT_UNCHECKED -> sound.withMaxTransactions(Integer.MAX_VALUE);
+          case END_NOT_COUNTED ->
+              sound.withMaxBlockBytes(
+                  Math.min(Genesis.MOST_BLOCK_BYTES, sound.maxBlockBytes() + end));
+          case RAISED_TOO_EARLY -> header.end().flatMap(NextEpoch::raisedLimits).orElse(sound);
+          case NEVER_RAISED -> genesis.limits();
+          default -> sound;
+        };
+    return applied.objectionTo(header);
   }
 
   /** Returns the safety record that a node with this defect recovers after a crash. */

@@ -191,10 +191,28 @@ public enum FaultKind {
   /** A Byzantine member forms a commit certificate and shows it to one node. */
   PRIVATE_COMMIT_PROOF,
   /** A Byzantine member passes one form of commit proof off as the other. */
-  SWAPPED_PROOF_FORM;
+  SWAPPED_PROOF_FORM,
+
+  // ---------------------------------------------------------------- where limits rise
+  /**
+   * The genesis has small limits, and most ends raise them. This kind and the following ones occur
+   * only {@linkplain SimConfig#withRaises on request}.
+   */
+  SMALL_LIMITS,
+  /** A Byzantine leader proposes a block that is just within its epoch's limits, or just above. */
+  BLOCK_AT_LIMIT,
+  /** A Byzantine leader proposes a block that only the next epoch's limits allow. */
+  EARLY_LIMITS,
+  /** A Byzantine leader proposes an end with limits that are lower, too high or not named. */
+  FALSE_LIMITS,
+  /** A Byzantine leader proposes the end that is due, without its raise. */
+  DROPPED_RAISE;
 
   /** Returns whether this fault requires a member that counts as Byzantine. */
   public boolean isByzantine() {
+    if (isAboutLimits()) {
+      return this != SMALL_LIMITS;
+    }
     if (isAboutCommitVotes()) {
       return compareTo(WITHHELD_COMMIT_VOTE) >= 0;
     }
@@ -205,11 +223,16 @@ public enum FaultKind {
 
   /** Returns whether this kind occurs only in a run that changes members. */
   public boolean isAboutEpochs() {
-    return compareTo(EPOCH_END) >= 0 && !isAboutCommitVotes();
+    return compareTo(EPOCH_END) >= 0 && compareTo(VERSION_2_GENESIS) < 0;
   }
 
   /** Returns whether this kind occurs only in a run that reaches protocol version 2. */
   public boolean isAboutCommitVotes() {
-    return compareTo(VERSION_2_GENESIS) >= 0;
+    return compareTo(VERSION_2_GENESIS) >= 0 && !isAboutLimits();
+  }
+
+  /** Returns whether this kind occurs only in a run that raises the limits. */
+  public boolean isAboutLimits() {
+    return compareTo(SMALL_LIMITS) >= 0;
   }
 }

@@ -15,12 +15,15 @@ public final class FaultPlan {
   private final Map<FaultKind, Long> struck = new EnumMap<>(FaultKind.class);
   private final Restriction restriction;
 
-  /** Enables each kind with probability 0.5: a few intense faults find other bugs than all do. */
+  /**
+   * Enables each kind with probability 0.5: a few intense faults find other bugs than all do. The
+   * attacks on the limits have few occasions, so a run with raises has them all.
+   */
   public FaultPlan(Dice dice, Restriction restriction) {
     this.restriction = restriction;
     List<Long> changes = restriction.changes();
     for (FaultKind kind : FaultKind.values()) {
-      boolean on = dice.chance(0.5) && isDrawn(kind, restriction);
+      boolean on = (dice.chance(0.5) || kind.isAboutLimits()) && isDrawn(kind, restriction);
       double unit = dice.unit();
       // A network that loses nearly everything shows little; an adversary may be as busy as it can.
       double intensity = kind.isByzantine() ? 0.3 + 0.7 * unit : 0.1 + 0.9 * unit * unit;
@@ -28,10 +31,12 @@ public final class FaultPlan {
       injected.put(kind, 0L);
       struck.put(kind, 0L);
     }
-    if (restriction.startsWithVersion2()) {
-      intensities.put(FaultKind.VERSION_2_GENESIS, 1.0);
-      struck.put(FaultKind.VERSION_2_GENESIS, 1L);
-      count(FaultKind.VERSION_2_GENESIS);
+    for (FaultKind kind : List.of(FaultKind.VERSION_2_GENESIS, FaultKind.SMALL_LIMITS)) {
+      if (restriction.requests(kind)) {
+        intensities.put(kind, 1.0);
+        struck.put(kind, 1L);
+        count(kind);
+      }
     }
     if (!changes.isEmpty()) {
       intensities.put(FaultKind.EPOCH_END, 1.0);
@@ -43,8 +48,13 @@ public final class FaultPlan {
     if (kind == FaultKind.VERSION_2_GENESIS || kind == FaultKind.COMMIT_DECISION) {
       return false;
     }
+    if (kind.isAboutLimits()) {
+      return restriction.requests(FaultKind.SMALL_LIMITS);
+    }
     return !restriction.changes().isEmpty()
-        || (kind.isAboutCommitVotes() ? restriction.startsWithVersion2() : !kind.isAboutEpochs());
+        || (kind.isAboutCommitVotes()
+            ? restriction.requests(FaultKind.VERSION_2_GENESIS)
+            : !kind.isAboutEpochs());
   }
 
   /** Returns the intensity of a kind, from 0 (disabled) to 1. */

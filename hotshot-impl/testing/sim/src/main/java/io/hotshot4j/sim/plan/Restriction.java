@@ -13,8 +13,8 @@ import java.util.TreeSet;
  *
  * @param off the kinds that are disabled entirely
  * @param kept for each listed kind, the occurrences that are injected, numbered from 1; other kinds
- *     are not restricted, except that {@link FaultKind#EPOCH_END} and {@link
- *     FaultKind#VERSION_2_GENESIS} occur only if they are listed
+ *     are not restricted, except that {@link FaultKind#EPOCH_END}, {@link
+ *     FaultKind#VERSION_2_GENESIS} and {@link FaultKind#SMALL_LIMITS} occur only if they are listed
  */
 public record Restriction(Set<FaultKind> off, Map<FaultKind, Set<Long>> kept) {
   /** The restriction that suppresses nothing. */
@@ -35,9 +35,9 @@ public record Restriction(Set<FaultKind> off, Map<FaultKind, Set<Long>> kept) {
         : kept.getOrDefault(FaultKind.EPOCH_END, Set.of()).stream().sorted().toList();
   }
 
-  boolean startsWithVersion2() {
-    return !off.contains(FaultKind.VERSION_2_GENESIS)
-        && !kept.getOrDefault(FaultKind.VERSION_2_GENESIS, Set.of()).isEmpty();
+  /** Returns whether a kind that occurs only on request is listed. */
+  boolean requests(FaultKind kind) {
+    return !off.contains(kind) && !kept.getOrDefault(kind, Set.of()).isEmpty();
   }
 
   boolean allows(FaultKind kind, long ordinal) {

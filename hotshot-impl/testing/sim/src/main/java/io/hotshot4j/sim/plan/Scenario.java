@@ -3,6 +3,7 @@ package io.hotshot4j.sim.plan;
 import io.hotshot4j.api.Ratio;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Member;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 
 /** The parameters that a seed generates, other than its faults. */
 public final class Scenario {
@@ -112,7 +114,7 @@ public final class Scenario {
     return observer && node == stakes.size();
   }
 
-  /** Returns what the end of each epoch must declare, given the key of each node. */
+  /** Returns the committee and version that each end must declare, given the key of each node. */
   public List<NextEpoch> changes(List<PublicKey> keys) {
     List<NextEpoch> changes = new ArrayList<>();
     for (Succession.Term term : succession.terms.subList(1, succession.terms.size())) {
@@ -123,6 +125,11 @@ public final class Scenario {
       changes.add(NextEpoch.of(term.version(), Committee.of(members)));
     }
     return changes;
+  }
+
+  /** Returns the limits that the genesis or the application names for an epoch, if they rise. */
+  public Optional<BlockLimits> limits(Epoch epoch) {
+    return succession.terms.get((int) (epoch.value() - Epoch.FIRST.value())).limits();
   }
 
   /** Returns how many blocks an epoch, other than the last, has before its change is due. */

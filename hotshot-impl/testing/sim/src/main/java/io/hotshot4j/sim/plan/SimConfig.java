@@ -1,5 +1,6 @@
 package io.hotshot4j.sim.plan;
 
+import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.mutant.Mutant;
 import java.util.List;
@@ -123,8 +124,28 @@ public record SimConfig(
             restriction.keeping(FaultKind.VERSION_2_GENESIS, version == 2 ? Set.of(1L) : Set.of()));
   }
 
-  /** Returns the protocol version of the first epoch. The default is 1. */
+  /**
+   * Returns a copy whose genesis has small limits, which most of its {@linkplain #withChanges
+   * changes} raise. This is part of the {@link #restriction}, as {@link FaultKind#SMALL_LIMITS}, so
+   * set the restriction first.
+   */
+  public SimConfig withRaises() {
+    return with(restriction.keeping(FaultKind.SMALL_LIMITS, Set.of(1L)));
+  }
+
+  /** Returns whether the genesis has small limits, which changes raise. */
+  public boolean raises() {
+    return restriction.requests(FaultKind.SMALL_LIMITS);
+  }
+
+  /**
+   * Returns the protocol version of the first epoch. The default is 1. A run that raises the limits
+   * starts in the first version that can, or for one seed in five in the version before.
+   */
   public int protocolVersion() {
-    return restriction.startsWithVersion2() ? 2 : 1;
+    if (raises()) {
+      return SigningDomain.LIMITS_VERSION - (seed % 5 == 0 ? 1 : 0);
+    }
+    return restriction.requests(FaultKind.VERSION_2_GENESIS) ? 2 : 1;
   }
 }

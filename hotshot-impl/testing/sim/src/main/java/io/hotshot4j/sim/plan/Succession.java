@@ -1,12 +1,15 @@
 package io.hotshot4j.sim.plan;
 
 import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.api.types.BlockLimits;
+import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.sim.kit.Dice;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -39,8 +42,22 @@ final class Succession {
    *
    * @param nodes the node in each seat
    * @param dueAfter how many blocks the previous epoch has before this one is due
+   * @param limits those that the application names, if the run raises them
    */
-  record Term(List<Integer> nodes, List<Long> stakes, int version, int dueAfter) {}
+  record Term(
+      List<Integer> nodes,
+      List<Long> stakes,
+      int version,
+      int dueAfter,
+      Optional<BlockLimits> limits) {
+    Term(List<Integer> nodes, List<Long> stakes, int version, int dueAfter) {
+      this(nodes, stakes, version, dueAfter, Optional.empty());
+    }
+
+    Term with(BlockLimits named) {
+      return new Term(nodes, stakes, version, dueAfter, Optional.of(named));
+    }
+  }
 
   Succession(
       SimConfig config,
@@ -58,12 +75,21 @@ final class Succession {
             Arrays.stream(founders.stakes).boxed().toList(),
             config.protocolVersion(),
             0));
+    if (config.raises()) {
+      Dice dice = Dice.of(config.seed() ^ SALT);
+      terms.set(
+          0,
+          terms
+              .getFirst()
+              .with(new BlockLimits((int) dice.between(1_024, 1_500), (int) dice.between(1, 4))));
+    }
     List<Long> changes = config.restriction().changes();
     if (observer && !changes.isEmpty()) {
       roles.add(Role.HONEST);
     }
     for (long change : changes) {
-      terms.add(after(terms.getLast(), Dice.of(config.seed() * 64 + change ^ SALT)));
+      Dice dice = Dice.of(config.seed() * 64 + change ^ SALT);
+      terms.add(config.raises() ? raising(terms.getLast(), dice) : after(terms.getLast(), dice));
     }
   }
 
@@ -78,6 +104,27 @@ final class Succession {
 
   private boolean stays(int node) {
     return roles.get(node) == Role.HONEST && !doomed.get(node);
+  }
+
+  /** Draws a change that usually raises the limits, or that reaches the version which can. */
+  private Term raising(Term last, Dice dice) {
+    BlockLimits now = last.limits().orElseThrow();
+    if (last.version() < SigningDomain.LIMITS_VERSION) {
+      return new Term(last.nodes(), last.stakes(), last.version() + 1, dice.pick(LENGTHS))
+          .with(now);
+    }
+    if (dice.chance(0.15)) {
+      return after(last, dice).with(now);
+    }
+    Term next =
+        dice.chance(0.4)
+            ? new Term(last.nodes(), last.stakes(), last.version(), dice.pick(LENGTHS))
+            : after(last, dice);
+    int which = dice.below(4);
+    return next.with(
+        new BlockLimits(
+            now.maxBlockBytes() + (which == 0 ? 0 : dice.pick(List.of(1, 300, 2_000))),
+            now.maxTransactions() + (which == 1 ? 0 : dice.pick(List.of(1, 3)))));
   }
 
   private Term after(Term last, Dice dice) {
@@ -177,11 +224,21 @@ final class Succession {
 
   @Override
   public String toString() {
-    return terms.stream()
-        .skip(1)
-        .map(term ->
-            ", then members %s with stakes %s and version %d after %d blocks"
-                .formatted(term.nodes(), term.stakes(), term.version(), term.dueAfter()))
-        .collect(Collectors.joining());
+    return limitsOf(terms.getFirst())
+        + terms.stream()
+            .skip(1)
+            .map(term ->
+                ", then members %s with stakes %s and version %d after %d blocks%s"
+                    .formatted(
+                        term.nodes(),
+                        term.stakes(),
+                        term.version(),
+                        term.dueAfter(),
+                        limitsOf(term)))
+            .collect(Collectors.joining());
+  }
+
+  private static String limitsOf(Term term) {
+    return term.limits().map(limits -> " (" + limits + ")").orElse("");
   }
 }

@@ -2,6 +2,7 @@ package io.hotshot4j.sim.world;
 
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.Payload;
@@ -47,7 +48,15 @@ final class BlockWork {
             .due(handover.membership(), parent.height().next())
             .filter(next -> isReady(next, effect.view()));
     boolean mustBeEmpty = end.isPresent() && handover.membership().hasSettlementTree(); // W1
-    Payload payload = mustBeEmpty ? Payload.EMPTY : pool.forBlockOn(parent, decided.commitment());
+    BlockLimits limits = handover.membership().limits();
+    Payload payload =
+        mustBeEmpty
+            ? Payload.EMPTY
+            : pool.forBlockOn(
+                parent,
+                decided.commitment(),
+                limits.maxTransactions(),
+                limits.maxBlockBytes() - end.map(NextEpoch::encodedLength).orElse(0));
     Hash vid = payloads.disperse(payload);
     long timestamp = Math.max(parent.header().timestampMillis(), wallMillis.getAsLong());
     BlockHeader header =
@@ -81,8 +90,25 @@ final class BlockWork {
     Optional<NextEpoch> declared = block.header().end();
     return declared.isEmpty()
         || world.config.mutant() == Mutant.COMMITTEE_UNCHECKED
-        || declared.equals(world.due(handover.membership(), block.height()))
+        || isLeftToTheReplica(declared.get())
+        || isNamed(block, declared.get())
             && (!aboutToVote || isReady(declared.get(), block.view()));
+  }
+
+  /**
+   * Impossible limits pass here, because this stand-in must not hide a gap in the replica's rule.
+   */
+  private boolean isLeftToTheReplica(NextEpoch declared) {
+    return declared
+        .raisedLimits()
+        .filter(limits -> !world.checkers.limits.isPossible(handover.membership().epoch(), limits))
+        .isPresent();
+  }
+
+  private boolean isNamed(Block block, NextEpoch declared) {
+    NextEpoch checked =
+        world.config.mutant() == Mutant.RAISE_UNCHECKED ? declared.withoutRaise() : declared;
+    return world.isNamed(handover.membership(), block.height(), checked);
   }
 
   /**

@@ -110,8 +110,9 @@ final class Handover {
   }
 
   Ruleset rules() {
-    return mutant.rules(
-        mutant == Mutant.OLD_THRESHOLDS ? world.genesis.committee() : membership.committee());
+    Committee committee =
+        mutant == Mutant.OLD_THRESHOLDS ? world.genesis.committee() : membership.committee();
+    return mutant.withLimits(mutant.rules(committee), world.genesis);
   }
 
   /** The option may change at every start of a replica. In version 1 it must have no effect. */

@@ -5,8 +5,10 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.sim.disk.SimDisk;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -59,7 +61,7 @@ public final class SimPool {
   }
 
   /** Returns the payload of a block on this parent, which repeats no undecided ancestor's. */
-  Payload forBlockOn(Block parent, Hash lastDecided) {
+  Payload forBlockOn(Block parent, Hash lastDecided, int maxTransactions, int maxBytes) {
     Set<Hash> taken = new HashSet<>();
     Hash at = parent.commitment();
     while (!at.equals(lastDecided)) {
@@ -70,10 +72,17 @@ public final class SimPool {
       stored.get().payload().transactions().forEach(transaction -> taken.add(transaction.hash()));
       at = stored.get().block().leaf().parent();
     }
-    return Payload.of(
-        pending.values().stream()
-            .filter(transaction -> !taken.contains(transaction.hash()))
-            .limit(PER_BLOCK)
-            .toList());
+    List<Transaction> chosen = new ArrayList<>();
+    int free = maxBytes - Integer.BYTES;
+    for (Transaction transaction : pending.values()) {
+      if (chosen.size() == Math.min(PER_BLOCK, maxTransactions)) {
+        break;
+      }
+      if (!taken.contains(transaction.hash()) && Payload.encodedLength(transaction) <= free) {
+        chosen.add(transaction);
+        free -= Payload.encodedLength(transaction);
+      }
+    }
+    return Payload.of(chosen);
   }
 }

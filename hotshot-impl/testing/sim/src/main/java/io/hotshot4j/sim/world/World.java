@@ -121,9 +121,9 @@ public final class World {
       return;
     }
     Violation.unless(
-        due(ended, end.block().height()).equals(Optional.of(end.next())),
+        isNamed(ended, end.block().height(), end.next()),
         "I-2 validity",
-        () -> "the application has not named the committee of the " + end);
+        () -> "the application has not named the committee or limits of the " + end);
     Violation.unless(
         !ended.hasSettlementTree() || end.block().header().payloadLength() == 0,
         "I-2 validity",
@@ -148,7 +148,7 @@ public final class World {
     return memberships.getLast();
   }
 
-  /** Returns the changes that are to follow an epoch, in order. */
+  /** Returns the committees and versions that are to follow an epoch, in order. */
   public List<NextEpoch> changesAfter(Membership membership) {
     return changes.subList(position(membership), changes.size());
   }
@@ -156,9 +156,26 @@ public final class World {
   /** Returns the change that a block of this epoch and height may declare, if one is due. */
   Optional<NextEpoch> due(Membership membership, BlockHeight height) {
     long blocks = height.value() - membership.root().height().value() - 1;
+    return endOf(membership).filter(_ -> blocks >= scenario.blocksUntilChange(membership.epoch()));
+  }
+
+  /** Returns the change that is to end an epoch, with its raise if it has one. */
+  public Optional<NextEpoch> endOf(Membership membership) {
     return changesAfter(membership).stream()
         .findFirst()
-        .filter(_ -> blocks >= scenario.blocksUntilChange(membership.epoch()));
+        .map(next ->
+            scenario
+                .limits(membership.epoch().next())
+                .filter(named -> !named.equals(checkers.limits.of(membership.epoch())))
+                .map(next::raisingTo)
+                .orElse(next));
+  }
+
+  /** Returns whether a block declares the change that is due, with or without its raise (V5). */
+  boolean isNamed(Membership membership, BlockHeight height, NextEpoch declared) {
+    return due(membership, height)
+        .filter(due -> declared.equals(due) || declared.equals(due.withoutRaise()))
+        .isPresent();
   }
 
   /** Returns the members of an epoch that has begun, in the order of its committee. */

@@ -15,9 +15,9 @@ import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
 
 /**
- * Simulates seed after seed. Arguments: {@code minutes}, {@code seeds}, {@code changes} or {@code
- * large}, the number of minutes or seeds, threads, first seed, directory for failing seeds. Ends
- * with 1 if anything was violated.
+ * Simulates seed after seed. Arguments: {@code minutes}, {@code seeds}, {@code changes}, {@code
+ * limits} or {@code large}, the number of minutes or seeds, threads, first seed, directory for
+ * failing seeds. Ends with 1 if anything was violated.
  */
 public final class Soak {
   private static final long PROGRESS_SECONDS = 30;
@@ -48,7 +48,8 @@ public final class Soak {
       long seeds = Long.parseLong(arguments[1]);
       LongFunction<SimConfig> configs =
           switch (arguments[0]) {
-            case "changes" -> seed -> inEitherVersion(SimConfig.swarmWithChanges(seed));
+            case "changes" -> Soak::changing;
+            case "limits" -> seed -> SimConfig.swarmWithChanges(seed).withRaises();
             case "large" -> seed -> inEitherVersion(large(seed));
             default -> Soak::mixed;
           };
@@ -66,8 +67,13 @@ public final class Soak {
 
   /** Returns a seed's configuration. Members change in every third seed. */
   public static SimConfig mixed(long seed) {
-    return inEitherVersion(
-        seed % 3 == 1 ? SimConfig.swarmWithChanges(seed) : SimConfig.swarm(seed));
+    return seed % 3 == 1 ? changing(seed) : inEitherVersion(SimConfig.swarm(seed));
+  }
+
+  /** Returns a configuration whose members change. Five seeds in 11 also raise the limits. */
+  private static SimConfig changing(long seed) {
+    SimConfig config = SimConfig.swarmWithChanges(seed);
+    return seed % 11 < 5 ? config.withRaises() : inEitherVersion(config);
   }
 
   /** Returns a short configuration of 17 to 40 members, which send their timeouts to collectors. */

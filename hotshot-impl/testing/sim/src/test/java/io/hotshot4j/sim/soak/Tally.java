@@ -1,6 +1,7 @@
 package io.hotshot4j.sim.soak;
 
 import io.hotshot4j.sim.SimReport;
+import io.hotshot4j.sim.check.LimitsChecker.Coverage;
 import io.hotshot4j.sim.plan.FaultKind;
 import java.util.EnumMap;
 import java.util.Map;
@@ -11,6 +12,7 @@ public final class Tally {
 
   private final long begin = System.nanoTime();
   private final Map<FaultKind, Long> faults = new EnumMap<>(FaultKind.class);
+  private final Map<Coverage, Long> limits = new EnumMap<>(Coverage.class);
   private long seeds;
   private long views;
   private long events;
@@ -29,6 +31,7 @@ public final class Tally {
     virtualNanos += report.virtualNanos();
     findings += report.violation().isPresent() ? 1 : 0;
     report.faults().forEach((kind, count) -> faults.merge(kind, count, Long::sum));
+    report.limits().forEach((reached, count) -> limits.merge(reached, count, Long::sum));
   }
 
   /** Runs that violated something. */
@@ -39,6 +42,11 @@ public final class Tally {
   /** How often each kind of fault was injected. */
   public synchronized Map<FaultKind, Long> faults() {
     return new EnumMap<>(faults);
+  }
+
+  /** Returns how often the chains reached each case of the limits. */
+  public synchronized Map<Coverage, Long> limits() {
+    return new EnumMap<>(limits);
   }
 
   /** One line. */
@@ -69,6 +77,6 @@ public final class Tally {
     for (FaultKind kind : FaultKind.values()) {
       text.append(String.format("  %-23s %12d%n", kind, faults.getOrDefault(kind, 0L)));
     }
-    return text.toString();
+    return text.append("limits: " + limits + "\n").toString();
   }
 }
