@@ -126,4 +126,9 @@ final class Act {
   static int learnt(long act) {
     return (int) (act >>> 44 & 0xffff);
   }
+
+  /** Returns the same act with another leaf. */
+  static long withLeaf(long act, int leaf) {
+    return act & ~(0xffffL << 12) | (long) leaf << 12;
+  }
 }

@@ -146,7 +146,7 @@ final class Boundary implements Model {
             bounds.mutant(),
             new View(change.views()),
             certified,
-            Optional.of(change.next(bounds.version())));
+            Optional.of(change.due(bounds.version())));
     for (int node = 0; node < change.nodes(); node++) {
       long bits = state.member(node);
       Evidence epoch = NodeBits.epoch(bits) == 2 ? step.epoch(root) : first;

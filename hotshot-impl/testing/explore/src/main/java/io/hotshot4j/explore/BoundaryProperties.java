@@ -10,6 +10,7 @@ final class BoundaryProperties {
   private static final int NONE = BoundaryStep.NONE;
 
   private final Bounds.Aim aim;
+  private final int version;
   private final Change change;
   private final Leaves leaves;
   private final Commits commits;
@@ -21,6 +22,7 @@ final class BoundaryProperties {
     this.ledger = ledger;
     this.step = step;
     aim = bounds.aim();
+    version = bounds.version();
     change = bounds.change().orElseThrow();
     leaves = step.epoch(Leaves.GENESIS).leaves;
   }
@@ -124,6 +126,35 @@ final class BoundaryProperties {
     return Act.signs(act) && NodeBits.rankOf(act) <= signed
         ? Optional.of(
             "a member signs again in view %d of epoch %d".formatted(Act.view(act), Act.epoch(act)))
-        : Optional.empty();
+        : change.raises() && Act.kind(act) == Act.VOTE
+            ? wrongVote(before, node, act)
+            : Optional.empty();
+  }
+
+  /**
+   * A member votes only for blocks within their epoch's limits, and for only possible raises. After
+   * the raise, it would vote for a full block wherever it votes for an empty one. All honest
+   * members therefore agree on a block's validity.
+   */
+  private Optional<String> wrongVote(State before, int node, long act) {
+    int leaf = Act.leaf(act);
+    int root = ledger.root(before);
+    boolean isRaised = Act.epoch(act) == 2 && leaves.kind(root) == Leaves.ENDING;
+    boolean changesMore = change.replaced() > 0 || change.versionAfter(version) > version;
+    boolean isValid =
+        Leaves.limitCase(leaves.kind(leaf))
+            .map(it -> it.isValid(isRaised, changesMore))
+            .orElse(leaves.kind(leaf) != Leaves.ENDING || change.mayRaise(version));
+    if (!isValid) {
+      return Optional.of("a member votes for " + leaves.label(leaf) + ", which the limits forbid");
+    }
+    if (isRaised && leaves.kind(leaf) < Leaves.ENDING) {
+      int full = leaves.sibling(leaf, LimitCase.FILLS_RAISED_LIMITS);
+      if (step.after(change.firstLike(node), before.member(node), root, Act.withLeaf(act, full))
+          == LocalStep.REFUSED) {
+        return Optional.of("a member rejects " + leaves.label(full) + ", which the limits allow");
+      }
+    }
+    return Optional.empty();
   }
 }

@@ -91,11 +91,13 @@ final class BoundarySuccessors {
   }
 
   private void proposals(State state, int epoch, int view, int parent, LongConsumer out) {
-    for (int kind = 0; kind <= Leaves.CLOSING; kind++) {
+    for (int kind = 0; kind < leaves.kinds(); kind++) {
+      boolean ends =
+          kind == Leaves.ENDING || Leaves.limitCase(kind).filter(LimitCase::isEnd).isPresent();
       boolean possible =
-          kind == Leaves.ENDING
+          ends
               ? epoch == 1 && ledger.isReady(state)
-              : kind == Leaves.CLOSING || kind < bounds.variants();
+              : kind >= Leaves.CLOSING || kind < bounds.variants();
       if (!possible) {
         continue;
       }

@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param aim what counts as a violation
  * @param budget when the search gives up
  * @param change the second epoch, if there is one; {@code views} then limits the first
- * @param version the protocol version of the first epoch, 1 or 2
+ * @param version the protocol version of the first epoch, 1 to 4
  */
 public record Bounds(
     int views,
@@ -49,11 +49,13 @@ public record Bounds(
           "views must be 1 to 7, variants 1 or 2 and wipes 0 to 2, not %s, %s and %s"
               .formatted(views, variants, wipes));
     }
-    if (version < 1 || version > 2) {
-      throw new IllegalArgumentException("version must be 1 or 2, not " + version);
+    int newest = SigningDomain.NEWEST_VERSION;
+    if (version < 1 || version > newest) {
+      throw new IllegalArgumentException("version must be 1 to " + newest + ", not " + version);
     }
-    if (change.isPresent() && change.get().versionAfter(version) > 2) {
-      throw new IllegalArgumentException("version 2 cannot rise; set replaced to 1 or 2");
+    if (change.isPresent() && change.get().versionAfter(version) > newest) {
+      throw new IllegalArgumentException(
+          "version " + newest + " cannot rise; set replaced to 1 or 2, or raise=true");
     }
     if (change.isPresent() && (views < 2 || wipes > 1)) {
       throw new IllegalArgumentException(

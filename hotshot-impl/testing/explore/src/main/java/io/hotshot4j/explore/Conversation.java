@@ -2,6 +2,7 @@ package io.hotshot4j.explore;
 
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Member;
@@ -10,6 +11,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.StatementType;
 import io.hotshot4j.api.types.TimeoutCertificate;
+import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.core.Recovered;
@@ -111,7 +113,18 @@ final class Conversation {
             Act.tcLeaf(act) == 0
                 ? Optional.empty()
                 : Optional.of(source.tc(view - 1, Act.tcLeaf(act) - 1));
+        BlockHeader header = evidence.leaves.block(Act.leaf(act)).header();
         deliver(evidence.proposal(Act.leaf(act), tc));
+        if (header.payloadLength() > 0) {
+          input(
+              0,
+              new Input.PayloadAvailable(
+                  new View(view),
+                  header.payloadCommitment(),
+                  header.vidCommitment(),
+                  header.payloadLength(),
+                  header.transactionCount()));
+        }
       }
       case Act.COMMIT -> showCommitVote(Evidence.BYZANTINE, Act.leaf(act));
       case Act.TIMEOUT_AFTER_QC, Act.COMMIT_AFTER_QC -> show(Act.leaf(act));

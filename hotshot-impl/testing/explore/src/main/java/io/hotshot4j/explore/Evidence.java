@@ -56,6 +56,13 @@ final class Evidence {
   /** The honest member that signs none of these certificates. */
   static final int BYSTANDER = 2;
 
+  /**
+   * The first committee. If only node 0 is replaced or only the limits rise, the signers of every
+   * certificate keep their seats, so that nothing but its epoch makes an old certificate invalid.
+   * In the other changes, seats move.
+   */
+  static final Committee FOUNDERS = committee(IntStream.of(1, 2, 0));
+
   final Mutant mutant;
   final Genesis genesis;
   final Membership membership;
@@ -81,7 +88,7 @@ final class Evidence {
     this.leaves = leaves;
     this.previous = previous;
     genesis = membership.genesis();
-    rules = mutant.rules(membership.committee());
+    rules = mutant.rules(membership);
     CertificateCheck real = new CertificateVerifier(membership, rules.thresholds(), crypto.quorums);
     certificates = previous.map(old -> mutant.certificates(real, old.certificates)).orElse(real);
     verifier =
@@ -93,11 +100,15 @@ final class Evidence {
   static Evidence first(Bounds bounds) {
     Mutant mutant = bounds.mutant();
     Optional<NextEpoch> next = bounds.change().map(change -> change.next(bounds.version()));
-    // If only node 0 is replaced, the signers of every certificate keep their seats, so that
-    // nothing but its epoch makes an old certificate invalid. In the other changes, seats move.
-    Genesis genesis =
-        Genesis.of(committee(IntStream.of(1, 2, 0))).withProtocolVersion(bounds.version());
-    Leaves leaves = new Leaves(genesis, mutant, next);
+    Genesis genesis = Genesis.of(FOUNDERS).withProtocolVersion(bounds.version());
+    boolean raises = bounds.change().filter(Change::raises).isPresent();
+    if (raises) {
+      genesis =
+          genesis
+              .withMaxBlockBytes(LimitCase.FIRST.maxBlockBytes())
+              .withMaxTransactions(LimitCase.FIRST.maxTransactions());
+    }
+    Leaves leaves = new Leaves(genesis, mutant, next, raises);
     return new Evidence(mutant, Membership.of(genesis), Leaves.GENESIS, leaves, Optional.empty());
   }
 

@@ -33,22 +33,28 @@ final class Leaves {
   /** The variant of a closing leaf. */
   static final int CLOSING = 3;
 
-  /** Added to the variant of a leaf of the second epoch. */
-  static final int SECOND_EPOCH = 4;
+  /** The variant of the first {@link LimitCase}. The others follow it. */
+  private static final int LIMIT_CASES = 4;
 
-  private static final int VARIANTS = 8;
+  private static final List<LimitCase> CASES = List.of(LimitCase.values());
+
+  /** Added to the variant of a leaf of the second epoch. */
+  static final int SECOND_EPOCH = LIMIT_CASES + CASES.size();
+
   private static final int VIEWS = 8;
 
   private record Name(int view, int claimed, int parent, int variant) {}
 
   private final Mutant mutant;
   private final Optional<NextEpoch> next;
+  private final boolean raises;
   private final Map<Hash, Integer> byHash = new HashMap<>();
   private final List<Name> names = new ArrayList<>();
   private final List<Block> blocks = new ArrayList<>();
   private int[] ids = new int[1 << 12];
 
-  Leaves(Genesis genesis, Mutant mutant, Optional<NextEpoch> next) {
+  Leaves(Genesis genesis, Mutant mutant, Optional<NextEpoch> next, boolean raises) {
+    this.raises = raises;
     this.mutant = mutant;
     this.next = next;
     byHash.put(genesis.block().commitment(), GENESIS);
@@ -57,7 +63,8 @@ final class Leaves {
   }
 
   int id(int view, int claimed, int parent, int variant) {
-    int at = ((parent * VIEWS + view) * VIEWS + claimed) * VARIANTS + variant;
+    int row = ((parent * VIEWS + view) * VIEWS + claimed) * 2 + variant / SECOND_EPOCH;
+    int at = row * kinds() + variant % SECOND_EPOCH;
     if (at >= ids.length) {
       ids = Arrays.copyOf(ids, 2 * at);
     }
@@ -67,14 +74,37 @@ final class Leaves {
     return ids[at];
   }
 
+  /** Returns the number of variants in each epoch. */
+  int kinds() {
+    return raises ? SECOND_EPOCH : LIMIT_CASES;
+  }
+
+  /** Returns the case of the limits that a variant without its epoch stands for, if any. */
+  static Optional<LimitCase> limitCase(int kind) {
+    return kind < LIMIT_CASES ? Optional.empty() : Optional.of(CASES.get(kind - LIMIT_CASES));
+  }
+
+  /** Returns the leaf that has this one's view, parent and epoch, and is a case of the limits. */
+  int sibling(int leaf, LimitCase other) {
+    return id(
+        view(leaf),
+        claimedView(leaf),
+        parent(leaf),
+        variant(leaf) - kind(leaf) + LIMIT_CASES + other.ordinal());
+  }
+
   private int add(Name name) {
     int leaf = names.size();
     names.add(name);
     BlockHeader header = kind(leaf) == CLOSING ? BlockHeader.closing() : ordinary(kind(leaf));
     // A replica that cannot see the end goes on deciding blocks above it.
     if (kind(leaf) == ENDING && mutant != Mutant.CONTENT_ABOVE_THE_END) {
-      header = header.ending(next.orElseThrow());
+      header =
+          header.ending(
+              raises ? next.orElseThrow().raisingTo(LimitCase.RAISED) : next.orElseThrow());
     }
+    header =
+        limitCase(kind(leaf)).map(it -> it.header(epoch(leaf), next.orElseThrow())).orElse(header);
     Block parent =
         epoch(leaf) > epoch(name.parent()) ? asRoot(name.parent()) : block(name.parent());
     blocks.add(
@@ -168,7 +198,7 @@ final class Leaves {
   /**
    * The views of the leaf and of its ancestors, as in {@code b1-2-4}. In {@code b1e/2-3}, the leaf
    * of view 1 is an ending one, and the second epoch begins at the slash; {@code c} marks a closing
-   * leaf.
+   * leaf, and brackets a {@link LimitCase}.
    */
   String label(int leaf) {
     if (leaf == GENESIS) {
@@ -179,7 +209,11 @@ final class Leaves {
       Name name = names.get(ancestor);
       String link = epoch(ancestor) > epoch(name.parent()) ? "/" : "-";
       label.append(label.length() == 0 ? "b" : link).append(name.view());
-      label.append(List.of("", "'", "e", "c").get(kind(ancestor)));
+      int kind = kind(ancestor);
+      label.append(
+          limitCase(kind)
+              .map(it -> "[" + it.label + "]")
+              .orElseGet(() -> List.of("", "'", "e", "c").get(kind)));
       label.append(name.view() == name.claimed() ? "" : "(claims view " + name.claimed() + ")");
     }
     return label.toString();

@@ -13,7 +13,7 @@ public final class Main {
       With next=N, the first epoch may end in any view, and a second committee of 4 takes over.
       usage: run VIEWS [option=value ...]
         VIEWS             the last view in which members act, 1 to 7
-        version=N         the protocol version of the first epoch, 1 or 2; 2 has commit votes (default 1)
+        version=N         the protocol version of the first epoch, 1 to 4; commit votes begin with 2 (default 1)
         variants=N        leaves with the same parent that a leader may propose in a view, 1 or 2 (default 2)
         mutant=NAME       the defect to introduce (default none): %s
         aim=NAME          violations to look for: anything, certificates or fork (default fork with a mutant)
@@ -22,8 +22,9 @@ public final class Main {
         live=N            check liveness for 1 in N combinations of member states (default 0: never)
         torn=BOOLEAN      true adds crashes between storing and sending across a boundary (default false)
         next=N            the last view of a second epoch, 2 to 7 (default: the first epoch never ends)
-        replaced=N        honest members that the second epoch replaces, 0 to 2 (default 0: version 1 becomes 2)
+        replaced=N        honest members that the second epoch replaces, 0 to 2 (default 0: the version rises)
         fresh=BOOLEAN     true starts the new members without a safety record (default false)
+        raise=BOOLEAN     true raises the limits at the end, which needs version=4 to succeed (default false)
         seconds=N         stop after N seconds (default 3600)
         states=N          stop after N distinct states; 10 million take about 1.5 GB (default 20000000)
       Exit status: 0 if no property is violated, 1 if one is, 2 for an invalid option.
@@ -57,6 +58,7 @@ public final class Main {
     int next = 0;
     int replaced = 0;
     boolean fresh = false;
+    boolean raises = false;
     boolean torn = false;
     for (int i = 1; i < args.length; i++) {
       String option = args[i].replaceFirst("=.*", "");
@@ -73,16 +75,18 @@ public final class Main {
         case "next" -> next = number(option, value);
         case "replaced" -> replaced = number(option, value);
         case "fresh" -> fresh = flag(option, value);
+        case "raise" -> raises = flag(option, value);
         case "seconds" -> bounds = bounds.atMost(bounds.budget().states(), number(option, value));
         case "states" -> bounds = bounds.atMost(number(option, value), bounds.budget().seconds());
         default -> throw new IllegalArgumentException("unknown option \"" + option + "\"");
       }
     }
     if (next != 0) {
-      bounds = bounds.across(new Change(next, replaced, fresh, live != 0));
+      bounds = bounds.across(new Change(next, replaced, fresh, live != 0, raises));
       bounds = torn ? bounds.withTornSends() : bounds;
-    } else if (replaced != 0 || fresh || torn) {
-      throw new IllegalArgumentException("replaced, fresh and torn need a second epoch; set next");
+    } else if (replaced != 0 || fresh || torn || raises) {
+      throw new IllegalArgumentException(
+          "replaced, fresh, torn and raise need a second epoch; set next");
     }
     Explorer explorer = new Explorer(bounds, System.out::println);
     Liveness liveness = new Liveness(explorer, Math.max(1, live));

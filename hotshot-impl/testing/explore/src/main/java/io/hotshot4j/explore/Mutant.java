@@ -1,7 +1,6 @@
 package io.hotshot4j.explore;
 
 import io.hotshot4j.api.types.CommitCertificate;
-import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DaCertificate;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
@@ -91,7 +90,17 @@ public enum Mutant {
   /** A member that knows the end does not send it to anybody. */
   NOBODY_TELLS_THE_END,
   /** The epoch ends without waiting for new members to get a record. */
-  NOBODY_IS_READY;
+  NOBODY_IS_READY,
+  /** A member votes for a block with any number of bytes. */
+  BYTES_UNCHECKED,
+  /** A member votes for a block with any number of transactions. */
+  COUNT_UNCHECKED,
+  /** The end that a block declares does not count towards its bytes. */
+  END_NOT_COUNTED,
+  /** An ending block is checked against the limits that it raises to. */
+  RAISED_TOO_EARLY,
+  /** The limits of the genesis apply in every epoch. */
+  NEVER_RAISED;
 
   /** Returns whether the defect concerns the boundary between two epochs. */
   boolean needsBoundary() {
@@ -169,9 +178,10 @@ public enum Mutant {
   }
 
   /** The rules to follow. Commit votes are on, which must have no effect in version 1. */
-  Ruleset rules(Committee committee) {
+  Ruleset rules(Membership membership) {
     var defect = inRules();
-    return defect.withCommitVotes(defect.rules(committee));
+    return defect.withCommitVotes(
+        defect.withLimits(defect.rules(membership.committee()), membership.genesis()));
   }
 
   /**
@@ -192,6 +202,8 @@ public enum Mutant {
           io.hotshot4j.sim.mutant.Mutant.COMMIT_VOTE_WITHOUT_CERTIFICATE;
       case COMMIT_VOTE_BELOW_THE_FLOOR -> io.hotshot4j.sim.mutant.Mutant.COMMIT_VOTE_BELOW_FLOOR;
       case COMMIT_VOTE_FOR_THE_END -> io.hotshot4j.sim.mutant.Mutant.COMMIT_VOTE_FOR_ENDING_BLOCK;
+      case BYTES_UNCHECKED, COUNT_UNCHECKED, END_NOT_COUNTED, RAISED_TOO_EARLY, NEVER_RAISED ->
+          io.hotshot4j.sim.mutant.Mutant.valueOf(name());
       default -> io.hotshot4j.sim.mutant.Mutant.NONE;
     };
   }

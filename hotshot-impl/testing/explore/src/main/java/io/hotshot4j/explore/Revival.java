@@ -205,7 +205,7 @@ final class Revival {
       membership = membership.next(root);
       guard.enter(membership, _ -> root.view());
       timers.clear();
-      replica = newReplica(mutant.rules(membership.committee()), List.of());
+      replica = newReplica(mutant.rules(membership), List.of());
       execute(replica.step(time.nowNanos(), new Input.EpochBegun(previous)));
       start();
     }
