@@ -35,6 +35,7 @@ final class Operator {
   private final Succession succession;
   private final List<Host> hosts;
   private final Dice dice;
+  private final Shortages shortages;
 
   /** The nodes that are stopped once the network no longer needs them. */
   private final BitSet leaving = new BitSet();
@@ -50,6 +51,7 @@ final class Operator {
     this.succession = succession;
     this.hosts = hosts;
     this.dice = dice;
+    shortages = new Shortages(world, succession, hosts);
   }
 
   /** Starts the founders and some observers. The other nodes start once they are named. */
@@ -81,7 +83,16 @@ final class Operator {
     Hash state = world.watch().last().header().stateCommitment();
     return Succession.namedBy(state) == succession.wanted()
         && latest.protocolVersion() == step.version()
-        && latest.committee().equals(succession.committeeOf(state));
+        && latest.committee().equals(succession.committeeOf(state))
+        && !isRaiseDue(step, latest);
+  }
+
+  /** A raise needs all members, so none is due while one of them is gone for good. */
+  private boolean isRaiseDue(Step step, Membership latest) {
+    return step.limits()
+            .filter(named -> world.watch().boundary().limits().isPossible(latest.epoch(), named))
+            .isPresent()
+        && gone.stream().noneMatch(node -> hosts.get(node).seatIn(latest.committee()).isPresent());
   }
 
   private void tick() {
@@ -97,6 +108,7 @@ final class Operator {
         done = complete;
       }
     }
+    shortages.tick();
     hosts.forEach(this::releaseFounder);
     hosts.forEach(this::killKeeper);
     hosts.forEach(this::dismiss);

@@ -8,6 +8,7 @@ import io.hotshot4j.api.crypto.QuorumScheme;
 import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
@@ -30,11 +31,13 @@ import io.hotshot4j.runtimesim.node.World;
 import io.hotshot4j.runtimesim.plan.Succession;
 import io.hotshot4j.sim.internal.pacing.PacingPlan;
 import io.hotshot4j.sim.kit.Dice;
+import io.hotshot4j.sim.kit.Transactions;
 import io.hotshot4j.sim.kit.Violation;
 import io.hotshot4j.sim.kit.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -64,8 +67,16 @@ public final class RuntimeSimulation {
   private static final long MAX_EVENTS = 4_000_000;
   private static final int REAL_CRYPTO_EVERY = 25;
 
+  /** The changes that a run has. */
+  enum Changes {
+    NONE,
+    MEMBERS,
+    MEMBERS_AND_LIMITS
+  }
+
   private final RunConfig config;
   private final boolean changes;
+  private final boolean raises;
   private final Universe universe;
   private final World world;
   private final List<Host> hosts = new ArrayList<>();
@@ -86,17 +97,18 @@ public final class RuntimeSimulation {
   /** With other options than those that the seed has in store. */
   RuntimeSimulation(
       RunConfig config, UnaryOperator<NodeOptions> options, @Nullable Consumer<String> log) {
-    this(config, false, options, log);
+    this(config, Changes.NONE, options, log);
   }
 
-  /** With or without changes of members. */
+  /** With or without changes of members and limits. */
   RuntimeSimulation(
       RunConfig config,
-      boolean changes,
+      Changes kind,
       UnaryOperator<NodeOptions> options,
       @Nullable Consumer<String> log) {
     this.config = config;
-    this.changes = changes;
+    changes = kind != Changes.NONE;
+    raises = kind == Changes.MEMBERS_AND_LIMITS;
     Dice root = Dice.of(Math.abs(config.seed()));
     universe = new Universe(root.split(), log);
     universe.faults.asHardAsCanBe(config.mutant().faults());
@@ -177,6 +189,9 @@ public final class RuntimeSimulation {
                 new Succession(
                     all, config.version(), keys.split(), Dice.of(~Math.abs(config.seed()))))
             : Optional.empty();
+    if (raises) {
+      succession.orElseThrow().addRaises(keys.split());
+    }
     Committee committee =
         succession.map(steps -> steps.step(0).committee()).orElse(Committee.ofEqualStake(all));
     Genesis genesis =
@@ -186,10 +201,19 @@ public final class RuntimeSimulation {
             .withAvailability(succession.map(Succession::availability).orElse(Availability.ALL))
             .withChainId(keys.below(1_000))
             .withMaxBlockBytes(keys.pick(List.of(4_000, 64_000)));
+    Genesis largest = genesis;
+    if (raises) {
+      BlockLimits first = succession.orElseThrow().step(0).limits().orElseThrow();
+      genesis =
+          genesis
+              .withMaxBlockBytes(first.maxBlockBytes())
+              .withMaxTransactions(first.maxTransactions());
+      largest = genesis.withMaxBlockBytes(succession.orElseThrow().mostBlockBytes().orElseThrow());
+    }
     WireCodec codec =
         new WireCodec(
             changes
-                ? WireLimits.of(genesis, suite.quorums(), all.size())
+                ? WireLimits.of(largest, suite.quorums(), all.size())
                 : WireLimits.of(genesis, suite.quorums()));
     Watch watch =
         new Watch(
@@ -216,7 +240,7 @@ public final class RuntimeSimulation {
         config.mutant());
   }
 
-  private static NodeOptions options(Dice dice) {
+  private NodeOptions options(Dice dice) {
     Timing timing =
         Timing.defaults()
             .withViewTimeout(Duration.ofMillis(dice.pick(List.of(500, 1_000, 2_000))))
@@ -224,7 +248,7 @@ public final class RuntimeSimulation {
             .withProposeTimes(Duration.ZERO, Duration.ofMillis(300));
     return NodeOptions.defaults()
         .withTiming(timing)
-        .withPool(new PoolLimits(dice.pick(List.of(20, 2_000)), 1 << 20, 3_000))
+        .withPool(new PoolLimits(dice.pick(List.of(20, 2_000)), 1 << 20, raises ? 1 << 20 : 3_000))
         .withVerifyThreads(dice.pick(List.of(0, 0, 2)))
         .withRetainedBlocks(dice.pick(List.of(8L, 40L, NodeOptions.RETAIN_ALL)));
   }
@@ -282,6 +306,10 @@ public final class RuntimeSimulation {
         RECOVERY_SECONDS * SECOND,
         "recovery to height " + height + " with all members and payloads");
     awaitDelivery();
+    if (raises) {
+      submitLongest();
+      awaitDelivery();
+    }
     boolean mayLose =
         succession.availability().isDispersed() || world.options().snapshotEvery() > 0;
     if (mayLose && !tooManyLost && universe.violation().isEmpty()) {
@@ -292,6 +320,22 @@ public final class RuntimeSimulation {
       repairs.accept(new Repairs(world, hosts, dice.split(), this::run));
       awaitDelivery();
     }
+  }
+
+  /** Gives a member a transaction that fills a block of the latest epoch. */
+  private void submitLongest() {
+    hosts.stream()
+        .filter(host -> host.seatIn(world.latest().committee()).isPresent())
+        .map(Host::node)
+        .filter(Objects::nonNull)
+        .findFirst()
+        .ifPresent(node -> node.submit(transaction(longestTransaction())));
+    long end = universe.time.nowNanos() + SECOND;
+    run(() -> universe.time.nowNanos() >= end, 2 * SECOND, "the pool's answer");
+  }
+
+  private int longestTransaction() {
+    return Transactions.longestIn(world.watch().boundary().limits().latest().maxBlockBytes());
   }
 
   private void admitLateMembers() {
@@ -343,15 +387,33 @@ public final class RuntimeSimulation {
   private void clients() {
     Incarnation node = dice.pick(hosts).node();
     if (node != null && submitting) {
-      byte[] bytes = new byte[8 + dice.below(dice.chance(0.05) ? 2_900 : 200)];
-      for (int i = 0; i < 8; i++) {
-        bytes[i] = (byte) dice.number();
+      node.submit(transaction(8 + dice.below(dice.chance(0.05) ? 2_900 : 200)));
+      if (raises && dice.chance(0.2)) {
+        fillBlock(node);
       }
-      node.submit(Transaction.of(Bytes.wrap(bytes)));
     }
     if (submitting) {
       universe.time.after(dice.between(0, 2 * meanSubmitNanos), this::clients);
     }
+  }
+
+  /** Submits the longest transaction of the latest epoch, or more short ones than a block holds. */
+  private void fillBlock(Incarnation node) {
+    if (dice.chance(0.4)) {
+      node.submit(transaction(longestTransaction()));
+    } else {
+      for (int i = world.watch().boundary().limits().latest().maxTransactions(); i >= 0; i--) {
+        node.submit(transaction(8));
+      }
+    }
+  }
+
+  private Transaction transaction(int length) {
+    byte[] bytes = new byte[length];
+    for (int i = 0; i < 8; i++) {
+      bytes[i] = (byte) dice.number();
+    }
+    return Transaction.of(Bytes.wrap(bytes));
   }
 
   private void endFaults() {
@@ -463,6 +525,7 @@ public final class RuntimeSimulation {
             .append(", pool ")
             .append(status.poolTransactions())
             .append(node.node().epochStatus().neededFor().map(why -> " (" + why + ")").orElse(""))
+            .append(node.node().epochStatus().change().map(change -> ", " + change).orElse(""))
             .append("; ");
       }
     }

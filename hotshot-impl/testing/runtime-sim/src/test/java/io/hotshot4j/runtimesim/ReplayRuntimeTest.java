@@ -13,7 +13,8 @@ class ReplayRuntimeTest {
     if (seed == null) {
       return;
     }
-    boolean changes = Boolean.getBoolean("rtsim.changes");
+    boolean raises = Boolean.getBoolean("rtsim.raises");
+    boolean changes = raises || Boolean.getBoolean("rtsim.changes");
     RunConfig usual = changes ? ChangingRun.config(seed) : RunConfig.of(seed);
     RunConfig config =
         new RunConfig(
@@ -21,7 +22,10 @@ class ReplayRuntimeTest {
             Integer.getInteger("rtsim.nodes", usual.nodes()),
             Integer.getInteger("rtsim.seconds", usual.seconds()),
             RuntimeMutant.valueOf(System.getProperty("rtsim.mutant", "NONE")));
-    ChangingRun changing = changes ? ChangingRun.of(config, System.out::println) : null;
+    ChangingRun changing =
+        raises
+            ? ChangingRun.raising(config, System.out::println)
+            : changes ? ChangingRun.of(config, System.out::println) : null;
     RunReport report =
         changing != null ? changing.report() : RuntimeSimulation.run(config, System.out::println);
     String summary = changing != null ? changing.summary() : report.summary();

@@ -43,9 +43,11 @@ class RuntimeCanaryTest {
 
   private static boolean kills(RuntimeMutant mutant, int seed) {
     RunReport report =
-        mutant.needsChanges()
-            ? ChangingRun.of(ChangingRun.config(seed).with(mutant), null).report()
-            : RuntimeSimulation.run(RunConfig.of(seed).with(mutant));
+        mutant.needsRaises()
+            ? ChangingRun.raising(ChangingRun.config(seed).with(mutant), null).report()
+            : mutant.needsChanges()
+                ? ChangingRun.of(ChangingRun.config(seed).with(mutant), null).report()
+                : RuntimeSimulation.run(RunConfig.of(seed).with(mutant));
     Optional<Violation> violation = report.violation();
     violation.ifPresent(
         found -> System.out.printf("%s: seed %d, caught by %s%n", mutant, seed, found.checker()));

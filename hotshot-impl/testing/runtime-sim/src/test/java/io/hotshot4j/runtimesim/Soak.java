@@ -42,7 +42,7 @@ public final class Soak {
     Runnable worker =
         () -> {
           for (long i = taken.getAndIncrement(); i < seeds; i = taken.getAndIncrement()) {
-            ChangingRun run = ChangingRun.ofEitherVersion(first + i);
+            ChangingRun run = ChangingRun.ofAnyKind(first + i);
             tally.add(run);
             if (run.report().violation().isPresent()) {
               failed.set(true);

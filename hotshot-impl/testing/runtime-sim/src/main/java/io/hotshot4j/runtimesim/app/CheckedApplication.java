@@ -15,6 +15,7 @@ import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.app.VoteContext;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Hash;
@@ -115,6 +116,11 @@ class CheckedApplication extends ForwardingApplication implements DurableApplica
   @Override
   public Optional<Committee> committee(StateRef after) {
     return call("committee", member.height(), () -> application.committee(after));
+  }
+
+  @Override
+  public Optional<BlockLimits> limits(StateRef after) {
+    return call("limits", member.height(), () -> application.limits(after));
   }
 
   @Override

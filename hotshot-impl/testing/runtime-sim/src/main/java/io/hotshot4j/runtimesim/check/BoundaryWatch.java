@@ -3,6 +3,7 @@ package io.hotshot4j.runtimesim.check;
 import io.hotshot4j.api.crypto.Epochs;
 import io.hotshot4j.api.crypto.QuorumScheme;
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochEnd;
@@ -18,6 +19,7 @@ import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.StatementType;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.runtimesim.plan.Succession;
+import io.hotshot4j.sim.check.LimitsChecker;
 import io.hotshot4j.sim.kit.Violation;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -26,13 +28,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Follows the epochs. Each has one end, for which quorums of both committees were ready and which
- * names the committee that the application named. A node signs in ascending epochs, and only as a
- * member.
+ * names the committee that the application named. A raise needs all next members. A node signs in
+ * ascending epochs, and only as a member.
  */
 public final class BoundaryWatch {
+  /** The note for an end that changes the members or version without the raise that is named. */
+  public static final String RAISE_LEFT_OUT = "limits: ends without the named raise";
+
   private static final String NAME = "boundary";
 
   private final List<PublicKey> keys;
@@ -40,6 +46,8 @@ public final class BoundaryWatch {
   private final QuorumScheme quorums;
   private final BitSet tampered;
   private final Epochs history;
+  private final LimitsChecker limits;
+  private final Consumer<String> notes;
   private final List<EpochWatch> epochs = new ArrayList<>();
 
   /** The latest epoch in which each node has signed since it last lost its disk. */
@@ -58,8 +66,13 @@ public final class BoundaryWatch {
       List<PublicKey> keys,
       Optional<Succession> succession,
       QuorumScheme quorums,
-      BitSet tampered) {
+      BitSet tampered,
+      Consumer<String> notes) {
     this.keys = keys;
+    this.notes = notes;
+    limits =
+        new LimitsChecker(
+            genesis, reached -> notes.accept(note(reached, genesis.availability().isDispersed())));
     this.succession = succession;
     this.quorums = quorums;
     this.tampered = tampered;
@@ -70,6 +83,16 @@ public final class BoundaryWatch {
   /** Returns the changes that the application names, if there are any. */
   public Optional<Succession> succession() {
     return succession;
+  }
+
+  /** Returns the note for a case of the limits that a run has reached. */
+  public static String note(LimitsChecker.Coverage reached, boolean dispersed) {
+    return "limits: " + reached + (dispersed ? ", with dispersed payloads" : "");
+  }
+
+  /** Returns the checker of the limits. */
+  public LimitsChecker limits() {
+    return limits;
   }
 
   /** Returns the epochs that any node knows. */
@@ -109,6 +132,25 @@ public final class BoundaryWatch {
       tampered.stream().forEach(this::onTampered);
       requireReady(end, ended.membership.committee());
       requireReady(end, end.next().committee());
+      limits.onEnd(end.block());
+      limits.onMembership(history.latest());
+      end.next().raisedLimits().ifPresent(raise -> requireAllReady(end, raise));
+    }
+  }
+
+  private void requireAllReady(EpochEnd end, BlockLimits raise) {
+    for (Member member : end.next().committee().members()) {
+      int node = keys.indexOf(member.key());
+      boolean isShort =
+          succession
+              .orElseThrow()
+              .shortage()
+              .filter(it -> it.node() == node && !it.allows(raise))
+              .isPresent();
+      Violation.unless(
+          wasReady(node, end, end.next()) && !isShort,
+          LimitsChecker.NAME,
+          () -> "node " + node + (isShort ? " cannot take " : " was not ready for ") + raise);
     }
   }
 
@@ -126,21 +168,25 @@ public final class BoundaryWatch {
 
   /** Only an announcement that preceded the ending block counts. */
   private boolean wasReady(int node, EpochEnd end) {
+    return wasReady(node, end, end.next().withoutRaise());
+  }
+
+  private boolean wasReady(int node, EpochEnd end, NextEpoch next) {
     int before = lastBlocks.getOrDefault(end.block().commitment(), ready.size());
     SigningDomain domain = of(end.epoch()).membership.domain();
     return ready.entrySet().stream()
         .filter(each -> each.getKey().node() == node && each.getValue() < before)
         .map(each -> each.getKey().statement())
         .filter(said -> said.domain().equals(domain) && said.epoch().equals(end.epoch().next()))
-        .anyMatch(said -> covers(said, end.next()));
+        .anyMatch(said -> covers(said, next));
   }
 
-  /** An announcement counts for smaller committees and lower versions too. */
+  /** An announcement counts for smaller committees, lower versions and lower limits too. */
   private boolean covers(Statement announcement, NextEpoch next) {
     ByteBuffer body = ByteBuffer.wrap(announcement.body().toByteArray());
     byte[] committee = new byte[Hash.LENGTH];
     return body.get(committee).getInt() >= next.protocolVersion()
-        && succession.orElseThrow().sizeOf(Hash.of(committee)) >= next.committee().size();
+        && succession.orElseThrow().covers(Hash.of(committee), next);
   }
 
   /** Returns whether a node has announced that it is ready for the latest epoch. */
@@ -187,6 +233,7 @@ public final class BoundaryWatch {
   }
 
   void onProposed(Block block) {
+    limits.onAccepted(block);
     if (block.header().end().isPresent() || block.header().isClosing()) {
       lastBlocks.putIfAbsent(block.commitment(), ready.size());
     }
@@ -199,7 +246,7 @@ public final class BoundaryWatch {
             && lastBlocks.containsKey(Hash.of(statement.body().toByteArray()));
   }
 
-  /** An ending block declares the committee that the state after its parent names. */
+  /** An ending block declares the committee that its parent's state names, and no other limits. */
   void requireNamed(Block block, Block parent) {
     Optional<Committee> declared = block.header().end().map(NextEpoch::committee);
     Hash state = parent.header().stateCommitment();
@@ -207,6 +254,18 @@ public final class BoundaryWatch {
         declared.isEmpty() || declared.equals(succession.map(steps -> steps.committeeOf(state))),
         NAME,
         () -> block + " ends its epoch with a committee that the application did not name");
+    if (declared.isPresent()) {
+      Optional<BlockLimits> named = succession.orElseThrow().limitsOf(state);
+      Optional<BlockLimits> raise = block.header().end().flatMap(NextEpoch::raisedLimits);
+      Violation.unless(
+          raise.isEmpty() || raise.equals(named),
+          LimitsChecker.NAME,
+          () -> block + " raises to limits that the application did not name");
+      if (raise.isEmpty()
+          && named.filter(it -> limits.isPossible(block.leaf().epoch(), it)).isPresent()) {
+        notes.accept(RAISE_LEFT_OUT);
+      }
+    }
   }
 
   /** A node applies a block. Returns the checkers of its epoch. */
@@ -220,6 +279,7 @@ public final class BoundaryWatch {
             && (isLast ? end.get().equals(block) : block.header().end().isEmpty()),
         NAME,
         () -> "node " + node + " decided " + block + ", which is not a block of " + membership);
+    limits.onDecided(block);
     return of(membership.epoch());
   }
 }

@@ -121,7 +121,7 @@ public final class Watch {
     int nodes = keys.size();
     this.codec = codec;
     this.dice = dice;
-    boundary = new BoundaryWatch(genesis, keys, succession, quorums, tampered);
+    boundary = new BoundaryWatch(genesis, keys, succession, quorums, tampered, universe::note);
     altered = () -> universe.faults.has(Fault.BIT_FLIP) || universe.faults.has(Fault.TRUNCATION);
     delivery = new DeliveryWatch(nodes, genesis.availability().isDispersed(), altered);
     repeats = new RepeatWatch(codec);

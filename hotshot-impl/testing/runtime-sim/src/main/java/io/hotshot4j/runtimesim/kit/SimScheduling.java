@@ -28,6 +28,7 @@ public final class SimScheduling implements Scheduling {
   private boolean dead;
   private long nonces;
   private int maxRemembered = Integer.MAX_VALUE;
+  private long heapBytes = Long.MAX_VALUE;
   private long replicaPauseNanos;
   private long pausedUntilNanos;
 
@@ -51,6 +52,16 @@ public final class SimScheduling implements Scheduling {
   @Override
   public int rememberedTransactions(int configured) {
     return Math.min(configured, maxRemembered);
+  }
+
+  /** Sets the heap that the node believes to have, which is otherwise unlimited. */
+  public void limitHeap(long bytes) {
+    heapBytes = bytes;
+  }
+
+  @Override
+  public long heapBytes() {
+    return heapBytes;
   }
 
   @Override

@@ -54,7 +54,9 @@ public enum RuntimeMutant {
   /** Does not mark its safety record as in doubt when the database is ahead of the log. */
   NO_MARK,
   /** Prunes one block more than it may. */
-  PRUNES_RETAINED;
+  PRUNES_RETAINED,
+  /** Is ready for limits that its heap or transport cannot take. It needs raises too. */
+  SHORTAGE_IGNORED;
 
   private final List<Fault> faults;
 
@@ -70,6 +72,11 @@ public enum RuntimeMutant {
   /** Whether it shows only in runs that change members. */
   public boolean needsChanges() {
     return compareTo(LOST_END) >= 0;
+  }
+
+  /** Whether it shows only in runs that raise the limits. */
+  public boolean needsRaises() {
+    return this == SHORTAGE_IGNORED;
   }
 
   /** Whether the node keeps a frame to itself. */

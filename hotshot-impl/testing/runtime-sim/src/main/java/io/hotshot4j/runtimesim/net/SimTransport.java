@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** The transport of one incarnation of a node. */
@@ -30,6 +31,7 @@ public final class SimTransport implements Transport {
   private @Nullable InboundHandler handler;
   private Set<Topic> topics = Set.of();
   private final Set<PeerId> present = new HashSet<>();
+  private IntPredicate carries = _ -> true;
   private boolean closed;
   private boolean dead;
 
@@ -150,6 +152,18 @@ public final class SimTransport implements Transport {
   @Override
   public Optional<String> membershipProblem() {
     return Optional.ofNullable(net.membershipProblems.get(index));
+  }
+
+  /** Sets the test of whether it can carry blocks of a size. */
+  public void limitBlocks(IntPredicate test) {
+    carries = test;
+  }
+
+  @Override
+  public Optional<String> blockLimitProblem(int maxBlockBytes) {
+    return carries.test(maxBlockBytes)
+        ? Optional.empty()
+        : Optional.of("the simulated transport cannot carry such blocks");
   }
 
   @Override

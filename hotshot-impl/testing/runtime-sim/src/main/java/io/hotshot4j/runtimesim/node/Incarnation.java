@@ -30,8 +30,13 @@ import io.hotshot4j.runtimesim.disk.SimWriting;
 import io.hotshot4j.runtimesim.kit.Fault;
 import io.hotshot4j.runtimesim.kit.SimScheduling;
 import io.hotshot4j.runtimesim.kit.Universe;
+import io.hotshot4j.runtimesim.mutant.RuntimeMutant;
 import io.hotshot4j.runtimesim.net.SimTransport;
+import io.hotshot4j.runtimesim.plan.Shortage;
+import io.hotshot4j.runtimesim.plan.Succession;
+import io.hotshot4j.sim.check.LimitsChecker;
 import io.hotshot4j.sim.kit.Dice;
+import io.hotshot4j.sim.kit.Transactions;
 import io.hotshot4j.storage.internal.DiskStorage;
 import io.hotshot4j.transport.Topic;
 import java.io.UncheckedIOException;
@@ -50,6 +55,12 @@ public final class Incarnation
 
   /** The note for each applied block whose proof has a commit certificate. */
   public static final String BY_COMMIT_VOTES = "decisions by commit certificate";
+
+  /** The note for a node that restores a snapshot of an epoch with raised limits. */
+  public static final String SNAPSHOT_ACROSS_RAISE = "limits: snapshots restored after a raise";
+
+  /** The note for a node that starts without blocks after the limits have risen. */
+  public static final String EMPTY_AFTER_RAISE = "limits: empty nodes started after a raise";
 
   private static final double MAX_DEATHS_PER_FRAME = 0.002;
   private static final Topic KEEPERS = new Topic("hotshot-da");
@@ -130,7 +141,20 @@ public final class Incarnation
     // Three nodes in four soon forget decided transactions, each after another number.
     int size = Math.floorMod(world.genesis().chainId() / 8 + host.index, REMEMBERED.size());
     scheduling.limitRememberedTransactions(REMEMBERED.get(size));
+    shortage().ifPresent(it -> scheduling.limitHeap(it.heapBytes()));
+    transport.limitBlocks(bytes -> shortage().stream().allMatch(it -> it.carries(bytes)));
     scheduling.onHostThread("start-" + host.index, () -> start(parts));
+  }
+
+  private Optional<Shortage> shortage() {
+    return world
+        .succession()
+        .flatMap(Succession::shortage)
+        .filter(it -> it.node() == host.index && world.mutant() != RuntimeMutant.SHORTAGE_IGNORED);
+  }
+
+  private boolean isRaised(Epoch epoch) {
+    return !world.watch().boundary().limits().of(epoch).equals(world.genesis().limits());
   }
 
   private void start(NodeComponents parts) {
@@ -368,6 +392,9 @@ public final class Incarnation
   public void onStart(long lastDecided, long kept) {
     if (!killed) {
       universe.guard(() -> world.watch().onStart(host.index, lastDecided, kept));
+      if (lastDecided == 0 && isRaised(world.latest().epoch())) {
+        universe.note(EMPTY_AFTER_RAISE);
+      }
     }
   }
 
@@ -415,6 +442,9 @@ public final class Incarnation
           jumps
               ? "snapshots that took a running node to another epoch"
               : "other snapshots restored");
+      if (isRaised(block.leaf().epoch())) {
+        universe.note(SNAPSHOT_ACROSS_RAISE);
+      }
       universe.log(() -> host.index + " has the state after " + block);
       universe.guard(() -> world.watch().onRestored(host.index, block));
     }
@@ -480,11 +510,25 @@ public final class Incarnation
     HotShotNode up = node();
     world.watch().delivery().onCreated(transaction);
     submitted.put(transaction.hash(), transaction);
+    int longest =
+        Math.min(
+            host.options().pool().transactionBytes(),
+            Transactions.longestIn(up.epochStatus().membership().limits().maxBlockBytes()));
     var _ =
         up.submit(transaction)
             .thenAccept(result -> {
               if (result == SubmitResult.ACCEPTED && !killed) {
                 world.watch().delivery().onAccepted(host.index, transaction);
+              } else if (result == SubmitResult.TOO_LARGE
+                  && transaction.bytes().length() <= longest) {
+                universe.found(
+                    LimitsChecker.NAME,
+                    "node "
+                        + host.index
+                        + " refuses "
+                        + transaction
+                        + ", which fits in its epoch's blocks",
+                    null);
               }
             });
   }

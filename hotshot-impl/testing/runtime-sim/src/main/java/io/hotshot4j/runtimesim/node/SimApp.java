@@ -10,6 +10,7 @@ import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.CommitProof;
@@ -98,6 +99,11 @@ class SimApp implements DurableApplication {
       throw new IllegalStateException("injected: committee throws");
     }
     return world.succession().map(steps -> steps.committeeOf(after.commitment()));
+  }
+
+  @Override
+  public Optional<BlockLimits> limits(StateRef after) {
+    return world.succession().flatMap(steps -> steps.limitsOf(after.commitment()));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.hotshot4j.runtimesim.plan;
 
 import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DaCommittee;
 import io.hotshot4j.api.types.Hash;
@@ -8,7 +9,9 @@ import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.SignerSet;
+import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
+import io.hotshot4j.sim.check.LimitsChecker;
 import io.hotshot4j.sim.kit.Dice;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -21,9 +24,9 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
 /**
- * The committees and protocol versions that a network goes through. In some runs the stakes also
- * move in every block while a change is due. One node may be faulty: it may lose its disk, have it
- * altered, or die. It may be a founder of any weight, and a DA committee may depend on it.
+ * The committees, protocol versions and limits that a network goes through. In some runs the stakes
+ * also move in every block while a change is due. One node may be faulty: it may lose its disk,
+ * have it altered, or die. It may be a founder of any weight, and a DA committee may depend on it.
  *
  * <p>These cases are left out:
  *
@@ -48,8 +51,9 @@ import java.util.stream.IntStream;
  * </ul>
  */
 public final class Succession {
-  /** No succession goes beyond this protocol version. */
-  public static final int HIGHEST_VERSION = 7;
+
+  private static final int MAX_LEVELS = 5;
+  private static final int LARGE_RAISE_BYTES = 150_000;
 
   /** How a step differs from the one before. */
   public enum Kind {
@@ -60,11 +64,23 @@ public final class Succession {
     REPLACE_ALL,
     STAKES,
     ORDER,
-    VERSION
+    VERSION,
+    LIMITS
   }
 
-  /** A committee, and the protocol version that the operators allow with it. */
-  public record Step(Kind kind, Committee committee, int version) {}
+  /**
+   * A committee, and the protocol version that the operators allow with it.
+   *
+   * @param limits those that the application names, in a run that raises them
+   */
+  public record Step(Kind kind, Committee committee, int version, Optional<BlockLimits> limits) {
+    Step(Kind kind, Committee committee, int version) {
+      this(kind, committee, version, Optional.empty());
+    }
+  }
+
+  /** The size of a named committee, and the limits that an announcement for it adds. */
+  private record Named(int size, Optional<BlockLimits> raise) {}
 
   private final List<PublicKey> keys;
   private final Dice dice;
@@ -75,8 +91,10 @@ public final class Succession {
   private final int faulty;
   private final boolean stakesMove;
 
-  /** The size of each committee that an application has named, by its hash. */
-  private final Map<Hash, Integer> sizes = new HashMap<>();
+  /** The changes that an application has named, by the hash that their announcements have. */
+  private final Map<Hash, Named> changes = new HashMap<>();
+
+  private Optional<Shortage> shortage = Optional.empty();
 
   private boolean isFounderNeeded;
   private int wanted;
@@ -102,9 +120,9 @@ public final class Succession {
             : tolerating(seat(keys.subList(0, founders)));
     steps.add(new Step(Kind.GENESIS, genesis, firstVersion));
     isFounderNeeded = !tolerates(genesis);
-    for (int changes = 2 + dice.below(3); steps.size() <= changes; ) {
+    for (int count = 2 + dice.below(3); steps.size() <= count; ) {
       Step last = steps.getLast();
-      Kind kind = Kind.values()[1 + dice.below(Kind.values().length - 1)];
+      Kind kind = Kind.values()[1 + dice.below(Kind.VERSION.ordinal())];
       Committee next = tolerating(change(kind, last.committee()));
       if (kind == Kind.VERSION || !next.equals(last.committee())) {
         steps.add(new Step(kind, next, last.version() + (kind == Kind.VERSION ? 1 : 0)));
@@ -120,6 +138,89 @@ public final class Succession {
     if (availability.isDispersed() && firstVersion == 2 && variants.chance(0.5)) {
       steps.replaceAll(step -> new Step(step.kind(), step.committee(), step.version() + 1));
     }
+  }
+
+  /**
+   * Gives the genesis small limits, and adds raises to the steps and between them. One run in four
+   * starts in the last version without raises, which its first step leaves.
+   */
+  public void addRaises(Dice raises) {
+    List<Step> plain = List.copyOf(steps);
+    Step genesis = plain.getFirst();
+    int shift = SigningDomain.LIMITS_VERSION - genesis.version();
+    var limits = new BlockLimits((int) raises.between(1_024, 4_000), (int) raises.between(2, 6));
+    List<BlockLimits> levels = new ArrayList<>(List.of(limits));
+    steps.clear();
+    steps.add(
+        new Step(
+            Kind.GENESIS,
+            genesis.committee(),
+            SigningDomain.LIMITS_VERSION - (raises.chance(0.25) ? 1 : 0),
+            Optional.of(limits)));
+    for (Step step : plain.subList(1, plain.size())) {
+      while (raises.chance(0.35) && levels.size() < MAX_LEVELS) {
+        levels.add(raised(levels.getLast(), raises));
+        Step last = steps.getLast();
+        int upgrade = raises.chance(0.4) ? 1 : 0;
+        shift += upgrade;
+        steps.add(
+            new Step(
+                Kind.LIMITS,
+                last.committee(),
+                Math.max(last.version(), SigningDomain.LIMITS_VERSION) + upgrade,
+                Optional.of(levels.getLast())));
+      }
+      if (raises.chance(0.6)) {
+        levels.add(raised(levels.getLast(), raises));
+      }
+      BlockLimits named = raises.chance(0.1) ? impossible(levels, raises) : levels.getLast();
+      steps.add(
+          new Step(step.kind(), step.committee(), step.version() + shift, Optional.of(named)));
+    }
+    if (raises.chance(0.6)) {
+      Committee members = raises.pick(steps).committee();
+      int node = keys.indexOf(raises.pick(members.members()).key());
+      shortage =
+          Optional.of(
+              new Shortage(
+                  node, raises.chance(0.5), levels.get(raises.below((levels.size() + 1) / 2))));
+    }
+  }
+
+  /** Some raises exceed the frames that every genesis allows. */
+  private static BlockLimits raised(BlockLimits now, Dice dice) {
+    int which = dice.below(4);
+    int bytes = dice.chance(0.15) ? LARGE_RAISE_BYTES : dice.pick(List.of(1, 500, 3_000));
+    return new BlockLimits(
+        now.maxBlockBytes() + (which == 0 ? 0 : bytes),
+        now.maxTransactions() + (which == 1 ? 0 : dice.pick(List.of(1, 4))));
+  }
+
+  /** Returns limits of which one is higher than any so far, and the other too low or too high. */
+  private static BlockLimits impossible(List<BlockLimits> levels, Dice dice) {
+    return new BlockLimits(
+        levels.getLast().maxBlockBytes() + 1,
+        dice.chance(0.5)
+            ? levels.getFirst().maxTransactions() - 1
+            : LimitsChecker.CEILING.maxTransactions() + 1);
+  }
+
+  /** Returns the size of the largest block that the run may have, if it raises the limits. */
+  public OptionalInt mostBlockBytes() {
+    return steps.stream()
+        .flatMap(step -> step.limits().stream())
+        .mapToInt(BlockLimits::maxBlockBytes)
+        .max();
+  }
+
+  /** Returns the node that cannot take some of the limits, until {@link #endShortage}. */
+  public Optional<Shortage> shortage() {
+    return shortage;
+  }
+
+  /** The operator has upgraded that node's machine. */
+  public void endShortage() {
+    shortage = Optional.empty();
   }
 
   private List<Member> change(Kind kind, Committee before) {
@@ -185,7 +286,8 @@ public final class Succession {
     }
     List<Member> members = new ArrayList<>(step.committee().members());
     members.remove(faultySeat(step.committee()).orElseThrow());
-    steps.add(++wanted, new Step(Kind.REMOVE, Committee.of(members), step.version()));
+    steps.add(
+        ++wanted, new Step(Kind.REMOVE, Committee.of(members), step.version(), step.limits()));
     return true;
   }
 
@@ -233,8 +335,19 @@ public final class Succession {
   /** Returns the committee that a state names. A move multiplies all stakes alike. */
   public Committee committeeOf(Hash state) {
     Committee named = scaled(step(namedBy(state)).committee(), 1L + moves(state));
-    sizes.put(NextEpoch.of(1, named).committeeHash(), named.size());
+    NextEpoch next = NextEpoch.of(1, named);
+    changes.put(next.committeeHash(), new Named(named.size(), Optional.empty()));
+    limitsOf(state)
+        .ifPresent(limits ->
+            changes.put(
+                next.raisingTo(limits).committeeHash(),
+                new Named(named.size(), Optional.of(limits))));
     return named;
+  }
+
+  /** Returns the limits that a state names. */
+  public Optional<BlockLimits> limitsOf(Hash state) {
+    return step(namedBy(state)).limits();
   }
 
   private static Committee scaled(Committee committee, long factor) {
@@ -244,9 +357,13 @@ public final class Succession {
             .toList());
   }
 
-  /** Returns the size of the named committee with this hash, or 0 if none was named. */
-  public int sizeOf(Hash committee) {
-    return sizes.getOrDefault(committee, 0);
+  /** Returns whether a hash is that of a named change with no fewer members and no lower limits. */
+  public boolean covers(Hash announced, NextEpoch next) {
+    Named named = changes.get(announced);
+    return named != null
+        && named.size() >= next.committee().size()
+        && next.raisedLimits().stream()
+            .allMatch(raise -> named.raise().filter(limits -> limits.covers(raise)).isPresent());
   }
 
   /** Returns the step and the moves that a leader wants after this parent, for {@link #naming}. */
@@ -308,9 +425,16 @@ public final class Succession {
               step.committee().members().stream()
                   .map(member -> keys.indexOf(member.key()) + ":" + member.stake())
                   .toList())
+          .append(step.limits().map(limits -> " (" + limits + ")").orElse(""))
           .append(", ");
     }
-    return "%savailability %s, patience %s, faulty %s%s"
-        .formatted(text, availability, patience, faulty, stakesMove ? ", stakes move" : "");
+    return "%savailability %s, patience %s, faulty %s%s%s"
+        .formatted(
+            text,
+            availability,
+            patience,
+            faulty,
+            stakesMove ? ", stakes move" : "",
+            shortage.map(it -> ", " + it).orElse(""));
   }
 }
