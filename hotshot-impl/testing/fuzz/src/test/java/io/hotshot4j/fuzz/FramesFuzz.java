@@ -52,12 +52,20 @@ public final class FramesFuzz {
             end.next().committeeHash(),
             1,
             new Signature(Bytes.ofUtf8("signature")));
-    var piece =
-        new EpochChangeMessage.Piece(end.certificate(), end.closing(), Optional.of(end.block()));
+
     return Map.of(
-        "ready", new EpochChangeMessage.Ready(next, List.of(announcement)),
-        "ends-request", new EpochChangeMessage.EndsRequest(next, end.block().height()),
-        "ends", new EpochChangeMessage.Ends(next, List.of(piece)));
+        "ready",
+        new EpochChangeMessage.Ready(next, List.of(announcement)),
+        "ends-request",
+        new EpochChangeMessage.EndsRequest(next, end.block().height()),
+        "ends",
+        new EpochChangeMessage.Ends(next, List.of(piece(end))),
+        "ends-raising",
+        new EpochChangeMessage.Ends(next, List.of(piece(EndSamples.RAISE))));
+  }
+
+  private static EpochChangeMessage.Piece piece(EpochEnd end) {
+    return new EpochChangeMessage.Piece(end.certificate(), end.closing(), Optional.of(end.block()));
   }
 
   private static byte[] nested() {

@@ -7,6 +7,7 @@ import static io.hotshot4j.fuzz.Laws.whole;
 import io.hotshot4j.api.crypto.Epochs;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.CommitProof;
@@ -14,10 +15,13 @@ import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.SignerSet;
+import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
@@ -63,6 +67,8 @@ public final class TypesFuzz {
       case 10 -> canonical(body, 32, L1Entry::decode, L1Entry::encoded);
       case 11 -> canonical(body, 32, whole(Withdrawal::read), Withdrawal::encoded);
       case 12 -> canonical(body, 32, Claim::decode, Claim::encoded);
+      case 13 -> canonical(body, 32, whole(BlockLimits::read), v -> Samples.written(v::write));
+      case 14 -> nextEpoch(body);
       default -> {}
     }
   }
@@ -72,7 +78,9 @@ public final class TypesFuzz {
         .ifPresent(genesis -> {
           long twice = 2 * genesis.committee().totalStake();
           int version = genesis.domain().protocolVersion();
-          require(version == 1 || version == 2, "protocol version " + version);
+          require(
+              version >= 1 && version <= SigningDomain.NEWEST_VERSION,
+              "protocol version " + version);
           require(twice > 0, "the stakes overflow");
           require(genesis.committee().quorum() * 3 > twice, "the quorum is too small");
         });
@@ -137,6 +145,32 @@ public final class TypesFuzz {
         });
   }
 
+  /** Limits that an epoch accepts never fall or pass a ceiling, and have only one encoding. */
+  private static void nextEpoch(byte[] body) {
+    canonical(body, 64, whole(NextEpoch::read), v -> Samples.written(v::write))
+        .ifPresent(next -> {
+          Membership now =
+              Membership.of(Samples.GENESIS.withProtocolVersion(SigningDomain.LIMITS_VERSION));
+          next.raisedLimits()
+              .ifPresent(raise ->
+                  require(
+                      next.equals(
+                          NextEpoch.of(next.protocolVersion(), next.committee()).raisingTo(raise)),
+                      "a raise has a second encoding"));
+          if (now.objectionTo(next).isEmpty()) {
+            BlockLimits after = now.limitsAfter(next);
+            require(
+                after.maxBlockBytes() >= now.limits().maxBlockBytes()
+                    && after.maxTransactions() >= now.limits().maxTransactions(),
+                "the limits fall to " + after);
+            require(
+                after.maxBlockBytes() <= Genesis.MOST_BLOCK_BYTES
+                    && after.maxTransactions() <= BlockLimits.MOST_TRANSACTIONS,
+                "the limits rise to " + after);
+          }
+        });
+  }
+
   /** An ending header with members of a certificate scheme that this release does not know. */
   private static Bytes ending(Bytes header, int count) {
     int length = Samples.BLOCK.header().application().length();
@@ -182,6 +216,12 @@ public final class TypesFuzz {
     seeds.put("block-ending", Samples.selected(3, Samples.written(last::write)));
     seeds.put("proof-closing", Samples.selected(6, Samples.written(EndSamples.END.proof()::write)));
     seeds.put("end", Samples.selected(9, EndSamples.END.encoded()));
+    NextEpoch raise = EndSamples.RAISE.next();
+    seeds.put("end-raising", Samples.selected(9, EndSamples.RAISE.encoded()));
+    seeds.put(
+        "limits", Samples.selected(13, Samples.written(raise.raisedLimits().orElseThrow()::write)));
+    seeds.put("next-epoch", Samples.selected(14, Samples.written(EndSamples.END.next()::write)));
+    seeds.put("next-epoch-raising", Samples.selected(14, Samples.written(raise::write)));
     seeds.put("header-closing", Samples.selected(2, Samples.written(Samples.ZEROS::write)));
     seeds.put("l1-entry", Samples.selected(10, l1Entry().encoded()));
     Withdrawal refund = new Withdrawal(1, Bytes.wrap(new byte[20]), 2, OptionalLong.of(3));
