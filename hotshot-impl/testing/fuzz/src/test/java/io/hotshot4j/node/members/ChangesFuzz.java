@@ -3,6 +3,7 @@ package io.hotshot4j.node.members;
 import io.hotshot4j.api.crypto.Epochs;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
@@ -12,6 +13,7 @@ import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Signature;
+import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.ethereum.internal.types.MemberAddress;
@@ -36,6 +38,18 @@ public final class ChangesFuzz {
               1,
               Instant.ofEpochMilli(1_000),
               new Roster(List.of(seat(0, false), seat(1, true))))
+          .approvedBy(Ed25519.signer(MEMBER));
+  private static final Genesis RAISING = GENESIS.withProtocolVersion(SigningDomain.LIMITS_VERSION);
+  private static final MembersState BEFORE_RAISE = MembersState.of(RAISING, ChainFormat.BLOCK_TREE);
+  private static final Change RAISE =
+      new Change(
+              RAISING.domain(),
+              Epoch.FIRST,
+              GENESIS.committee(),
+              1,
+              Instant.ofEpochMilli(1_000),
+              new Roster(List.of(seat(0, false))))
+          .raisingTo(new BlockLimits(8 << 20, 20_000))
           .approvedBy(Ed25519.signer(MEMBER));
   private static final Block CARRYING = child(GENESIS.block(), FIRST.carrying(CHANGE, 0, 1));
   private static final MembersState DUE = FIRST.apply(CARRYING);
@@ -62,6 +76,7 @@ public final class ChangesFuzz {
         restored.stream().allMatch(state -> state.due().equals(DUE.due())),
         "a snapshot hides or forges the change");
     if (data.length <= BlockHeader.MAX_APPLICATION_BYTES) {
+      raise(child(RAISING.block(), Bytes.wrap(data)));
       Block block = child(GENESIS.block(), Bytes.wrap(data));
       try {
         Optional<MembersState.Complete> due =
@@ -78,6 +93,16 @@ public final class ChangesFuzz {
     }
   }
 
+  private static void raise(Block block) {
+    try {
+      Optional<BlockLimits> due =
+          BEFORE_RAISE.validate(block, false, Ed25519.verifier()).dueLimits();
+      Laws.require(due.isEmpty() || due.equals(RAISE.limits()), "a raise is due without approval");
+    } catch (ChangeException e) {
+      Laws.requireReason(e);
+    }
+  }
+
   /** Real encodings, by name. */
   public static Map<String, byte[]> seeds() {
     return Map.of(
@@ -85,6 +110,10 @@ public final class ChangesFuzz {
         CHANGE.encoded().toByteArray(),
         "change-other-scheme",
         otherScheme().encoded().toByteArray(),
+        "change-raising",
+        RAISE.encoded().toByteArray(),
+        "header-raising",
+        BEFORE_RAISE.carrying(RAISE, 0, 1).toByteArray(),
         "header-installment",
         CARRYING.header().application().toByteArray(),
         "header-repeated",
