@@ -21,6 +21,7 @@ import io.hotshot4j.light.NamespacedTransaction;
 import io.hotshot4j.node.members.ChainFormat;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.settlement.types.SettlementTree;
+import io.hotshot4j.sim.check.LimitsChecker;
 import io.hotshot4j.sim.kit.Violation;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -31,13 +32,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Checks D1 and D2, by comparing what honest nodes and L1 show with the {@link Oracle}. */
+/**
+ * Checks the limits, and D1 and D2 by comparing what honest nodes and L1 show with the {@link
+ * Oracle}.
+ */
 final class Audit {
   /** Only approvals and seats make the data after a header's L1 position longer than this. */
   private static final int MAX_WITHOUT_CHANGE = 200;
 
   private record Sent(Site by, ByteBuffer frame) {}
 
+  final LimitsChecker limits;
   private final World world;
   private final Oracle oracle;
   private final Map<Long, Payload> payloads = new HashMap<>();
@@ -49,6 +54,7 @@ final class Audit {
   Audit(World world) {
     this.world = world;
     oracle = world.oracle;
+    limits = new LimitsChecker(world.genesis, world::count);
   }
 
   void onHeader(Block block) {
@@ -56,6 +62,7 @@ final class Audit {
     if (!oracle.onDecided(block)) {
       return;
     }
+    limits.onDecided(block);
     BlockHeader header = block.header();
 
     boolean isVoid = oracle.isVoid(block);
@@ -94,6 +101,11 @@ final class Audit {
         world.count(Event.CHANGE_IN_VOID_BLOCK);
       }
     }
+  }
+
+  /** Makes {@link #hasChange} wait for the next change. */
+  void forgetChange() {
+    hasChange = false;
   }
 
   boolean hasChange() {

@@ -25,7 +25,7 @@ public final class CommitteeSoak {
       SimScheduler.run(
           universe,
           dice.split(),
-          time -> new Story(new World(universe, time, dice, mutant, log)).play());
+          time -> new Story(new World(universe, time, dice, mutant, seed % 2 == 0, log)).play());
     } catch (Violation e) {
       throw new AssertionError(
           "Seed %d fails: %s%nReplay it with: hotshot-impl/testing/runtime-sim/soak --committee 1 1 %d"

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import io.hotshot4j.api.app.BlockDraft;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Hash;
@@ -117,7 +118,9 @@ final class Forger {
       return plain;
     }
     if (trick == Trick.NONE) {
-      return plain;
+      return world.raises && dice.chance(0.4)
+          ? new BlockDraft(oversized(epoch), plain.stateCommitment(), plain.header())
+          : plain;
     }
     world.inbox.sendSome(dice);
     L1Entry entry =
@@ -147,6 +150,19 @@ final class Forger {
         moved.payload(),
         moved.stateCommitment(),
         new CanonicalWriter(256).raw(prefix).raw(L1Position.afterPrefix(moved.header())).toBytes());
+  }
+
+  /** Returns a payload just above the epoch's limits, or one that needs the raised ones early. */
+  private Payload oversized(Membership epoch) {
+    BlockLimits limits = world.audit.limits.of(epoch.epoch());
+    world.count(Event.OVERSIZED_BLOCK_PROPOSED);
+    return switch (dice.below(limits.equals(World.SMALL_LIMITS) ? 3 : 2)) {
+      case 0 -> World.payload("forged", limits.maxBlockBytes() + 1, 1);
+      case 1 -> World.payload("forged", 2_000, limits.maxTransactions() + 1);
+      default ->
+          World.payload(
+              "forged", World.RAISED_LIMITS.maxBlockBytes(), World.RAISED_LIMITS.maxTransactions());
+    };
   }
 
   /** Sends the shares, the proposal and its DA votes. Faulty members get the original. */

@@ -2,11 +2,12 @@ package io.hotshot4j.runtimesim.committee;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Membership;
-import io.hotshot4j.api.types.SigningDomain;
+import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.runtimesim.kit.Fault;
+import io.hotshot4j.sim.check.LimitsChecker;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.Violation;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /** The events of one run. Faulty members withhold data and sign false states until its end. */
 final class Story {
@@ -32,6 +34,8 @@ final class Story {
   private final Dice dice;
   private final Oracle oracle;
   private int submitted;
+  private int changes;
+  private Roster roster;
   private long checkedAt;
 
   private interface Scene {
@@ -42,6 +46,7 @@ final class Story {
     this.world = world;
     dice = world.dice;
     oracle = world.oracle;
+    roster = rosterWithout(-1);
   }
 
   void play() throws Exception {
@@ -62,7 +67,11 @@ final class Story {
     List<Scene> scenes =
         new ArrayList<>(
             List.of(this::crash, this::partition, this::join, this::replaceMember, this::starve));
+    int raiseAt = world.raises ? dice.below(2) : -1;
     for (int i = 0; i < 2; i++) {
+      if (i == raiseAt) {
+        raiseLimits();
+      }
       scenes.remove(dice.below(scenes.size())).play();
       world.honest().forEach(it -> world.audit.checkTree(it, it.tree()));
     }
@@ -72,9 +81,9 @@ final class Story {
 
   private void switchVersion() throws Exception {
     decide(dice.below(6));
-    world.version = SigningDomain.DA_SETTLEMENT_VERSION;
+    world.version = world.lastVersion();
     world.founders().forEach(Story::restart);
-    load("version 3", () -> oracle.latest().hasSettlementTree());
+    load("version " + world.version, () -> oracle.latest().hasSettlementTree());
     world.deploy();
     restart(world.writer());
     world.count(Event.VERSION_SWITCH);
@@ -132,18 +141,10 @@ final class Story {
       world.newcomer().start();
     }
     world.log(leaver + " is to leave");
-    List<Integer> stakes = world.shape.stakes();
-    var next =
-        new Roster(
-            IntStream.range(0, stakes.size())
-                .mapToObj(i -> World.seat(i == leaving ? stakes.size() : i, stakes.get(i)))
-                .toList());
+    Roster next = rosterWithout(leaving);
+    roster = next;
     Membership now = oracle.latest();
-    Instant expiry = Instant.ofEpochMilli(world.time.currentTimeMillis()).plus(Duration.ofDays(1));
-    Change change = new Change(now.domain(), now.epoch(), now.committee(), 1, expiry, next);
-    for (Site site : world.founders()) {
-      change = change.approvedBy(Ed25519.signer(site.host.key()));
-    }
+    Change change = approved(change());
     Site holder = world.faulty().getFirst();
     await("the faulty leader", () -> holder.archive.height() >= now.root().height().value());
     world.awaitsVoidEnd = dice.chance(0.6);
@@ -160,6 +161,66 @@ final class Story {
     }
     leaver.host.kill();
     world.count(Event.MEMBER_LEFT);
+  }
+
+  /**
+   * Returns the founders' seats, with the newcomer in place of this one if there is such a founder.
+   */
+  private Roster rosterWithout(int leaving) {
+    List<Integer> stakes = world.shape.stakes();
+    return new Roster(
+        IntStream.range(0, stakes.size())
+            .mapToObj(i -> World.seat(i == leaving ? stakes.size() : i, stakes.get(i)))
+            .toList());
+  }
+
+  private Change change() {
+    Membership now = oracle.latest();
+    Instant expiry = Instant.ofEpochMilli(world.time.currentTimeMillis()).plus(Duration.ofDays(1));
+    return new Change(now.domain(), now.epoch(), now.committee(), ++changes, expiry, roster);
+  }
+
+  private Change approved(Change proposed) {
+    Change change = proposed;
+    for (Site site : world.sites) {
+      if (site.isMember()) {
+        change = change.approvedBy(Ed25519.signer(site.host.key()));
+      }
+    }
+    return change;
+  }
+
+  /** A member is down at first, and the raise must wait for it. Then a block needs the new size. */
+  private void raiseLimits() throws Exception {
+    Membership now = oracle.latest();
+    List<Site> members = world.honest().stream().filter(Site::isMember).toList();
+    Site holder = members.getFirst();
+    await("the holder of the raise", () -> holder.archive.height() >= now.root().height().value());
+    Site absent = members.getLast();
+    absent.host.kill();
+    holder.members.submit(approved(change().raisingTo(World.RAISED_LIMITS)));
+    busy(4 + dice.below(16));
+    Violation.unless(
+        oracle.latest().equals(now),
+        LimitsChecker.NAME,
+        () -> "the limits have risen without " + absent);
+    absent.start();
+    load("the raise", () -> world.audit.limits.latest().equals(World.RAISED_LIMITS));
+    world.audit.forgetChange();
+    world.count(Event.LIMITS_RAISED);
+    long root = oracle.latest().root().height().value();
+    await("the raise at " + holder, () -> holder.archive.height() >= root);
+    Payload largest = World.payload("largest", World.RAISED_LIMITS.maxBlockBytes() - 1_000, 1);
+    var _ = holder.engine().submit(largest.transactions().getFirst());
+    await(
+        "a larger block",
+        () ->
+            LongStream.rangeClosed(root, oracle.height())
+                .mapToObj(height -> oracle.block(height).orElseThrow())
+                .anyMatch(it ->
+                    !oracle.isVoid(it)
+                        && it.header().payloadLength() > World.SMALL_LIMITS.maxBlockBytes()));
+    world.count(Event.LARGER_BLOCK_DECIDED);
   }
 
   /** The others need the faulty members' signatures to prune without the starved one. */

@@ -2,10 +2,12 @@ package io.hotshot4j.runtimesim.committee;
 
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
@@ -41,6 +43,11 @@ import java.util.stream.IntStream;
 final class World {
   static final String PAYER = "0x" + "11".repeat(32);
 
+  /** Little more than the largest entry from L1 needs. */
+  static final BlockLimits SMALL_LIMITS = new BlockLimits(140_000, 20);
+
+  static final BlockLimits RAISED_LIMITS = new BlockLimits(150_000, 30);
+
   /** The founders. The first ones are faulty, and the first of those are the DA committee. */
   record Shape(List<Integer> stakes, int faulty, int daCommittee) {}
 
@@ -66,6 +73,10 @@ final class World {
   final long snapshotEvery;
   final boolean hasCommitVotes;
   final boolean withholds;
+
+  /** Whether the genesis has {@link #SMALL_LIMITS}, which the members raise. */
+  final boolean raises;
+
   final SimHosts hosts;
   final ModelProvider provider;
   final Genesis genesis;
@@ -89,7 +100,14 @@ final class World {
   private final ModelL1 l1;
   private final Consumer<String> journal;
 
-  World(Universe universe, SimScheduler time, Dice dice, Mutant mutant, Consumer<String> journal) {
+  World(
+      Universe universe,
+      SimScheduler time,
+      Dice dice,
+      Mutant mutant,
+      boolean raises,
+      Consumer<String> journal) {
+    this.raises = raises;
     this.universe = universe;
     this.time = time;
     this.dice = dice;
@@ -105,17 +123,23 @@ final class World {
     snapshotEvery = dice.between(8, 16);
     hasCommitVotes = dice.chance(0.5);
     withholds = dice.chance(0.8);
-    version = dice.chance(0.2) ? 1 : SigningDomain.DA_SETTLEMENT_VERSION;
+    version = dice.chance(0.2) ? 1 : lastVersion();
     int founders = shape.stakes().size();
     hosts = new SimHosts(universe, time, dice.split(), KEYS.subList(0, founders + 1));
     l1 = new ModelL1(time, Duration.ofSeconds(2), 2, 1);
     l1.setBalance(EthereumAddress.parse(StakeTable.accountOf(PAYER)), BigInteger.TEN.pow(22));
     provider = l1.provider("provider", dice.number());
-    genesis =
+    Genesis plain =
         Settlement.genesisWithoutL1(
                 IntStream.range(0, founders).mapToObj(i -> seat(i, shape.stakes().get(i))).toList())
             .withAvailability(Availability.committee(shape.daCommittee()))
             .withProtocolVersion(version);
+    genesis =
+        raises
+            ? plain
+                .withMaxBlockBytes(SMALL_LIMITS.maxBlockBytes())
+                .withMaxTransactions(SMALL_LIMITS.maxTransactions())
+            : plain;
     inbox = new SimulatedInbox(genesis, KEYS);
     forger = new Forger(this);
     oracle = new Oracle(this, genesis);
@@ -128,6 +152,11 @@ final class World {
             .formatted(shape, version, retained, snapshotEvery));
   }
 
+  /** Returns the protocol version that the network starts in, or switches to from version 1. */
+  int lastVersion() {
+    return raises ? SigningDomain.LIMITS_VERSION : SigningDomain.DA_SETTLEMENT_VERSION;
+  }
+
   static Seat seat(int site, long stake) {
     KeyPair key = KEYS.get(site);
     return SEATS.computeIfAbsent(
@@ -136,6 +165,17 @@ final class World {
 
   static Transaction transaction(long namespace, String data) {
     return new NamespacedTransaction(namespace, Bytes.ofUtf8(data)).toTransaction();
+  }
+
+  /** Returns a payload of exactly this size, whose transactions begin with a name. */
+  static Payload payload(String name, int bytes, int count) {
+    List<Transaction> all =
+        new ArrayList<>(
+            IntStream.range(1, count).mapToObj(i -> transaction(7, name + " " + i)).toList());
+    all.add(transaction(7, name));
+    int free = bytes - Payload.of(all).encoded().length();
+    all.set(count - 1, transaction(7, name + " ".repeat(free)));
+    return Payload.of(all);
   }
 
   List<Site> faulty() {

@@ -8,12 +8,14 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.runtime.NodeBuilder;
 import io.hotshot4j.runtimesim.disk.Platter;
 import io.hotshot4j.runtimesim.kit.FakeSigner;
 import io.hotshot4j.runtimesim.kit.Fault;
 import io.hotshot4j.runtimesim.kit.Universe;
 import io.hotshot4j.runtimesim.net.SimNet;
+import io.hotshot4j.sim.check.LimitsChecker;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.FakeCrypto;
 import io.hotshot4j.sim.kit.Violation;
@@ -34,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  * One seed. Nodes 0 to 2 are honest members with stake 3. Node 3 has stake 1 and may lose its disk.
  * Nodes 5 and 6 are Byzantine twins that share a key with stake 3, so 4 of 13 are at risk. Later,
  * node 4 replaces one of the first three. Seeds take turns at protocol version 2, version 1, and
- * the switch between them. {@link Upgrades} changes the rules and the machine meanwhile.
+ * the switch between them. {@link Upgrades} changes the rules and the machine meanwhile. A run with
+ * small limits has the newest version instead, and its members raise them.
  */
 final class Cluster {
   static final long SECOND = 1_000 * VirtualTime.MILLI;
@@ -78,14 +81,18 @@ final class Cluster {
   final List<Server> honest;
   final Clients clients;
   final Upgrades upgrades;
+  final LimitsChecker limits;
   final Attacks attacks = new Attacks();
   final Map<BlockHeight, Hash> chain = new HashMap<>();
+  private final boolean raises;
   private final int leaver;
   private final List<Server> servers = new ArrayList<>();
   private final Committee nextCommittee;
   private final Dice dice;
+  private boolean isAuditing;
 
-  Cluster(long seed, Clients.Variant variant, @Nullable Consumer<String> log) {
+  Cluster(long seed, boolean raises, Clients.Variant variant, @Nullable Consumer<String> log) {
+    this.raises = raises;
     dice = Dice.of(seed);
     universe = new Universe(dice.split(), log);
     universe.faults.only(List.of(), dice);
@@ -95,10 +102,16 @@ final class Cluster {
       keys.add(crypto.createKey(i, dice));
     }
     upgrades = new Upgrades(this, seed, dice.split());
+    Genesis plain = Genesis.of(committeeWithout(NEWCOMER, keys));
     genesis =
         upgrades.withFirstRules(
-            Genesis.of(committeeWithout(NEWCOMER, keys))
-                .withProtocolVersion(seed % 3 == 0 ? 2 : 1));
+            raises
+                ? plain
+                    .withProtocolVersion(SigningDomain.NEWEST_VERSION)
+                    .withMaxBlockBytes(Registers.SMALL_LIMITS.maxBlockBytes())
+                    .withMaxTransactions(Registers.SMALL_LIMITS.maxTransactions())
+                : plain.withProtocolVersion(seed % 3 == 0 ? 2 : 1));
+    limits = new LimitsChecker(genesis, reached -> universe.note(reached.name()));
     laterVersion = seed % 3 == 1 ? 1 : 2;
     leaver = dice.below(LIGHT);
     nextCommittee = committeeWithout(leaver, keys);
@@ -130,11 +143,17 @@ final class Cluster {
       clients.run();
       universe.time.after(dice.between(0, 15 * SECOND), this::approve);
       universe.time.after(dice.between(0, 10 * SECOND), () -> upgrades.run(servers));
+      if (raises) {
+        universe.time.after(dice.between(0, 15 * SECOND), this::raise);
+      }
       injectFaults();
       await("the upgrades", upgrades::isComplete);
       clients.stop();
       awaitNewMembers();
+      // A raise needs every member, and both twins may have stopped for good.
+      await("the raise", () -> !isRaiseDue() || twins().stream().noneMatch(Server::hasJoined));
       await("recovery", () -> honest.stream().allMatch(Server::hasJoined));
+      isAuditing = true;
       // No request can take effect after the audit.
       pass(Clients.LONGEST_LIFETIME_SECONDS * SECOND);
       // An audit is a request, which the removed member cannot submit.
@@ -225,6 +244,21 @@ final class Cluster {
     }
   }
 
+  private void raise() {
+    if (isRaiseDue()) {
+      honest.forEach(server -> server.call(node -> node.execute(Registers.RAISE)));
+      universe.time.after(3 * SECOND, this::raise);
+    }
+  }
+
+  private boolean isRaiseDue() {
+    return raises && !limits.latest().equals(Registers.RAISED_LIMITS) && !isAuditing;
+  }
+
+  private List<Server> twins() {
+    return servers.subList(BYZANTINE, servers.size());
+  }
+
   private Map<Operation, Long> audit(Server server) {
     long deadline = universe.time.nowNanos() + PATIENCE_SECONDS * SECOND;
     while (universe.time.nowNanos() < deadline) {
@@ -296,11 +330,11 @@ final class Cluster {
 
   /** Rule V7 waits for a member that is down. */
   private void awaitNewMembers() {
-    List<Server> twins = servers.subList(BYZANTINE, servers.size());
+
     await(
         "the change of members",
         () -> honest.stream().allMatch(Server::hasNewMembers),
-        () -> twins.stream().noneMatch(Server::hasJoined));
+        () -> twins().stream().noneMatch(Server::hasJoined));
   }
 
   private Violation stuck(String what) {

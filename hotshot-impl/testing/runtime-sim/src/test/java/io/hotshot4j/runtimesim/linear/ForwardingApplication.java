@@ -4,6 +4,7 @@ import io.hotshot4j.api.app.Screening;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.StreamingSnapshotApplication;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.EpochHistory;
@@ -38,6 +39,11 @@ abstract class ForwardingApplication implements StreamingSnapshotApplication {
   @Override
   public Optional<Committee> committee(StateRef after) {
     return real.committee(after);
+  }
+
+  @Override
+  public Optional<BlockLimits> limits(StateRef after) {
+    return real.limits(after);
   }
 
   @Override

@@ -15,6 +15,7 @@ import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.state.internal.app.StateApplication;
 import java.io.IOException;
 import java.util.HashSet;
@@ -84,9 +85,10 @@ final class HonestApplication extends ForwardingApplication {
     server.log(() -> "applies " + block.block());
     Hash first = cluster.chain.putIfAbsent(block.height(), leaf);
     if (first == null) {
+      cluster.universe.guard(() -> cluster.limits.onDecided(block.block()));
       if (block.proof().commitCertificate().isPresent()) {
         cluster.count(
-            cluster.genesis.protocolVersion() == 2
+            cluster.genesis.protocolVersion() >= 2
                 ? Event.DECIDED_BY_COMMIT_VOTES
                 : Event.DECIDED_BY_COMMIT_VOTES_AFTER_SWITCH);
       }
@@ -95,6 +97,12 @@ final class HonestApplication extends ForwardingApplication {
           .forEach(_ -> cluster.count(Event.BATCH));
       if (block.block().header().end().isPresent() && !cluster.universe.faults.isHealed()) {
         cluster.count(Event.EPOCH_CHANGED_UNDER_FAULTS);
+        block
+            .block()
+            .header()
+            .end()
+            .flatMap(NextEpoch::raisedLimits)
+            .ifPresent(_ -> cluster.count(Event.LIMITS_RAISED_UNDER_FAULTS));
       }
     } else if (!first.equals(leaf)) {
       cluster.universe.found("agreement", server + " has another block at " + block.height(), null);

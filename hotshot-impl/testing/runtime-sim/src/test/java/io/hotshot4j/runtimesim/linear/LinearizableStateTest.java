@@ -79,8 +79,13 @@ class LinearizableStateTest {
     assertEquals(trace(1), trace(1));
   }
 
+  /** Two seeds in 7 raise their limits. The seeds above that once failed are not among them. */
+  private static boolean raises(long seed) {
+    return seed % 7 == 2 || seed % 7 == 3;
+  }
+
   private static String trace(long seed) {
-    Cluster cluster = new Cluster(seed, Variant.CORRECT, null);
+    Cluster cluster = new Cluster(seed, raises(seed), Variant.CORRECT, null);
     cluster.play();
     return cluster.universe.trace + " " + cluster.clients.history;
   }
@@ -89,7 +94,8 @@ class LinearizableStateTest {
   @Tag("slow")
   @EnumSource(names = {"LOCAL_READS", "RETRIES_AS_NEW_REQUESTS"})
   void aWrongClientFailsTheChecker(Variant variant) {
-    Violation found = assertThrows(Violation.class, new Cluster(1, variant, null)::play, "seed 1");
+    Violation found =
+        assertThrows(Violation.class, new Cluster(1, false, variant, null)::play, "seed 1");
     assertEquals(Linearizability.NAME, found.checker(), found::getMessage);
   }
 
@@ -111,7 +117,10 @@ class LinearizableStateTest {
         seed++) {
       Cluster cluster =
           new Cluster(
-              seed, Variant.CORRECT, Boolean.getBoolean("linear.log") ? System.out::println : null);
+              seed,
+              raises(seed),
+              Variant.CORRECT,
+              Boolean.getBoolean("linear.log") ? System.out::println : null);
       cluster.backendsLag = backendsLag;
       try {
         cluster.play();

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtimesim.linear;
 
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.state.machine.BlockInfo;
@@ -16,6 +17,9 @@ record Registers(Committee next, int machineVersion, Runnable onPostponed)
     implements StateMachine<Long> {
   static final int MIGRATION_BLOCKS = 6;
   static final Transaction APPROVE = Transaction.ofUtf8("approve");
+  static final Transaction RAISE = Transaction.ofUtf8("raise");
+  static final BlockLimits SMALL_LIMITS = new BlockLimits(1_024, 3);
+  static final BlockLimits RAISED_LIMITS = new BlockLimits(8_192, 20);
 
   static Transaction encode(Operation call) {
     return Transaction.ofUtf8(
@@ -48,6 +52,9 @@ record Registers(Committee next, int machineVersion, Runnable onPostponed)
   public Outcome<Long> execute(Store state, Transaction transaction, BlockInfo block) {
     if (transaction.equals(APPROVE)) {
       return Outcome.done(state.approveCommittee(next) ? 1L : 0L);
+    }
+    if (transaction.equals(RAISE)) {
+      return Outcome.done(state.approveLimits(RAISED_LIMITS) ? 1L : 0L);
     }
     String[] words = transaction.bytes().utf8().split(" ");
     Operation.Kind kind = Operation.Kind.valueOf(words[0]);

@@ -12,6 +12,7 @@ import io.hotshot4j.api.types.StatementType;
 import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.settlement.EthereumStatus.Cause;
 import io.hotshot4j.settlement.types.FinalizedState;
+import io.hotshot4j.sim.check.LimitsChecker;
 import io.hotshot4j.sim.kit.Violation;
 import io.hotshot4j.state.internal.wire.L1EntryCodec;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ final class Audit {
 
   private static final long MAX_BLOCKS = 10_000;
 
+  final LimitsChecker limits;
   private final World world;
   private final NavigableMap<Long, DecidedBlock> chain = new TreeMap<>();
   private final List<Membership> epochs = new ArrayList<>();
@@ -49,6 +51,7 @@ final class Audit {
   Audit(World world) {
     this.world = world;
     epochs.add(Membership.of(world.genesis));
+    limits = new LimitsChecker(world.genesis, world::count);
   }
 
   Membership membership() {
@@ -97,6 +100,7 @@ final class Audit {
     if (first == null) {
       world.universe.trace.add(block.commitment().hashCode());
       checkMessages(decided);
+      limits.onDecided(block);
       Violation.unless(
           height < MAX_BLOCKS,
           "busy chain",

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtimesim.internal.rollup;
 
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.crypto.Ed25519;
@@ -22,7 +23,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Changes the members by the guide, by hand or through the stake table. */
+/** Changes the members by the guide, by hand or through the stake table, and raises the limits. */
 final class Changes {
   private static final int DRAWS = 50;
 
@@ -169,11 +170,37 @@ final class Changes {
           joiners.forEach(it -> proposal.add(it.seat(1)));
           committee(next).members().forEach(proposal::stake);
         };
+    propose("the members " + next, edit, () -> current().equals(next));
+  }
+
+  /** A raise needs every member, so the operator stops trying while one is faulty or gone. */
+  void raiseLimits() throws IOException, InterruptedException {
+    exclusively(() -> {
+      BlockLimits now = world.audit.limits.latest();
+      var next =
+          new BlockLimits(
+              now.maxBlockBytes() + world.dice.pick(List.of(0, 1, 100_000)),
+              now.maxTransactions() + 1 + world.dice.below(4));
+      world.log("the operator wants " + next);
+      BooleanSupplier isRaised = () -> !world.audit.limits.latest().equals(now);
+      propose(
+          next.toString(),
+          it -> it.maxBlockBytes(next.maxBlockBytes()).maxTransactions(next.maxTransactions()),
+          () -> isRaised.getAsBoolean() || world.members().size() < world.audit.committee().size());
+      if (isRaised.getAsBoolean()) {
+        world.count(Event.RAISE);
+      }
+    });
+  }
+
+  /** Proposes, approves and submits a change until it is no longer needed. */
+  private void propose(String goal, Consumer<Proposal> edit, BooleanSupplier isOver)
+      throws InterruptedException {
     Optional<Change> change = Optional.empty();
     Set<String> refusals = new HashSet<>();
     long deadline = world.time.nanoTime() + World.PATIENCE.toNanos();
     do {
-      world.requireProgress(world.time.nanoTime() < deadline, "the members " + next);
+      world.requireProgress(world.time.nanoTime() < deadline, goal);
       Optional<Members> node = world.dice.pick(world.members()).node().map(Rollup::members);
       try {
         if (node.isPresent()) {
@@ -187,7 +214,7 @@ final class Changes {
         }
         change = change.filter(it -> it.epoch().equals(world.audit.membership().epoch()));
       }
-    } while (!world.within(Duration.ofSeconds(15), () -> current().equals(next)));
+    } while (!world.within(Duration.ofSeconds(15), isOver));
   }
 
   private Change approved(Change proposed) {

@@ -80,7 +80,9 @@ enum Event {
   /** All nodes die for good, so that the holders escape. */
   ABANDONMENT,
   /** The chain runs on, but is never confirmed again, so that the holders escape. */
-  NO_SETTLEMENT;
+  NO_SETTLEMENT,
+  /** The members raise the limits of a block, which are small in such a run. */
+  RAISE;
 
   /** Returns the events from this one to another. */
   List<Event> through(Event last) {

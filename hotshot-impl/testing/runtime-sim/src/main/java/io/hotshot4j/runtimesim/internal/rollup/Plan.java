@@ -56,7 +56,16 @@ record Plan(long seed, List<Long> stakes, boolean isStaked, Bridge bridge, List<
       bridge = Bridge.BRIDGE_WITH_SHORT_DELAY;
       events.addAll(dice.chance(0.65) ? drawHalt(dice) : drawLulls(dice));
     }
+    if (dice.chance(0.4) && allowsRaise(events)) {
+      events.addAll(Collections.nCopies(1 + dice.below(2), Event.RAISE));
+    }
     return new Plan(seed, stakes, isStaked, bridge, events);
+  }
+
+  /** A raise that waits for a missing member could end its epoch after the last backup. */
+  private static boolean allowsRaise(List<Event> events) {
+    return !events.contains(Event.ALL_DISKS_LOST)
+        || events.stream().noneMatch(it -> it.needsFaultyMember() || it == Event.LOST_MEMBER);
   }
 
   private static List<Event> drawEach(Dice dice, double probability, List<Event> events) {

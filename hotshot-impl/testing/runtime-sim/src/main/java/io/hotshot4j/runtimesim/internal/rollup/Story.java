@@ -219,6 +219,7 @@ final class Story {
       case JOIN -> this::join;
       case UPGRADE -> upgrades::upgrade;
       case CHANGE -> () -> changes.changeAny(event, () -> {});
+      case RAISE -> changes::raiseLimits;
       case OUTDATED_LEAVERS -> upgrades::outdateLeavers;
       case LOST_MEMBER -> keys::loseMember;
       case LOST_ETHEREUM_KEY -> keys::loseEthereumKey;

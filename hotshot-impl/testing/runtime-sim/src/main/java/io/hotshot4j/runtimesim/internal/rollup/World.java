@@ -50,6 +50,10 @@ final class World {
 
   private static final String PROGRESS = "progress";
   private static final int SPARES = 12;
+
+  /** Little more than the largest entry from L1 needs. */
+  private static final int SMALL_BLOCK_BYTES = 80_000;
+
   private static final Duration POLL = Duration.ofMillis(250);
 
   final Universe universe;
@@ -129,6 +133,13 @@ final class World {
         Rollup.genesis(seats, workload.machine(1), ModelL1.CHAIN_ID)
             .withChainId(1)
             .withProtocolVersion(1 + dice.below(SigningDomain.NEWEST_VERSION));
+    if (plan.events().contains(Event.RAISE)) {
+      latest =
+          latest
+              .withProtocolVersion(SigningDomain.NEWEST_VERSION)
+              .withMaxBlockBytes(SMALL_BLOCK_BYTES)
+              .withMaxTransactions(1 + dice.below(2));
+    }
     genesis =
         plan.events().contains(Event.RULES_SWITCH)
             ? new GenesisRulesAndMachineVersion(2, 1).applyTo(latest)

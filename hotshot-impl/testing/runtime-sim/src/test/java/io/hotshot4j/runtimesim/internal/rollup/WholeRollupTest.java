@@ -102,6 +102,23 @@ class WholeRollupTest {
 
   @Test
   @Tag("slow")
+  void usersArePaidAfterTwoRaisesAndAChangeOfMembers() {
+    RollupRun run =
+        Scenes.play(
+            4,
+            new Bank(),
+            story -> story.world.sleep(300, 300),
+            Event.RAISE,
+            Event.RAISE,
+            Event.CHANGE,
+            Event.CRASH,
+            Event.JOIN);
+    assertEquals(2L, run.counts().get("RAISE"));
+    assertTrue(run.counts().containsKey("MORE_TRANSACTIONS"), run::toString);
+  }
+
+  @Test
+  @Tag("slow")
   void anIdleChainNeverBecomesFreezable() {
     RollupRun run = Scenes.play(1, Bridge.BRIDGE_WITH_SHORT_DELAY, new Bank(), _ -> {}, Event.IDLE);
     assertEquals(1L, run.counts().get("IDLE"));
