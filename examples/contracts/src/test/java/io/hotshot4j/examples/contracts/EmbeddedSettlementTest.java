@@ -101,9 +101,11 @@ class EmbeddedSettlementTest {
 
   private void start(NodeHome home, Genesis genesis) {
     Node.Builder builder = builder(home, genesis);
+    // snippet:sign
     Members members = Members.create();
     Settlement settlement = Settlement.builder().members(members).build();
     Node node = builder.with(members).with(settlement).start();
+    // end:sign
     nodes.add(new Running(node, members, settlement));
   }
 

@@ -323,9 +323,11 @@ class StateRollupTest {
     assertEquals(List.of(last), joined.claims(bob, last.withdrawal().index()));
 
     Rollup<Long> rollup = joined;
+    // snippet:claim
     for (Claim claim : rollup.claims(wallet.address(), 0)) {
       wallet.claim(claim);
     }
+    // end:claim
     Claim refund = rollup.claims(wallet.address(), 0).getFirst();
     assertEquals(OptionalLong.of(failed), refund.withdrawal().refundOf());
     assertTrue(wallet.isPaid(refund));

@@ -56,10 +56,12 @@ public record MeshNode(
 
   /** Returns a transport that uses a CDN server to find the members, and where they cannot meet. */
   public FallbackTransport withFallback(CdnAddress server, CdnClient client) {
+    // snippet:fallback
     MeshOptions options =
         MeshOptions.of(genesis, crypto)
             .withRouteTo(server.host())
             .withAddressFile(directory.resolve("peers"));
     return FallbackTransport.of(MeshTransport.open(options), client.transport());
+    // end:fallback
   }
 }

@@ -84,11 +84,13 @@ class CreditsTest {
   @Test
   @Tag("slow")
   void theSimulationDeliversMessages() {
+    // snippet:simulation
     ApplicationSimulation.ofStateMachine(() -> new Credits(CONTRACT))
         .l1Messages(index -> new L1Message(index, CONTRACT, 0, 0, Bytes.ofUtf8("alice 5")))
         .transactions(_ -> Transaction.ofUtf8("alice"))
         .seed(1)
         .run();
+    // end:simulation
   }
 
   private StateBuilder<Long> builder(int member, Genesis genesis) {

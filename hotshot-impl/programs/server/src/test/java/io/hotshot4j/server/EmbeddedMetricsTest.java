@@ -89,7 +89,9 @@ class EmbeddedMetricsTest {
     assertTrue(missing.contains("hotshot_disk_free_bytes"), missing::toString);
     PublicKey absent = Ed25519.insecureKeyPair(1).publicKey();
     try (var node = start(2, absent)) {
+      // snippet:meters
       HotShotMeters.following(node::engine).bindTo(registry);
+      // end:meters
       // Two counters appear only with their first event.
       HotShotMeters events = new HotShotMeters(Optional::empty);
       events.bindTo(registry);

@@ -164,7 +164,9 @@ class ReplayTest {
   void everyKindOfDifferenceNamesItsBlock() {
     Counter used = new Counter();
     decide(used, it -> it, () -> submitted == 3);
+    // snippet:application
     ChainReport replayed = Replay.of(source).run(_ -> new Counter());
+    // end:application
     assertTrue(replayed.first() == 1 && replayed.last() >= latest.value());
     refused(NodeException.class, "needs a new, empty state", used);
     Counter rejecting =

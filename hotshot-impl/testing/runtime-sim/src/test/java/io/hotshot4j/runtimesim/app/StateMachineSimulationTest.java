@@ -207,14 +207,17 @@ class StateMachineSimulationTest {
           seen.add(block.client());
           return Outcome.done(0L);
         };
+    // snippet:clients
     ApplicationSimulation.ofStateMachine(machine)
         .transactions(number -> Transaction.ofUtf8(number % 5 == 0 ? "mint" : "pay"))
         .clients(number -> number % 5 == 0 ? admin : account)
         .seed(1)
         .run();
+    // end:clients
     assertEquals(Set.of(admin, account), seen);
   }
 
+  // snippet:supplier
   static class Voting implements Supplier<ApplicationSimulation<?>> {
     @Override
     public ApplicationSimulation<?> get() {
@@ -222,6 +225,7 @@ class StateMachineSimulationTest {
     }
   }
 
+  // end:supplier
   static class FirstOfAMap implements Supplier<ApplicationSimulation<?>> {
     @Override
     public ApplicationSimulation<?> get() {
