@@ -10,6 +10,7 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
 import io.hotshot4j.ethereum.internal.types.SignerCache;
+import io.hotshot4j.ethereum.internal.types.TypedData;
 import io.hotshot4j.state.internal.trie.SnapshotChunkVerifier;
 import io.hotshot4j.state.internal.trie.SnapshotChunkWriter;
 import io.hotshot4j.state.internal.trie.Trie;
@@ -76,7 +77,8 @@ public final class StateFuzz {
 
   private static boolean isSigned(SignedRequest request) {
     if (request.isEthereum()) {
-      return Eip712RequestCodec.isSigned(DOMAIN.genesis(), request, new SignerCache(0));
+      return Eip712RequestCodec.isSigned(
+          TypedData.Domain.of(DOMAIN.genesis()), request, new SignerCache(0));
     }
     List<Claim> claims = List.of(request.claim(DOMAIN));
     Laws.allocatesAtMost(VERIFICATION_BYTES, () -> VERIFIER.verifyAll(claims));

@@ -11,6 +11,7 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.ethereum.internal.types.KeyRecovery;
 import io.hotshot4j.ethereum.internal.types.RecoveringVerifier;
 import io.hotshot4j.ethereum.internal.types.SignerCache;
+import io.hotshot4j.ethereum.internal.types.TypedData;
 import io.hotshot4j.state.internal.app.RequestAdmission.AdmissionState;
 import io.hotshot4j.state.internal.store.LruCache;
 import io.hotshot4j.state.internal.wire.Eip712RequestCodec;
@@ -49,6 +50,7 @@ public final class RequestSignatureCache {
   private final Verifier clients;
   private final KeyRecovery wallets;
   private final SigningDomain domain;
+  private final TypedData.Domain walletDomain;
   private final Consumer<SignedRequest> onVerified;
   private final LruCache<Hash, AdmissionState> valid = new LruCache<>(REMEMBERED, _ -> 1);
 
@@ -63,6 +65,7 @@ public final class RequestSignatureCache {
   RequestSignatureCache(Genesis genesis, Verifier verifier, Consumer<SignedRequest> onVerified) {
     this.onVerified = onVerified;
     this.domain = genesis.domain();
+    this.walletDomain = TypedData.Domain.of(domain.genesis());
     this.clients = verifier.forClients();
     this.wallets =
         verifier instanceof RecoveringVerifier own
@@ -167,7 +170,7 @@ public final class RequestSignatureCache {
     boolean areSigned = true;
     for (SignedRequest request : requests) {
       if (request.isEthereum()
-          ? Eip712RequestCodec.isSigned(domain.genesis(), request, wallets)
+          ? Eip712RequestCodec.isSigned(walletDomain, request, wallets)
           : confirmed.get(claim++)) {
         if (request.isShort()) {
           decoded.put(request.encoded().hash(), request);

@@ -80,11 +80,12 @@ public final class Eip712RequestCodec {
   }
 
   /** Returns whether the client has signed a request of this form for a network. */
-  public static boolean isSigned(Hash genesis, SignedRequest request, KeyRecovery signers) {
+  public static boolean isSigned(
+      TypedData.Domain network, SignedRequest request, KeyRecovery signers) {
     var account = new EthereumAddress(request.client().encoded());
     Hash hash =
-        signingHash(
-            genesis, account, request.sequence(), request.expiry(), request.calls().getFirst());
+        network.signingHash(
+            struct(account, request.sequence(), request.expiry(), request.calls().getFirst()));
     try {
       return signers.isSigner(
           account, hash, EthereumSignature.decode(request.signature().encoded()));
@@ -96,8 +97,12 @@ public final class Eip712RequestCodec {
   /** Returns what an account signs. */
   public static Hash signingHash(
       Hash genesis, EthereumAddress account, long sequence, long expiry, Transaction call) {
+    return TypedData.signingHash(genesis, struct(account, sequence, expiry, call));
+  }
+
+  private static Hash struct(
+      EthereumAddress account, long sequence, long expiry, Transaction call) {
     AbiWriter struct = new AbiWriter().word(TYPE).address(account).word(Keccak.hash(call.bytes()));
-    return TypedData.signingHash(
-        genesis, Keccak.hash(struct.number(sequence).number(expiry).toBytes()));
+    return Keccak.hash(struct.number(sequence).number(expiry).toBytes());
   }
 }

@@ -18,13 +18,26 @@ public final class TypedData {
    * Returns the EIP-712 digest to sign for a struct hash, in the network with this genesis hash.
    */
   public static Hash signingHash(Hash genesis, Hash struct) {
-    return Keccak.hash(
-        new CanonicalWriter(2 + 2 * Hash.LENGTH)
-            .u8(0x19)
-            .u8(0x01)
-            .hash(struct(DOMAIN_TYPE, List.of(NAME, VERSION, genesis)))
-            .hash(struct)
-            .toBytes());
+    return Domain.of(genesis).signingHash(struct);
+  }
+
+  /** The domain of one network, for a caller that hashes many structs. */
+  public record Domain(Hash separator) {
+    /** Returns the domain of the network with this genesis hash. */
+    public static Domain of(Hash genesis) {
+      return new Domain(struct(DOMAIN_TYPE, List.of(NAME, VERSION, genesis)));
+    }
+
+    /** Returns the EIP-712 digest to sign for a struct hash. */
+    public Hash signingHash(Hash struct) {
+      return Keccak.hash(
+          new CanonicalWriter(2 + 2 * Hash.LENGTH)
+              .u8(0x19)
+              .u8(0x01)
+              .hash(separator)
+              .hash(struct)
+              .toBytes());
+    }
   }
 
   static Hash struct(Hash type, List<Hash> words) {
