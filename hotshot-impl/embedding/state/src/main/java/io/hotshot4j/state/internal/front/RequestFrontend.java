@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,12 @@ public final class RequestFrontend<R> implements StateApplication.Host<R> {
 
   /** The pause after a batch. A call on an idle node does not wait. */
   private static final long LINGER_MILLIS = 1;
+
+  // Behind a backlog, the pause grows to this share of a call's wait, up to a limit. Each batch
+  // wakes
+  // several threads here and at the leaders, which costs more than checking a few calls.
+  private static final long WAIT_PER_LINGER = 32;
+  private static final long MAX_LINGER_MILLIS = 12;
 
   /**
    * The extra lifetime of a prepared request beyond that of its first attempt, so that a retry can
@@ -227,8 +234,7 @@ public final class RequestFrontend<R> implements StateApplication.Host<R> {
       signed = drain(requests);
       isFlushing = !writes.isEmpty() || !waiting.isEmpty() || !signed.isEmpty();
       if (isFlushing) {
-        scheduler.schedule(
-            tracker.isOverloaded() ? OVERLOAD_LINGER_MILLIS : LINGER_MILLIS, this::flush);
+        scheduler.schedule(lingerMillis(), this::flush);
       }
     }
     for (int from = 0, until; from < writes.size(); from = until) {
@@ -240,6 +246,13 @@ public final class RequestFrontend<R> implements StateApplication.Host<R> {
     if (!waiting.isEmpty()) {
       tracker.sendBarrier(waiting);
     }
+  }
+
+  private long lingerMillis() {
+    long share = TimeUnit.NANOSECONDS.toMillis(tracker.backlogNanos() / WAIT_PER_LINGER);
+    return tracker.isOverloaded()
+        ? OVERLOAD_LINGER_MILLIS
+        : Math.clamp(share, LINGER_MILLIS, MAX_LINGER_MILLIS);
   }
 
   private int endOfBatch(List<PendingCall<R>> all, int from) {

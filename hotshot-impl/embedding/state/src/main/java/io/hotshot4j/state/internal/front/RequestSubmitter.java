@@ -65,6 +65,7 @@ final class RequestSubmitter<R> implements RequestCheckRunner.Listener<R> {
   private static final long RETRY_NANOS = 5_000_000_000L;
 
   private static final long RESUBMIT_MILLIS = 50;
+  private static final int MIN_BACKLOG = 64;
 
   private final FrontendContext<R> node;
   private final SigningDomain domain;
@@ -88,6 +89,9 @@ final class RequestSubmitter<R> implements RequestCheckRunner.Listener<R> {
   private long lastCallHeight;
 
   private @Nullable PendingRequest<R> reminder;
+
+  /** The shortest wait among this node's requests in the last block that had any. */
+  private long shortestWaitNanos;
 
   /** Whether a snapshot has been restored since the last block was applied. */
   private boolean wasRestored;
@@ -400,12 +404,15 @@ final class RequestSubmitter<R> implements RequestCheckRunner.Listener<R> {
       lastCallNanos = idleSince;
       lastCallHeight = block.height().value();
     }
+    long shortest = Long.MAX_VALUE;
     for (ExecutedRequest<R> each : executed) {
       for (PendingRequest<R> pending :
           List.copyOf(byRequest.getOrDefault(each.request(), Set.of()))) {
+        shortest = Math.min(shortest, idleSince - pending.submittedNanos());
         settle(pending, each);
       }
     }
+    shortestWaitNanos = shortest == Long.MAX_VALUE ? shortestWaitNanos : shortest;
     if (hasCalls && requestAdmission.areBlocksFull(block.height())) {
       admitted.onFullBlock();
     }
@@ -566,6 +573,11 @@ final class RequestSubmitter<R> implements RequestCheckRunner.Listener<R> {
 
   private Optional<String> quarantined(PendingRequest<R> pending) {
     return Optional.ofNullable(pending.request()).flatMap(node.application()::quarantined);
+  }
+
+  /** Returns how long a request waits for its block at least while many do, or else 0. */
+  long backlogNanos() {
+    return open.size() >= MIN_BACKLOG ? shortestWaitNanos : 0;
   }
 
   boolean isOverloaded() {

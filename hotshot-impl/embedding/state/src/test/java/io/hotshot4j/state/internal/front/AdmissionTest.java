@@ -538,6 +538,33 @@ class AdmissionTest {
     requireFailed(front.reads().linearizable(StateView::height), Reason.BUSY, false, "overloaded");
   }
 
+  /**
+   * Returns in how many batches calls that arrive in 40 ms, one each millisecond, reach the pool.
+   */
+  private int batchesAfterAWaitOf(long millis, int backlog) {
+    engine.advance(50);
+    IntStream.range(0, backlog).forEach(_ -> front.execute(sign("await b")));
+    engine.advance(50);
+    front.execute(sign("add a 1"));
+    engine.advance(millis);
+    node.next(engine.pool.removeLast());
+    engine.advance(0);
+    int before = engine.pool.size();
+    for (int i = 0; i < 40; i++) {
+      call("add a 1");
+      engine.advance(1);
+    }
+    return engine.pool.size() - before;
+  }
+
+  @Test
+  void arrivalsAreCollectedLongerOnlyBehindASlowBacklog() {
+    assertEquals(40, batchesAfterAWaitOf(320, 0), 1);
+    assertEquals(40, batchesAfterAWaitOf(40, 64), 1);
+    assertEquals(1 + 40 / 10, batchesAfterAWaitOf(320, 0));
+    assertEquals(1 + 40 / 12, batchesAfterAWaitOf(1_000, 0));
+  }
+
   @Test
   void aCancelledCallIsEvictedFirst() {
     engine.limit = 1;
