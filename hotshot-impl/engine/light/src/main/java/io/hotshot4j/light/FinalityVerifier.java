@@ -53,7 +53,10 @@ public final class FinalityVerifier {
    * this verifier. Use a new follower for each source.
    */
   public EpochFollower follow() {
-    return new EpochFollower(this, epochs, new Epochs(genesis, quorums));
+    // Each proof has a follower, and a new history takes time that grows with the committee. Only
+    // the way to a checkpoint needs one.
+    Epochs unconfirmed = missingCheckpoint().isPresent() ? new Epochs(genesis, quorums) : epochs;
+    return new EpochFollower(this, epochs, unconfirmed);
   }
 
   /** Returns the epochs that this verifier has accepted. The result stays current. */
