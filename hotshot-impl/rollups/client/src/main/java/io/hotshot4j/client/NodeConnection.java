@@ -188,10 +188,18 @@ final class NodeConnection {
   boolean isFinal(Block block, Optional<CommitProof> proof) {
     Leaf leaf = block.leaf();
     FinalityVerifier verifier = network.finality();
-    return evidence(FinalityVerifier.epochAfter(block), leaf.height(), leaf)
+    Optional<Ancestry> ancestry = evidence(FinalityVerifier.epochAfter(block), leaf.height(), leaf);
+    requireWithinLimits(block);
+    return ancestry
         .map(known -> known.proof().verify(leaf, known.end()))
         .or(() -> proof.map(it -> verifier.isFinal(leaf, it)))
         .orElseGet(() -> verifier.isGenesis(leaf));
+  }
+
+  /** Refuses a block that exceeds the limits of its epoch, which the client must already know. */
+  private void requireWithinLimits(Block block) {
+    NodeFault.refuse(
+        network.finality().epochs().at(block.height()).limits().objectionTo(block.header()));
   }
 
   /**
@@ -363,6 +371,7 @@ final class NodeConnection {
   Batch batch(long from, RangeProof range, Answer answer) {
     List<OrderedTransaction> transactions = new ArrayList<>();
     for (RangeProof.Content content : range.blocks()) {
+      requireWithinLimits(content.block());
       int index = 0;
       for (Transaction transaction : content.transactions()) {
         transactions.add(ordered(content.block(), index++, transaction));

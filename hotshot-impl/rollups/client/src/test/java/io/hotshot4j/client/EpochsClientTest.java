@@ -6,14 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.light.FinalityVerifier;
+import io.hotshot4j.light.NamespacedTransaction;
 import io.hotshot4j.light.RangeProof;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +25,9 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -102,6 +108,46 @@ class EpochsClientTest {
       assertEquals(chain.epochs().latest(), client.epochs().latest());
     }
     assertEquals(List.of(), told);
+  }
+
+  @Test
+  @Tag("slow")
+  void readsABlockThatOnlyRaisedLimitsAllow() throws Exception {
+    Genesis small = chain.genesis().withMaxBlockBytes(1024);
+    NamespacedTransaction[] large =
+        IntStream.range(0, 7)
+            .mapToObj(i -> transaction(MINE, ("" + i).repeat(1_000_000)))
+            .toArray(NamespacedTransaction[]::new);
+    TestChain raised =
+        new TestChain(small, _ -> true)
+            .grow(1, MINE)
+            .raise(new BlockLimits(8 << 20, 10_000))
+            .add(large);
+    try (HotShotClient client = HotShotClient.of(small, List.of(node(raised).uri()), TIMEOUTS)) {
+      requireTruth(client, raised, 3);
+      requireTruth(client, raised, 0);
+      assertEquals((8 << 20) - 16, client.maxPayloadBytes());
+    }
+  }
+
+  @Test
+  void refusesABlockAboveTheLimitsOfItsOwnEpoch() throws Exception {
+    Genesis small = chain.genesis().withMaxTransactions(1);
+    TestChain forged =
+        new TestChain(small, _ -> true).grow(1, MINE).raise(small.limits().withMaxTransactions(2));
+    try (HotShotClient client = HotShotClient.of(small, List.of(node(forged).uri()), TIMEOUTS)) {
+      Exception refusal =
+          assertThrows(ClientException.class, () -> client.status(hash("of block 1")));
+      assertTrue(refusal.toString().contains("its epoch's limits"), refusal::toString);
+    }
+    TestChain honest = new TestChain(small, _ -> true).add(transaction(MINE, "alone"));
+    List<URI> both =
+        List.of(node(new TestChain(small, _ -> true).grow(1, MINE)).uri(), node(honest).uri());
+    try (HotShotClient client =
+        HotShotClient.of(small, both, TIMEOUTS).withListener((_, reason) -> told.add(reason))) {
+      requireTruth(client, honest, 1);
+      requireTold("its epoch's limits");
+    }
   }
 
   @Test

@@ -212,8 +212,8 @@ class LyingNodesTest {
 
   @Test
   void oneThatAnswersWithoutEnd() throws Exception {
-    bad.garble = _ -> new byte[11 << 20];
-    requireFoundOut("the response exceeds the limit of 10485760 bytes");
+    bad.garble = _ -> new byte[23 << 20];
+    requireFoundOut("the response exceeds the limit of 23068672 bytes");
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.hotshot4j.client;
 import io.hotshot4j.api.crypto.Epochs;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.CommitProof;
@@ -121,7 +122,17 @@ final class TestChain {
 
   synchronized TestChain end(int first, int version, Bytes application) {
     Committee next = Committee.ofEqualStake(Ed25519.publicKeys(ALL_KEYS.subList(first, first + 4)));
-    add(header -> with(application, header).ending(NextEpoch.of(version, next)));
+    return end(NextEpoch.of(version, next), application);
+  }
+
+  /** Ends the epoch with higher limits. */
+  synchronized TestChain raise(BlockLimits limits) {
+    Membership now = epochs.latest();
+    return end(now.nextEpoch(now.protocolVersion(), now.committee(), limits), Bytes.EMPTY);
+  }
+
+  private TestChain end(NextEpoch next, Bytes application) {
+    add(header -> with(application, header).ending(next));
     Block ending = blocks.getLast();
     epochs.addVerified(EpochEnd.of(ending, proof(ending.leaf(), 0, 1, 2)).orElseThrow());
     return this;
