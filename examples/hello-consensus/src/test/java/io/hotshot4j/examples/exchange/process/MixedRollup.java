@@ -25,9 +25,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Four processes of the exchange as an earlier release has compiled it. That release creates the
- * keys, the genesis and the contracts. An upgrade keeps that release's machine, and compiles it for
- * this tree's libraries, with one more call: a {@code Note} of any length, to fill blocks.
+ * Four processes of an earlier release's exchange, with one more call: a {@code Note} of any
+ * length, to fill blocks. That release creates the keys, the genesis and the contracts. An upgrade
+ * keeps the machine, and compiles it for this tree's libraries.
  */
 final class MixedRollup implements AutoCloseable {
   static final List<Integer> NODES = List.of(0, 1, 2, 3);
@@ -52,14 +52,10 @@ final class MixedRollup implements AutoCloseable {
   /** Sets up the network without starting it. */
   MixedRollup(Path release, Path directory, URI l1) throws IOException {
     this.directory = directory;
-    Path old = release.resolve("examples/hello-consensus/target");
-    // Not the jar, whose manifest would add the old libraries behind the new ones.
-    oldClassPath = old.resolve("classes") + File.pathSeparator + old + "/lib/*";
-    newClassPath =
-        compileExchange(release)
-            + File.pathSeparator
-            + Path.of("target").toAbsolutePath()
-            + "/lib/*";
+    Path old = release.resolve("examples/hello-consensus");
+    String source = withNotes(old);
+    oldClassPath = compile(source, "old", old.resolve("target/lib"));
+    newClassPath = compile(upgraded(source), "new", Path.of("target/lib").toAbsolutePath());
     environment =
         Map.of("ROLLUP_L1_PROVIDER", l1.toString(), "ROLLUP_GENESIS", "" + file("genesis.json"));
 
@@ -148,24 +144,33 @@ final class MixedRollup implements AutoCloseable {
     processes.forEach(Program::close);
   }
 
-  /** Applies the steps of doc/upgrading.md to a release's exchange, and returns its classes. */
-  private Path compileExchange(Path release) throws IOException {
+  private static String withNotes(Path module) throws IOException {
     String name = Exchange.class.getName().replace('.', '/') + ".java";
-    String source =
-        Files.readString(release.resolve("examples/hello-consensus/src/main/java/" + name))
-            .replace("Account.recipientOf(deposit)", "Account.recipientOf(state, deposit)")
-            .replace(
-                "record Cancel(",
-                "record Note(long fee, String text) implements Call {} record Cancel(")
-            .replace(
-                "case Cancel _ ->", "case Note _ -> Outcome.done(\"noted\"); case Cancel _ ->");
-    Path copy = Files.writeString(file("Exchange.java"), source);
-    Path classes = Files.createDirectories(file("classes"));
-    String[] arguments = {"-proc:none", "-d", "" + classes, "" + copy};
-    if (ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err, arguments) != 0) {
-      throw new IOException("the previous release's exchange does not compile for this tree");
+    return Files.readString(module.resolve("src/main/java/" + name))
+        .replace(
+            "record Cancel(",
+            "record Note(long fee, String text) implements Call {} record Cancel(")
+        .replace("// end:fee", "if (call instanceof Note) { return Outcome.done(\"noted\"); }");
+  }
+
+  /** Applies the steps of doc/upgrading.md to a release's exchange. */
+  private static String upgraded(String source) {
+    return source.replace("Account.recipientOf(deposit)", "Account.recipientOf(state, deposit)");
+  }
+
+  /** Compiles the exchange for the libraries in a directory, and returns the class path of both. */
+  private String compile(String source, String name, Path libraries) throws IOException {
+    Path classes = Files.createDirectories(file(name));
+    Path copy = Files.writeString(classes.resolve("Exchange.java"), source);
+    String jars;
+    try (Stream<Path> files = Files.list(libraries)) {
+      jars = files.map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     }
-    return classes;
+    String[] arguments = {"-proc:none", "-cp", jars, "-d", "" + classes, "" + copy};
+    if (ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err, arguments) != 0) {
+      throw new IOException("the previous release's exchange does not compile for " + libraries);
+    }
+    return classes + File.pathSeparator + libraries + "/*";
   }
 
   private void awaitReady(int node) {

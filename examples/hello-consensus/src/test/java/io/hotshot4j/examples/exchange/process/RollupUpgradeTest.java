@@ -57,7 +57,7 @@ class RollupUpgradeTest {
   /** The longest frame that the transports carry with blocks of 4 MiB. */
   private static final int FORMER_FRAME_BYTES = 7_488_000;
 
-  private static final int NOTE_BYTES = 400_000;
+  private static final int NOTE_BYTES = 1_000_000;
 
   @Test
   void everyMixDecidesAndSettlesAndEachCallRunsOnce(@TempDir Path directory) throws Exception {
@@ -175,19 +175,21 @@ class RollupUpgradeTest {
     BlockHeight fillABlock() {
       String note = "{\"Note\":{\"fee\":\"0\",\"text\":\"%s\"}}".formatted("x".repeat(NOTE_BYTES));
       Map<BlockHeight, Integer> bytes = new ConcurrentHashMap<>();
+      RollupClient single = clientOf(List.of(0)).build();
       CompletableFuture<BlockHeight> filled = new CompletableFuture<>();
       Runnable sender =
           () -> {
             while (!filled.isDone()) {
-              BlockHeight height = execute(client, client.signUnchecked(note));
+              BlockHeight height = execute(single, client.signUnchecked(note));
               if (bytes.merge(height, NOTE_BYTES, Integer::sum) > FORMER_FRAME_BYTES) {
                 filled.complete(height);
               }
             }
           };
-      // A leader's blocks double only while they are full, so this needs a backlog.
-      try (ExecutorService senders = Executors.newVirtualThreadPerTaskExecutor()) {
-        IntStream.range(0, 64)
+      // A leader's blocks double only while they are full, so one node gets a backlog.
+      try (single;
+          ExecutorService senders = Executors.newVirtualThreadPerTaskExecutor()) {
+        IntStream.range(0, 24)
             .mapToObj(_ -> CompletableFuture.runAsync(sender, senders))
             .forEach(it ->
                 it.whenComplete((_, failure) ->
