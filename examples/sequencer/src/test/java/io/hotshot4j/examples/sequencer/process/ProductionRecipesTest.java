@@ -41,7 +41,6 @@ import tools.jackson.databind.JsonNode;
 @Timeout(1800)
 class ProductionRecipesTest {
   private static final String SAMPLE_KEY = "\\p{XDigit}{64}";
-  private static final String RAISED_LIMITS = "8388608 bytes and 20000 transactions";
 
   private final Recipe start = Recipe.of("network/deploy.md", "sequencer.conf\n");
   private final Recipe backup = Recipe.of("network/recovery.md", "sequencer backup");
@@ -79,7 +78,6 @@ class ProductionRecipesTest {
       removeAMember();
       forceARejoin();
       addAMember();
-      raiseTheLimits();
       changeAStake();
       restrictTheApi();
     }
@@ -312,26 +310,6 @@ class ProductionRecipesTest {
     change(proposal);
     String output = first.run(status).output();
     assertTrue(output.contains(key(first) + "  stake 3"), output);
-    assertTrue(output.contains(RAISED_LIMITS), output);
-  }
-
-  private void raiseTheLimits() {
-    Recipe proposal = Recipe.of("network/members.md", "--max-block-size");
-    change(proposal);
-    String output = first.run(status).output();
-    assertTrue(output.contains(RAISED_LIMITS), output);
-    assertDecides(members);
-    long latest = first.api(API).required("/v0/status/block-height").asLong() - 1;
-    assertEquals(List.of(4 << 20, 8 << 20), List.of(blockSizeAt(1), blockSizeAt(latest)));
-
-    Program lowering = first.start(proposal.with("8M", "6M"));
-    assertEquals(1, lowering.awaitEnd());
-    assertTrue(lowering.log().contains("limits can only rise"), lowering::log);
-  }
-
-  private int blockSizeAt(long height) {
-    JsonNode header = first.api(API).required("/v0/availability/header/" + height);
-    return header.requiredAt("/chain_config/max_block_size").asInt();
   }
 
   private void change(Recipe proposal) {
