@@ -364,6 +364,9 @@ public final class FrameVerifier {
     if (ahead.payload().isEmpty()) {
       throw new DecodeException("an empty payload, which must not be sent");
     }
+    if (!fitsEpoch(ahead.payload().length())) {
+      throw new DecodeException("a payload for view " + view + " that is too large for its epoch");
+    }
     PayloadAndShareCache memory = shared.memory();
     Optional<Known> held = memory.find(view, ahead.payload());
     if (held.isEmpty() && !memory.admitsAhead(view)) {
@@ -373,6 +376,14 @@ public final class FrameVerifier {
     return Optional.of(
         new ReplicaWorkItem(known.news(view), () -> memory.keep(view, known))
             .onlyIn(parts.epoch()));
+  }
+
+  /**
+   * Returns whether a block of the replica's epoch may have a payload of this length. The limit on
+   * frames does not ensure that: it rises with a pending raise, and so differs between nodes.
+   */
+  private boolean fitsEpoch(int payloadLength) {
+    return payloadLength <= parts.membership().limits().maxBlockBytes();
   }
 
   private Known hash(Bytes encoded) throws DecodeException {
@@ -428,7 +439,7 @@ public final class FrameVerifier {
     if (restores) {
       shared.retrieval().onShare(share, proven);
     }
-    if (!own || !checking.equals(assignment)) {
+    if (!own || !checking.equals(assignment) || !fitsEpoch(proven.common().payloadLength())) {
       return Optional.empty();
     }
     return Optional.of(own(share, new StoredShare(share.common(), share.share())));

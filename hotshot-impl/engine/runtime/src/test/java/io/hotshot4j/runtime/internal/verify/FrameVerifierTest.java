@@ -15,6 +15,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Input;
+import io.hotshot4j.core.message.DaProposal;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.VidShare;
 import io.hotshot4j.core.rules.LeaderSchedule;
@@ -38,13 +39,17 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What a member that keeps shares makes of those that come. */
+/** Which shares and payloads a member keeps. */
 class FrameVerifierTest {
   private static final int SELF = 9;
+  private static final int KEEPER = 0;
+  private static final int MAX_BYTES = 100_000;
   private static final List<PublicKey> KEYS =
       IntStream.range(0, 10).mapToObj(i -> Ed25519.insecureKeyPair(i).publicKey()).toList();
   private static final Genesis GENESIS =
-      Genesis.of(Committee.ofEqualStake(KEYS)).withAvailability(Availability.committee(4));
+      Genesis.of(Committee.ofEqualStake(KEYS))
+          .withAvailability(Availability.committee(4))
+          .withMaxBlockBytes(MAX_BYTES);
   private static final Payload PAYLOAD = Payload.of(List.of(Transaction.ofUtf8("text")));
   private static final View FIRST = new View(5);
   private static final View LATER = new View(7);
@@ -67,40 +72,46 @@ class FrameVerifierTest {
   private final CryptoSuite crypto = Ed25519.suite(Ed25519.insecureKeyPair(SELF));
   private final WireCodec codec = new WireCodec(WireLimits.of(GENESIS, crypto.quorums()));
   private final PayloadAssignment assignment = PayloadAssignment.of(GENESIS, KEYS.get(SELF));
-  private final PayloadAndShareCache memory =
-      new PayloadAndShareCache(NONE, assignment, GENESIS.maxBlockBytes());
+  private PayloadAndShareCache memory = memoryOf(SELF);
   private final MessageInbox inbox =
       new MessageInbox(List.of(), InboxLimits.of(1, codec.limits().frameBytes()));
-  private final FrameVerifier reader =
-      new FrameVerifier(
-          new FrameVerifier.Shared(
-              new EpochTable(
-                  GENESIS,
-                  crypto.quorums(),
-                  MemoryStorage.create(),
-                  memory.assignment(),
-                  EpochSettings.defaults()),
-              codec,
-              NONE,
-              crypto.verifier(),
-              memory,
-              RetrievalSink.NOTHING,
-              new PendingRequests(),
-              new RejectedFrameCounter(() -> 0),
-              () ->
-                  new ReplicaConsensusPosition(
-                      FIRST, View.GENESIS, View.GENESIS, BlockHeight.GENESIS),
-              NOBODY,
-              new EpochChangeMessageSink() {}),
-          _ -> List.of());
+
+  private static PayloadAndShareCache memoryOf(int member) {
+    return new PayloadAndShareCache(
+        NONE, PayloadAssignment.of(GENESIS, KEYS.get(member)), MAX_BYTES);
+  }
+
+  private FrameVerifier reader() {
+    return new FrameVerifier(
+        new FrameVerifier.Shared(
+            new EpochTable(
+                GENESIS,
+                crypto.quorums(),
+                MemoryStorage.create(),
+                memory.assignment(),
+                EpochSettings.defaults()),
+            codec,
+            NONE,
+            crypto.verifier(),
+            memory,
+            RetrievalSink.NOTHING,
+            new PendingRequests(),
+            new RejectedFrameCounter(() -> 0),
+            () ->
+                new ReplicaConsensusPosition(
+                    FIRST, View.GENESIS, View.GENESIS, BlockHeight.GENESIS),
+            NOBODY,
+            new EpochChangeMessageSink() {}),
+        _ -> List.of());
+  }
 
   private static PeerId leader(View view) {
     return KEYS.get(LeaderSchedule.of(GENESIS).leader(view)).toPeerId();
   }
 
-  private Optional<Input> read(PeerId from, VidShare share) {
-    inbox.offer(from, codec.encode(share));
-    Optional<ReplicaWorkItem> workItem = reader.read(Objects.requireNonNull(inbox.poll()));
+  private Optional<Input> read(PeerId from, Message message) {
+    inbox.offer(from, codec.encode(message));
+    Optional<ReplicaWorkItem> workItem = reader().read(Objects.requireNonNull(inbox.poll()));
     workItem.ifPresent(came -> assertEquals(List.of(), came.keep().get()));
     return workItem.map(ReplicaWorkItem::input);
   }
@@ -118,6 +129,30 @@ class FrameVerifierTest {
     assertTrue(memory.share(first.vid()).isPresent());
     memory.prune(LATER);
     assertTrue(memory.share(first.vid()).isEmpty());
+  }
+
+  @Test
+  void aPendingRaiseAdmitsNoShareOfALargerPayload() {
+    codec.allow(codec.limits().allowingBlocksOf(2 * MAX_BYTES));
+    VidShare larger = assignment.share(FIRST, payloadOf(MAX_BYTES + 1), SELF);
+    assertEquals(Optional.empty(), read(leader(FIRST), larger));
+    assertTrue(
+        read(leader(FIRST), assignment.share(FIRST, payloadOf(MAX_BYTES), SELF)).isPresent());
+  }
+
+  @Test
+  void aPendingRaiseAdmitsNoLargerPayload() {
+    memory = memoryOf(KEEPER);
+    codec.allow(codec.limits().allowingBlocksOf(2 * MAX_BYTES));
+    var larger = new DaProposal(FIRST, payloadOf(MAX_BYTES + 1).encoded());
+    assertEquals(Optional.empty(), read(leader(FIRST), larger));
+    assertTrue(
+        read(leader(FIRST), new DaProposal(FIRST, payloadOf(MAX_BYTES).encoded())).isPresent());
+  }
+
+  private static Payload payloadOf(int bytes) {
+    int framing = PAYLOAD.encoded().length() - "text".length();
+    return Payload.of(List.of(Transaction.ofUtf8("x".repeat(bytes - framing))));
   }
 
   @Test
