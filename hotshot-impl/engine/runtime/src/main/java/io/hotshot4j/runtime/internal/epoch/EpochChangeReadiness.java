@@ -15,6 +15,7 @@ import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.Announcement;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.Ready;
 import io.hotshot4j.transport.PeerId;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -80,6 +81,7 @@ public final class EpochChangeReadiness {
   private final Map<PublicKey, Boolean> doneWaiting = new HashMap<>();
   private Map<PublicKey, Long> namedSince = Map.of();
   private @Nullable Due due;
+  private long directAnnouncements;
 
   /**
    * The pending epoch change: the next committee and limits that the application has chosen, with
@@ -98,8 +100,13 @@ public final class EpochChangeReadiness {
   /** A member's latest own announcement for a committee whose size this node knows. */
   private record LatestAnnouncement(Demands demands, int protocolVersion, long nanos) {}
 
-  /** An announcement, and the time at which its signer last confirmed it. */
-  private record TimedAnnouncement(Announcement announcement, long nanos) {}
+  /**
+   * An announcement, and the time at which its signer last confirmed it.
+   *
+   * @param order its position among those that came from their signers, or 0 if it was only
+   *     relayed. Unlike the time, it does not change when the signer is absent
+   */
+  private record TimedAnnouncement(Announcement announcement, long nanos, long order) {}
 
   /** Creates a tracker in which no member is ready yet. */
   public EpochChangeReadiness(
@@ -256,7 +263,10 @@ public final class EpochChangeReadiness {
       // member lowered its protocol version.
       return true;
     }
-    TimedAnnouncement recorded = new TimedAnnouncement(said, direct ? now : now - FRESH_NANOS);
+    TimedAnnouncement recorded =
+        direct
+            ? new TimedAnnouncement(said, now, ++directAnnouncements)
+            : new TimedAnnouncement(said, now - FRESH_NANOS, known == null ? 0 : known.order());
     ofSigner.put(said.committee(), recorded);
     stand(recorded);
     if (ofSigner.size() > COMMITTEES_PER_MEMBER) {
@@ -277,7 +287,8 @@ public final class EpochChangeReadiness {
     long stale = nanoTime.getAsLong() - FRESH_NANOS;
     heard.forEach((key, ofSigner) -> {
       if (key.toPeerId().equals(peer)) {
-        ofSigner.replaceAll((_, each) -> new TimedAnnouncement(each.announcement(), stale));
+        ofSigner.replaceAll(
+            (_, each) -> new TimedAnnouncement(each.announcement(), stale, each.order()));
         latestAnnouncement.remove(key);
       }
     });
@@ -529,18 +540,24 @@ public final class EpochChangeReadiness {
       if (each != null
           && each.announcement().protocolVersion() >= next.protocolVersion()
           && (!fresh || now - each.nanos() < FRESH_NANOS)
-          && !isWithdrawn(each, membership.limitsAfter(next))) {
+          && !isWithdrawn(ofSigner.values(), membership.limitsAfter(next))) {
         found.put(key, each.announcement());
       }
     });
     return found;
   }
 
-  /** Returns whether the signer has since announced that it is ready only for lower limits. */
-  private boolean isWithdrawn(TimedAnnouncement said, BlockLimits limits) {
-    LatestAnnouncement latest = latestAnnouncement.get(said.announcement().signer());
-    return latest != null
-        && latest.nanos() >= said.nanos()
-        && !latest.demands().limits().covers(limits);
+  /**
+   * Returns whether the last announcement that came from a member itself is for lower limits. That
+   * holds however old it is, so that neither a replay nor the member's absence undoes a withdrawal.
+   */
+  private boolean isWithdrawn(Collection<TimedAnnouncement> ofSigner, BlockLimits limits) {
+    return ofSigner.stream()
+        .filter(
+            each -> each.order() > 0 && recentDemands.containsKey(each.announcement().committee()))
+        .max(Comparator.comparingLong(TimedAnnouncement::order))
+        .map(last -> recentDemands.get(last.announcement().committee()))
+        .filter(demands -> !demands.limits().covers(limits))
+        .isPresent();
   }
 }

@@ -32,6 +32,7 @@ public final class EpochEndVotingPolicy implements EpochEndEligibility {
   private Epoch attempted = Epoch.FIRST;
   private int backoff;
   private int turnsToSkip;
+  private boolean attemptedRaise;
 
   /**
    * Creates the rules of one node; {@code books} gives the record of which members are ready to end
@@ -59,13 +60,18 @@ public final class EpochEndVotingPolicy implements EpochEndEligibility {
     if (!book.isDue() || !book.membership().epoch().equals(epoch)) {
       return Optional.empty();
     }
+    if (!epoch.equals(attempted)) {
+      attempted = epoch;
+      backoff = 0;
+      turnsToSkip = 0;
+      attemptedRaise = false;
+    }
     Optional<NextEpoch> end =
-        named
-            .in(book.membership(), parentState)
-            .flatMap(it -> book.proposal(it.committee(), book.membership().limitsAfter(it)));
-    if (end.isEmpty() || skipsTurn(epoch)) {
+        named.in(book.membership(), parentState).flatMap(it -> nextAttempt(book, it));
+    if (end.isEmpty() || skipsTurn()) {
       return Optional.empty();
     }
+    attemptedRaise = end.get().raisedLimits().isPresent();
     // Relay the readiness announcements, because a faulty member may have sent its own to only
     // some voters.
     List<Announcement> heard =
@@ -79,12 +85,19 @@ public final class EpochEndVotingPolicy implements EpochEndEligibility {
     return end;
   }
 
-  private boolean skipsTurn(Epoch epoch) {
-    if (!epoch.equals(attempted)) {
-      attempted = epoch;
-      backoff = 0;
-      turnsToSkip = 0;
-    }
+  /**
+   * Returns the end to propose. After an attempt with a raise, the next is without it if anything
+   * else changes: a faulty member could freeze the committee by announcing the raise only to the
+   * leader of the moment.
+   */
+  private Optional<NextEpoch> nextAttempt(EpochChangeReadiness book, NextEpoch wanted) {
+    Membership current = book.membership();
+    Optional<NextEpoch> withoutRaise =
+        attemptedRaise ? book.proposal(wanted.committee(), current.limits()) : Optional.empty();
+    return withoutRaise.or(() -> book.proposal(wanted.committee(), current.limitsAfter(wanted)));
+  }
+
+  private boolean skipsTurn() {
     if (turnsToSkip > 0) {
       turnsToSkip--;
       return true;

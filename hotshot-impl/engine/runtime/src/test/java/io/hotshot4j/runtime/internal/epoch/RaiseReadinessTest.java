@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Rules V5 and V7 for an end that raises the limits. */
@@ -180,6 +181,55 @@ class RaiseReadinessTest {
     announce(RAISE, 3);
     assertTrue(book.add(peer(0), ready(3, RAISE.withoutRaise())));
     assertEquals(Optional.empty(), book.objection(RAISE));
+  }
+
+  @Test
+  void aWithdrawalOutlastsItsMembersAbsence() {
+    book.setDue(Optional.of(RAISE));
+    announce(RAISE, 0, 1, 2, 3);
+    now++;
+    announce(RAISE.withoutRaise(), 3);
+    book.onAbsent(peer(3));
+    assertEquals(MISSING, book.objection(RAISE));
+    book.setDue(Optional.of(RAISE));
+    assertEquals(MISSING, book.objection(RAISE));
+    announce(RAISE, 3);
+    book.onAbsent(peer(3));
+    assertEquals(Optional.empty(), book.objection(RAISE));
+  }
+
+  @Test
+  void aReplayDoesNotUndoAnOldWithdrawal() {
+    book.setDue(Optional.of(RAISE));
+    announce(RAISE.withoutRaise(), 3);
+    now += Duration.ofHours(1).toNanos();
+    announce(RAISE, 0, 1, 2);
+    assertTrue(book.add(peer(0), ready(3, RAISE)));
+    assertEquals(MISSING, book.objection(RAISE));
+  }
+
+  /** A faulty member may announce the raise to each leader in turn, and withdraw it afterwards. */
+  @Test
+  void aLeaderWhoseRaiseFailedProposesTheMembersWithoutIt() {
+    book.setDue(Optional.of(BOTH));
+    announce(BOTH, 0, 2, 3, 4, 5);
+    assertEquals(List.of(BOTH, BOTH.withoutRaise(), BOTH), proposedEnds(3));
+  }
+
+  @Test
+  void aLeaderRepeatsARaiseThatChangesNothingElse() {
+    namedCommittee = FIRST.committee();
+    book.setDue(Optional.of(RAISE));
+    announce(RAISE, 0, 1, 2, 3);
+    assertEquals(List.of(RAISE, RAISE), proposedEnds(2));
+  }
+
+  private List<NextEpoch> proposedEnds(int count) {
+    return IntStream.range(0, 100)
+        .mapToObj(_ -> rules.endToPropose(Epoch.FIRST, STATE))
+        .flatMap(Optional::stream)
+        .limit(count)
+        .toList();
   }
 
   @Test
