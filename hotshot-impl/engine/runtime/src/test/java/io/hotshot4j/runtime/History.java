@@ -106,6 +106,12 @@ final class History {
         List.of(block(height).leaf()), block(height + 1).leaf(), certificates.get(height));
   }
 
+  /** Returns the signers' proof for a block that is not on this chain. */
+  CommitProof proof(Block other) {
+    Block child = Block.extending(other.leaf(), other.view().plus(1), Epoch.FIRST, other.header());
+    return new CommitProof(List.of(other.leaf()), child.leaf(), certificate(child));
+  }
+
   /**
    * Puts the first blocks into a new storage of a member that has voted for all there are; if those
    * are all, the one above the last, too, which is not decided.

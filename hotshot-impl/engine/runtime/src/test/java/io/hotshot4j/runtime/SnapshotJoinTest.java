@@ -14,6 +14,7 @@ import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.ForwardingStorage;
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
@@ -177,6 +178,7 @@ class SnapshotJoinTest {
     FORGED_PROOF,
     PROOF_OF_ANOTHER,
     TOO_LONG,
+    ABOVE_THE_LIMITS,
     WRONG_CHUNK,
     WRONG_PAYLOAD,
     WRONG_STATE,
@@ -203,7 +205,7 @@ class SnapshotJoinTest {
     assertEquals(isTried ? 2 : 1, tally.restores.get());
     boolean isAskedForMore =
         switch (lie) {
-          case FORGED_PROOF, PROOF_OF_ANOTHER, TOO_LONG, SILENT -> false;
+          case FORGED_PROOF, PROOF_OF_ANOTHER, TOO_LONG, ABOVE_THE_LIMITS, SILENT -> false;
           default -> true;
         };
     assertEquals(isAskedForMore, answers.chunks > 0);
@@ -249,10 +251,30 @@ class SnapshotJoinTest {
         SnapshotWithBlockRecord.of(source.block(HIGHER), proof, source.payload(payload), state)
             .content();
     int length = lie == Lie.TOO_LONG ? Integer.MAX_VALUE : content.length();
+    Block block = source.block(HIGHER);
+    if (lie == Lie.ABOVE_THE_LIMITS) {
+      block = withTooManyTransactions(block);
+      proof = history.proof(block);
+    }
     return new Answers(
-        lie,
-        new SnapshotResponse.Offer(source.block(HIGHER), proof, length, Sha256.hash(content)),
-        content);
+        lie, new SnapshotResponse.Offer(block, proof, length, Sha256.hash(content)), content);
+  }
+
+  private Block withTooManyTransactions(Block block) {
+    int count = network.genesis.maxTransactions() + 1;
+    BlockHeader header = block.header();
+    return Block.extending(
+        history.block(HIGHER - 1).leaf(),
+        block.view(),
+        block.leaf().epoch(),
+        new BlockHeader(
+            header.payloadCommitment(),
+            8 * count,
+            count,
+            header.vidCommitment(),
+            header.timestampMillis(),
+            header.stateCommitment(),
+            header.application()));
   }
 
   private static final class Answers

@@ -12,12 +12,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.crypto.QuorumScheme;
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.QuorumCertificate;
+import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.crypto.Ed25519;
@@ -146,9 +150,29 @@ class BoundaryFramesTest {
     assertFalse(isSupplied(above, Chains.proof(FIRST, above)));
   }
 
+  @Test
+  void aRangeWithoutAProofMustBeWithinTheLimits() {
+    assertTrue(isSuppliedWithoutProof(GENESIS.maxTransactions(), "a"));
+    assertFalse(isSuppliedWithoutProof(GENESIS.maxTransactions() + 1, "a"));
+    assertFalse(isSuppliedWithoutProof(1, "a".repeat(GENESIS.maxBlockBytes())));
+  }
+
+  private boolean isSuppliedWithoutProof(int count, String text) {
+    Payload payload = Payload.of(Collections.nCopies(count, Transaction.ofUtf8(text)));
+    Bytes encoded = payload.encoded();
+    var header =
+        new BlockHeader(
+            NONE.commit(payload), encoded.length(), count, Hash.ZERO, 0, Hash.ZERO, Bytes.EMPTY);
+    return isSupplied(Chains.child(FIRST, FIRST.root(), 1, header), encoded, Optional.empty());
+  }
+
   private boolean isSupplied(Block block, CommitProof proof) {
-    var entry = new RangeResponse.Entry(block, Bytes.EMPTY);
-    var range = new RangeResponse(block.height(), List.of(entry), Optional.of(proof));
+    return isSupplied(block, Bytes.EMPTY, Optional.of(proof));
+  }
+
+  private boolean isSupplied(Block block, Bytes payload, Optional<CommitProof> proof) {
+    var entry = new RangeResponse.Entry(block, payload);
+    var range = new RangeResponse(block.height(), List.of(entry), proof);
     var signatures = Ed25519.suite(Ed25519.insecureKeyPair(0)).verifier();
     return new RangeResponseVerifier(
             epochs, new NoApplication(), signatures, new RejectedFrameCounter(() -> 0))
