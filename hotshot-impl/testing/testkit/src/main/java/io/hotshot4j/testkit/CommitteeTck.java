@@ -2,9 +2,11 @@ package io.hotshot4j.testkit;
 
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.StateRef;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.api.types.NextEpoch;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Transaction;
 import java.util.List;
@@ -12,9 +14,9 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks an {@link Application} that names committees against rule A7. {@link ApplicationTck}
- * covers the other rules, so run both kits. The application learns the kit's genesis committee from
- * {@link Application#setEpochHistory}.
+ * Checks an {@link Application} that names committees or limits against rule A7. {@link
+ * ApplicationTck} covers the other rules, so run both kits. The application learns the kit's
+ * genesis committee from {@link Application#setEpochHistory}.
  */
 public abstract class CommitteeTck extends ApplicationFixture {
   private static final int BLOCKS = 6;
@@ -27,8 +29,8 @@ public abstract class CommitteeTck extends ApplicationFixture {
   protected abstract Application application() throws Exception;
 
   /**
-   * Returns transactions that make the application name another committee, after the changes with
-   * all lower numbers. They are offered to one block, and numbers start at 0.
+   * Returns transactions that make the application name another committee or other limits, after
+   * the changes with all lower numbers. They are offered to one block, and numbers start at 0.
    */
   protected abstract List<Transaction> change(int number, Genesis genesis);
 
@@ -40,47 +42,46 @@ public abstract class CommitteeTck extends ApplicationFixture {
     return leader.build(change(number, known().genesis()));
   }
 
-  /** As on a node, no answer means the current committee. */
-  private Committee named(ApplicationDriver node, StateRef state) {
-    return node.application().committee(state).orElse(known().genesis().committee());
+  private record Named(List<Member> members, BlockLimits limits) {}
+
+  /** As on a node, no answer means the current value. */
+  private Named named(ApplicationDriver node, StateRef state) {
+    Genesis genesis = known().genesis();
+    return new Named(
+        node.application().committee(state).orElse(genesis.committee()).members(),
+        node.application().limits(state).orElse(genesis.limits()));
   }
 
-  private Committee applied(ApplicationDriver node) {
+  private Named applied(ApplicationDriver node) {
     return named(node, StateRef.of(node.state().commitment()));
   }
 
   @Test
-  @DisplayName("A7: a state names the same committee on every node, before and after it is applied")
+  @DisplayName("A7: a state names the same committee and limits on every node, applied or not")
   void committeeIsAFunctionOfTheState() throws Exception {
     ApplicationDriver leader = driver();
     ApplicationDriver follower = driver();
     for (int block = 0; block < BLOCKS; block++) {
-      Committee before = applied(leader);
+      Named before = applied(leader);
       ApplicationDriver.Step step = changing(leader, block);
       StateRef own = leader.accept(step);
       StateRef others = follower.accept(step);
-      Committee named = named(leader, own);
+      Named named = named(leader, own);
       Rule.A7.require(
           !named.equals(before),
           step.subject(),
-          "the state after the change names the same committee as before");
+          "the state after the change names the same committee and limits as before");
       Rule.A7.requireEqual(
-          named.members(),
-          named(follower, others).members(),
-          step.subject(),
-          "the committee on another node");
+          named, named(follower, others), step.subject(), "the answer on another node");
       Rule.A7.requireEqual(
-          before.members(),
-          applied(leader).members(),
+          before,
+          applied(leader),
           step.subject(),
-          "before the block is decided, the committee of its parent");
+          "before the block is decided, the answer for its parent");
       leader.decide(step, own);
       follower.decide(step, others);
       Rule.A7.requireEqual(
-          named.members(),
-          applied(leader).members(),
-          step.subject(),
-          "without a reference to the state, the committee");
+          named, applied(leader), step.subject(), "without a reference to the state, the answer");
     }
   }
 
@@ -90,15 +91,12 @@ public abstract class CommitteeTck extends ApplicationFixture {
     ApplicationDriver leader = driver();
     ApplicationDriver.Step step = changing(leader, 0);
     leader.decide(step, leader.accept(step));
-    Committee named = applied(leader);
+    Named named = applied(leader);
     for (int block = 0; block < BLOCKS; block++) {
       step = leader.build(List.of());
       leader.decide(step, leader.accept(step));
       Rule.A7.requireEqual(
-          named.members(),
-          applied(leader).members(),
-          step.subject(),
-          "after an empty block, the committee");
+          named, applied(leader), step.subject(), "after an empty block, the answer");
     }
   }
 
@@ -110,7 +108,12 @@ public abstract class CommitteeTck extends ApplicationFixture {
     ApplicationDriver.Step step = changing(leader, 0);
     leader.decide(step, leader.accept(step));
     follower.decide(step, follower.accept(step));
-    leader.endEpochWith(NextEpoch.of(SigningDomain.NEWEST_VERSION, applied(leader)));
+    Named named = applied(leader);
+    Membership first = Membership.of(known().genesis());
+    BlockLimits limits =
+        first.objectionToLimits(named.limits()).isEmpty() ? named.limits() : first.limits();
+    leader.endEpochWith(
+        first.nextEpoch(SigningDomain.NEWEST_VERSION, Committee.of(named.members()), limits));
     step = leader.build(List.of());
     follower.decide(step, follower.accept(step));
   }

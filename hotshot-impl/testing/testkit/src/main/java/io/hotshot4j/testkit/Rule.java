@@ -13,7 +13,7 @@ enum Rule {
   A3("A3 (a block that build produces passes validate)"),
   A4("A4 (across restarts, each decided block takes effect exactly once)"),
   A6("A6 (rejections are permanent)"),
-  A7("A7 (committee is a steady function of the state)"),
+  A7("A7 (committee and limits are steady functions of the state)"),
   OWN_POOL("Own pool (build leaves out the transactions of undecided ancestors)"),
   SAME_STATE("Same state (the same blocks give every node the same state)"),
   NO_FAILURE("No failure (calls complete normally, whatever a block contains)"),

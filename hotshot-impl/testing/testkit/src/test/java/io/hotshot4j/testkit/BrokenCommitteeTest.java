@@ -7,6 +7,7 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
@@ -29,6 +30,9 @@ class BrokenCommitteeTest {
     DIFFERS_BETWEEN_NODES("committeeIsAFunctionOfTheState"),
     IGNORES_THE_GIVEN_STATE("committeeIsAFunctionOfTheState"),
     CHANGES_WITH_EVERY_BLOCK("committeeIsAFunctionOfTheState", "committeeIsSteady"),
+    LIMITS_DIFFER_BETWEEN_NODES("committeeIsAFunctionOfTheState"),
+    LIMITS_IGNORE_THE_GIVEN_STATE("committeeIsAFunctionOfTheState"),
+    LIMITS_CHANGE_WITH_EVERY_BLOCK("committeeIsAFunctionOfTheState", "committeeIsSteady"),
     REJECTS_ENDING_BLOCKS("endingBlocksAreValid");
 
     private final Set<String> foundBy;
@@ -43,7 +47,7 @@ class BrokenCommitteeTest {
     }
   }
 
-  /** Names one member, whose stake grows with each transaction. */
+  /** Names one member, whose stake grows with each transaction, as the limits do. */
   private static final class Counter implements Application {
     private final CommitteeDefect defect;
     private final int node;
@@ -70,6 +74,20 @@ class BrokenCommitteeTest {
           };
       return Optional.of(
           Committee.of(List.of(new Member(new PublicKey(Bytes.ofUtf8("key")), 1 + stake))));
+    }
+
+    @Override
+    public Optional<BlockLimits> limits(StateRef after) {
+      long more =
+          switch (defect) {
+            case LIMITS_DIFFER_BETWEEN_NODES -> count(after) + node;
+            case LIMITS_IGNORE_THE_GIVEN_STATE -> transactions;
+            case LIMITS_CHANGE_WITH_EVERY_BLOCK -> count(after) + blocks;
+            default -> count(after);
+          };
+      return Optional.of(
+          new BlockLimits(
+              Genesis.DEFAULT_MAX_BLOCK_BYTES, Genesis.DEFAULT_MAX_TRANSACTIONS + (int) more));
     }
 
     @Override
