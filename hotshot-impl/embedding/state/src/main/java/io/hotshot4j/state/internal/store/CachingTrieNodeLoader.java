@@ -27,8 +27,16 @@ final class CachingTrieNodeLoader implements TrieNodeLoader {
    */
   private static final long BATCH_BYTES = 16 << 20;
 
-  /** The largest subtree that is loaded whole while the cache warms up: about 60 accounts. */
-  private static final long WARMED_SUBTREE_BYTES = 4 << 10;
+  /** The largest subtree that is loaded whole while the cache warms up: about 30 accounts. */
+  private static final long WARMED_SUBTREE_BYTES = 2 << 10;
+
+  /**
+   * The number of misses before that begins. It moves work to the first calls, which must not take
+   * longer while the code is still interpreted, and pays only under load.
+   */
+  static final int MISSES_BEFORE_WARMING = 8192;
+
+  private final AtomicLong misses = new AtomicLong();
 
   /** The weight that may still be loaded before it is needed. It starts at half the cache. */
   private final AtomicLong warmingBytes;
@@ -52,7 +60,9 @@ final class CachingTrieNodeLoader implements TrieNodeLoader {
 
   private TrieNode loadStored(SubtreeRef ref) {
     TrieNode node = cache.add(ref, decode(ref, read(List.of(ref.id()))));
-    if (ref.size() <= WARMED_SUBTREE_BYTES && warmingBytes.get() > 0) {
+    if (misses.incrementAndGet() > MISSES_BEFORE_WARMING
+        && ref.size() <= WARMED_SUBTREE_BYTES
+        && warmingBytes.get() > 0) {
       warm(node.children());
     }
     return node;

@@ -51,13 +51,24 @@ class CachingTrieNodeLoaderTest {
   private Map<Long, Bytes> read(List<Long> ids) {
     queries++;
     rows += ids.size();
-    Map<Long, Bytes> found = new HashMap<>(records);
-    found.keySet().retainAll(ids);
+    Map<Long, Bytes> found = new HashMap<>();
+    ids.forEach(id -> found.computeIfAbsent(id, records::get));
     return found;
   }
 
+  /**
+   * Returns a loader that has had enough misses to warm its cache, and has read no more than those.
+   */
   private CachingTrieNodeLoader loader(long cacheBytes) {
-    return new CachingTrieNodeLoader(this::read, cacheBytes, () -> CachingTrieNodeLoader.BATCH);
+    var loader =
+        new CachingTrieNodeLoader(this::read, cacheBytes, () -> CachingTrieNodeLoader.BATCH);
+    while (queries < CachingTrieNodeLoader.MISSES_BEFORE_WARMING) {
+      open(loader).get(key(0));
+    }
+    assertEquals(queries, rows);
+    queries = 0;
+    rows = 0;
+    return loader;
   }
 
   private Trie open(CachingTrieNodeLoader loader) {
