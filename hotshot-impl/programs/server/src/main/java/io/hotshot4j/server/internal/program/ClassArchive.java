@@ -90,7 +90,6 @@ record ClassArchive(Path file) {
                 "19",
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xshare:dump",
-                "-XX:+AOTClassLinking",
                 "-Xmx256m",
                 "-XX:+UseSerialGC",
                 "-XX:SharedClassListFile=" + list,

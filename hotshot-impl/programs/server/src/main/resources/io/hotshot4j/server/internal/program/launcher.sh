@@ -24,19 +24,23 @@ checksum() {
 }
 
 # Deletes the class lists of nodes that were killed before they had made the archive.
-delete_old_lists() {
+delete_old_lists() (
+  set +f
   for list in "$directory"/*.classes; do
     process=${list##*/}
     kill -0 "${process%.classes}" 2>/dev/null || rm -f "$list"
   done
-}
+)
 
 self=$(CDPATH= cd "$(dirname "$0")" && pwd -P)/$(basename "$0")
 find_java
 use_usable_locale
 
+# The flags are split into words on purpose, but are not file patterns.
+set -f
 action=${1:-}
-set -- -jar "$self" "$@"
+# shellcheck disable=SC2086
+set -- ${HOTSHOT4J_JAVA_OPTS:-} -jar "$self" "$@"
 if name_archive; then
   if [ -f "$archive" ] && [ -O "$archive" ]; then
     # The JVM starts without an archive that is damaged or does not suit its other flags.
@@ -49,9 +53,7 @@ if name_archive; then
   fi
 fi
 
-# The flags are split into words on purpose, but are not file patterns.
-set -f
 tuning=
 choose_flags 2g "$jvm_options"
 # shellcheck disable=SC2086
-exec "$java" $tuning ${HOTSHOT4J_JAVA_OPTS:-} "$@"
+exec "$java" $tuning "$@"
