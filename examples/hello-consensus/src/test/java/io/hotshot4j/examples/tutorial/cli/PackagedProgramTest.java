@@ -111,6 +111,14 @@ class PackagedProgramTest {
   }
 
   @Test
+  void aLinkInPlaceOfTheCacheIsNotFollowed() throws IOException {
+    Path elsewhere = Files.createDirectory(directory.resolve("elsewhere"));
+    Files.createSymbolicLink(Files.createDirectory(cache).resolve("hotshot4j"), elsewhere);
+    run("", "run", "--help");
+    assertEquals(List.of(), List.of(elsewhere.toFile().list()));
+  }
+
+  @Test
   void theFirstRunMakesAnArchiveWhichIsNeverUsedIfStaleOrDamaged() throws IOException {
     try (Program node = node()) {
       node.start();

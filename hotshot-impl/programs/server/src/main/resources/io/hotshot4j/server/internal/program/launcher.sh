@@ -12,16 +12,30 @@ name_archive() {
     /*) ;;
     *) return 1 ;;
   esac
-  # Under sudo, the variables may name the directory of another user, whose archive could run any code.
-  [ ! -e "$cache" ] || [ -O "$cache" ] || return 1
+  # Under sudo, the variables may name another user's directory, in which nothing must be created.
+  existing=$cache
+  while [ ! -e "$existing" ]; do
+    existing=$(dirname "$existing")
+  done
+  [ -O "$existing" ] || return 1
   directory=$cache/hotshot4j/${self##*/}-$(echo "$self" | checksum)
   # The JVM itself only compares the jar's size and time, and then runs the archived classes.
   archive=$directory/$({ "$java" -Xinternalversion && date -u -r "$self" +%s && cat "$self"; } 2>/dev/null | checksum).jsa
 }
 
+# An archive from another user could run any code, and others may be able to write to $cache, as to /tmp.
+is_own_cache() {
+  [ -O "$cache" ] && [ ! -L "$cache/hotshot4j" ] && [ -O "$cache/hotshot4j" ]
+}
+
 checksum() {
   cksum | tr ' ' -
 }
+
+create_directory() (
+  umask 077
+  mkdir -p "$cache/hotshot4j" && is_own_cache && mkdir -p "$directory" && [ -w "$directory" ]
+)
 
 # Deletes the class lists of nodes that were killed before they had made the archive.
 delete_old_lists() (
@@ -42,11 +56,10 @@ action=${1:-}
 # shellcheck disable=SC2086
 set -- ${HOTSHOT4J_JAVA_OPTS:-} -jar "$self" "$@"
 if name_archive; then
-  if [ -f "$archive" ] && [ -O "$archive" ]; then
+  if is_own_cache && [ -f "$archive" ]; then
     # The JVM starts without an archive that is damaged or does not suit its other flags.
     set -- "-XX:SharedArchiveFile=$archive" -XX:+VerifySharedSpaces '-Xlog:cds*=off,aot*=off' "$@"
-  elif [ "$action" = run ] && (umask 077 && mkdir -p "$directory") 2>/dev/null &&
-    [ -O "$directory" ] && [ -w "$directory" ]; then
+  elif [ "$action" = run ] && create_directory 2>/dev/null; then
     delete_old_lists
     # The node makes the archive once it is ready: see ClassArchive.
     set -- "-XX:DumpLoadedClassList=$directory/$$.classes" "-Dhotshot4j.archive=$archive" "$@"
