@@ -158,7 +158,8 @@ public final class RollupNetwork implements AutoCloseable {
     }
     List<String> command =
         new ArrayList<>(member == 0 ? List.of("env", "ROLLUP_PAYER=" + PAYER) : List.of());
-    command.addAll(Child.java(Token.class.getName(), arguments, settings.flags, jars));
+    command.addAll(
+        Child.java(Token.class.getName(), arguments, settings.flags(!jars.isEmpty()), jars));
     return Child.startWithoutAnswers("member " + member, command);
   }
 

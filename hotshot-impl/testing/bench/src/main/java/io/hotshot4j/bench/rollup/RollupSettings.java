@@ -1,7 +1,9 @@
 package io.hotshot4j.bench.rollup;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** The options that describe a rollup and its users. */
@@ -21,12 +23,30 @@ public final class RollupSettings {
   @Option(
       names = "--jvm",
       paramLabel = "FLAG",
-      description = "A flag for the members' JVMs. May be repeated.")
-  public List<String> flags = new ArrayList<>(List.of("-Xmx2g"));
+      description =
+          "A further flag for the members' JVMs, which have those of every program. May be repeated.")
+  List<String> flags = new ArrayList<>();
+
+  @Option(
+      names = "--base-jvm",
+      paramLabel = "FLAG",
+      description = "A flag for the JVMs of --base, which then have only these. May be repeated.")
+  List<String> baseFlags = new ArrayList<>();
 
   @Option(
       names = "--anvil",
       paramLabel = "PROGRAM",
       description = "The L1 node, from npm's @foundry-rs/anvil.")
   String anvil = "anvil";
+
+  /** Returns all flags of a member's JVM. */
+  List<String> flags(boolean isBase) {
+    if (isBase && !baseFlags.isEmpty()) {
+      return baseFlags;
+    }
+    Path shared = Path.of(System.getProperty("bench.root", ""), "examples/bin/jvm.options");
+    return Stream.concat(
+            Stream.of("@" + shared, "-Xmx2g", "--enable-native-access=ALL-UNNAMED"), flags.stream())
+        .toList();
+  }
 }
