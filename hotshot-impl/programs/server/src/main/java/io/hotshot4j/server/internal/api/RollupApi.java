@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The HTTP API of a state machine's node, which it serves until it is closed. Thread-safe. */
@@ -78,7 +79,7 @@ public final class RollupApi implements AutoCloseable {
   private void addDirectRoutes(RoutesConfig routes, Builder served, Guards guards) {
     RequestRoutes requests =
         new RequestRoutes(
-            served.node, served.types, guards.tokens(), new SlowStart(System::nanoTime));
+            served.node, served.types, guards.tokens(), new SlowStart(served.slowStartClock));
     post(routes, "/v0/requests", true, requests::single);
     post(routes, "/v0/requests/batch", false, requests::batch);
     ReadRoutes reads = new ReadRoutes(served.node);
@@ -235,9 +236,16 @@ public final class RollupApi implements AutoCloseable {
     private Optional<StaticPage.Source> page = Optional.empty();
     private PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private Duration heartbeat = Duration.ofSeconds(5);
+    private LongSupplier slowStartClock = System::nanoTime;
 
     private Builder(ReplicatedState<?> node) {
       this.node = node;
+    }
+
+    /** Sets the clock of {@link SlowStart}, for tests. */
+    Builder slowStartClock(LongSupplier nanoTime) {
+      slowStartClock = nanoTime;
+      return this;
     }
 
     /**

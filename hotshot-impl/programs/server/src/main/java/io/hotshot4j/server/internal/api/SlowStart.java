@@ -15,6 +15,12 @@ final class SlowStart {
   static final long QUICK_NANOS = 3_000_000_000L;
 
   /**
+   * If no request begins or ends for this long, {@link #INITIAL} more may wait. The machine may
+   * have postponed the waiting ones until another has run, and the node is then idle.
+   */
+  static final long STANDSTILL_NANOS = 3_000_000_000L;
+
+  /**
    * The limit ends this long after its first refusal. It knows no priorities, and must not last on
    * a network whose blocks are never quick.
    */
@@ -23,6 +29,7 @@ final class SlowStart {
   private final LongSupplier nanoTime;
   private long limit = INITIAL;
   private long waiting;
+  private long lastChangeNanos;
   private boolean hasRefused;
   private long firstRefusalNanos;
 
@@ -47,6 +54,10 @@ final class SlowStart {
     if (waiting < limit) {
       return false;
     }
+    if (nanoTime.getAsLong() - lastChangeNanos >= STANDSTILL_NANOS) {
+      limit = waiting + INITIAL;
+      return false;
+    }
     if (!hasRefused) {
       hasRefused = true;
       firstRefusalNanos = nanoTime.getAsLong();
@@ -56,11 +67,13 @@ final class SlowStart {
 
   synchronized Waiting begin() {
     waiting++;
+    lastChangeNanos = nanoTime.getAsLong();
     return new Waiting();
   }
 
   private synchronized void onEnd(boolean wasQuick) {
     waiting--;
+    lastChangeNanos = nanoTime.getAsLong();
     limit += wasQuick ? 1 : 0;
   }
 }

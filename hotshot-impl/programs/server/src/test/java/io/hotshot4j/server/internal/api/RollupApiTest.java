@@ -164,7 +164,8 @@ class RollupApiTest {
 
   @Test
   void aNewNodeRefusesMoreRequestsThanItHasShownItCanServe() throws Exception {
-    try (RollupApi cold = Notes.api(cluster.node(0)).start(Notes.settings(Access.OPEN));
+    try (RollupApi cold =
+            Notes.api(cluster.node(0)).slowStartClock(() -> 0).start(Notes.settings(Access.OPEN));
         var threads = Executors.newSingleThreadExecutor()) {
       Visitor sender = new Visitor(cold.port());
       List<Request> waiting =

@@ -61,11 +61,36 @@ class SlowStartTest {
   }
 
   @Test
+  void postponedRequestsDoNotKeepOutTheOneThatTheyWaitFor() {
+    for (int i = 0; i < RequestBodies.MAX_BATCH; i++) {
+      start.begin();
+    }
+    run(3, 0, true);
+    assertEquals(0, queue.size());
+
+    offer();
+
+    assertEquals(SlowStart.INITIAL, queue.size());
+  }
+
+  @Test
+  void aLargeBatchKeepsOthersOutWhileTheNodeWorksThroughIt() {
+    for (int i = 0; i < RequestBodies.MAX_BATCH; i++) {
+      queue.add(new Call(start.begin(), now));
+    }
+
+    run(10, 10, true);
+
+    assertEquals(RequestBodies.MAX_BATCH - 100, queue.size());
+  }
+
+  @Test
   void theLimitEndsAMinuteAfterItsFirstRefusal() {
     now += 3_600 * SECOND;
-    run(59, 0, true);
+    run(59, 1, false);
+    offer();
     assertTrue(start.refuses());
-    run(1, 0, true);
+    now += SECOND;
     assertFalse(start.refuses());
   }
 }
