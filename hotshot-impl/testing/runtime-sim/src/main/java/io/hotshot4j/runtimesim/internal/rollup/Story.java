@@ -1,6 +1,7 @@
 package io.hotshot4j.runtimesim.internal.rollup;
 
 import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.runtimesim.internal.l1.Ledger;
 import io.hotshot4j.sim.kit.Violation;
 import io.hotshot4j.state.Consistency;
@@ -16,6 +17,8 @@ import java.util.function.BooleanSupplier;
 final class Story {
   /** How long a rollup that has lost settled blocks is watched. */
   private static final Duration HALT = Duration.ofMinutes(6);
+
+  private static final int BURST_CALLS = 8;
 
   final World world;
   final Operator operator;
@@ -219,7 +222,12 @@ final class Story {
       case JOIN -> this::join;
       case UPGRADE -> upgrades::upgrade;
       case CHANGE -> () -> changes.changeAny(event, () -> {});
-      case RAISE -> changes::raiseLimits;
+      case RAISE ->
+          () -> {
+            burst();
+            changes.raiseLimits();
+            burst();
+          };
       case OUTDATED_LEAVERS -> upgrades::outdateLeavers;
       case LOST_MEMBER -> keys::loseMember;
       case LOST_ETHEREUM_KEY -> keys::loseEthereumKey;
@@ -257,6 +265,19 @@ final class Story {
       case SLOW_MIGRATION -> lulls::migrateSlowly;
       case ABANDONMENT, NO_SETTLEMENT -> throw new AssertionError("a halt outlasts all scripts");
     };
+  }
+
+  /** Has each user make more calls at once than a small block holds. */
+  void burst() throws InterruptedException {
+    List<Future<?>> calls = new ArrayList<>();
+    for (User user : users) {
+      for (int i = 0; i < BURST_CALLS; i++) {
+        // Small numbers give calls that a user can afford.
+        Optional<Transaction> call = world.workload.call(user.account, world.dice.below(100));
+        calls.add(world.spawn(() -> user.call(call)));
+      }
+    }
+    world.awaitWithoutLimit(() -> areDone(calls));
   }
 
   private void join() throws InterruptedException {

@@ -103,16 +103,16 @@ class WholeRollupTest {
   @Test
   @Tag("slow")
   void usersArePaidAfterTwoRaisesAndAChangeOfMembers() {
+    Story.Scene scene =
+        story -> {
+          for (int i = 0; i < 10; i++) {
+            story.world.sleep(30, 30);
+            story.burst();
+          }
+        };
     RollupRun run =
         Scenes.play(
-            4,
-            new Bank(),
-            story -> story.world.sleep(300, 300),
-            Event.RAISE,
-            Event.RAISE,
-            Event.CHANGE,
-            Event.CRASH,
-            Event.JOIN);
+            4, new Bank(), scene, Event.RAISE, Event.RAISE, Event.CHANGE, Event.CRASH, Event.JOIN);
     assertEquals(2L, run.counts().get("RAISE"));
     assertTrue(run.counts().containsKey("MORE_TRANSACTIONS"), run::toString);
   }
