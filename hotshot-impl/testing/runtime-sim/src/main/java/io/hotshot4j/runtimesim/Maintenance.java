@@ -13,6 +13,7 @@ import io.hotshot4j.runtimesim.node.Host;
 import io.hotshot4j.runtimesim.node.Incarnation;
 import io.hotshot4j.runtimesim.node.World;
 import io.hotshot4j.sim.kit.Dice;
+import io.hotshot4j.sim.kit.Transactions;
 import io.hotshot4j.sim.kit.VirtualTime;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -105,7 +106,7 @@ final class Maintenance {
     submitUntil(
         () -> world.watch().delivery().decidedTransactions() >= decided,
         others,
-        LARGE_BYTES,
+        Math.min(LARGE_BYTES, Transactions.longestIn(world.latest().limits().maxBlockBytes())),
         10 * MILLI,
         "decisions without node " + host.index());
     host.reconnect();

@@ -142,7 +142,9 @@ final class Operator {
         leaving.set(host.index(), dice.chance(0.8));
       }
       long delay = dice.between(0, (dice.chance(0.2) ? 3_000 : 200) * MILLI);
-      universe.time.after(delay, () -> prepare(host));
+      // The chain should name a raise before its version can end the epoch alone.
+      long wait = step.kind() == Succession.Kind.LIMITS ? 1_000 * MILLI : 0;
+      universe.time.after(wait + delay, () -> prepare(host));
     }
   }
 

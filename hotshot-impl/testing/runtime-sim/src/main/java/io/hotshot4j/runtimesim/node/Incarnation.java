@@ -24,6 +24,7 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.runtime.internal.DefaultHotShotNode;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.VoteBroadcastPolicy;
+import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtimesim.check.DeliveryWatch;
 import io.hotshot4j.runtimesim.disk.SimDisk;
 import io.hotshot4j.runtimesim.disk.SimWriting;
@@ -142,7 +143,10 @@ public final class Incarnation
     int size = Math.floorMod(world.genesis().chainId() / 8 + host.index, REMEMBERED.size());
     scheduling.limitRememberedTransactions(REMEMBERED.get(size));
     shortage().ifPresent(it -> scheduling.limitHeap(it.heapBytes()));
-    transport.limitBlocks(bytes -> shortage().stream().allMatch(it -> it.carries(bytes)));
+    EpochSettings release = host.settings();
+    transport.limitBlocks(bytes ->
+        shortage().stream().allMatch(it -> it.carries(bytes))
+            && world.succession().stream().allMatch(it -> it.carries(release, bytes)));
     scheduling.onHostThread("start-" + host.index, () -> start(parts));
   }
 

@@ -213,6 +213,17 @@ public final class Succession {
         .max();
   }
 
+  /**
+   * Returns whether the transport of a release carries blocks of this size. A raise that comes with
+   * a new version needs that version's release, so that both tend to share an end.
+   */
+  public boolean carries(EpochSettings release, int blockBytes) {
+    return steps.stream()
+        .filter(step -> step.version() <= release.highestVersion())
+        .anyMatch(step ->
+            step.limits().stream().allMatch(limits -> blockBytes <= limits.maxBlockBytes()));
+  }
+
   /** Returns the node that cannot take some of the limits, until {@link #endShortage}. */
   public Optional<Shortage> shortage() {
     return shortage;
