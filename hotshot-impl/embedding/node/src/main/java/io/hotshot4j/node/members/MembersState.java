@@ -477,7 +477,8 @@ final class MembersState {
     Optional<String> objection =
         next.equals(membership.limits())
             ? Optional.of("the limits are already " + next)
-            : membership.objectionToLimits(next);
+            : membership.objectionTo(
+                membership.nextEpoch(membership.protocolVersion(), membership.committee(), next));
     if (objection.isPresent()) {
       throw ChangeException.impossibleLimits(objection.get());
     }

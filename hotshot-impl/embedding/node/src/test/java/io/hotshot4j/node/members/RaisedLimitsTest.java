@@ -121,6 +121,22 @@ class RaisedLimitsTest {
     assertTrue(objection.contains("one after the other"), objection);
   }
 
+  @Test
+  void aRaiseIsRefusedIfItsEndWouldNotFitInABlock() {
+    Genesis crowded =
+        genesis(0, 21).withProtocolVersion(SigningDomain.LIMITS_VERSION).withMaxBlockBytes(1024);
+    SampleNode member = new SampleNode(crowded);
+    assertRefused("takes 1025 bytes", () -> raise(member));
+
+    Change change = approved(proposed(member.membership(), 1, roster(0, 21)).raisingTo(RAISED), 21);
+    assertRefused("takes 1025 bytes", () -> member.members.submit(change));
+    String objection = member.objection(carrying(member, roster(0, 21), RAISED));
+    assertTrue(objection.contains("takes 1025 bytes"), objection);
+
+    assertEquals(
+        Optional.of(RAISED), raise(new SampleNode(crowded.withMaxBlockBytes(1025))).limits());
+  }
+
   private static void assertInvalid(SampleNode at, BlockLimits limits, String reason) {
     Change change = approved(proposed(at.membership(), 1, roster(0, 4)).raisingTo(limits), 3);
     assertRefused(reason, () -> at.members.submit(change));
