@@ -290,7 +290,6 @@ public abstract sealed class EngineApplication implements ManagedApplication
      * {@code ChainFormat.EXECUTED} does, and must not start its own with the byte 3.
      *
      * @param source an {@code L1Follower}, or {@link L1Source#NONE} if this node does not read L1
-     * @throws IllegalArgumentException if there is a source, and a batch may not fit in a block
      */
     public Builder followL1(L1Source source, Verifier verifier) {
       l1 = Optional.of(Positions.Following.of(genesis, source, verifier));
@@ -385,13 +384,14 @@ public abstract sealed class EngineApplication implements ManagedApplication
    *
    * @throws IllegalStateException if a node is attached already
    * @throws EngineException if the node has pruned the block that records how far the chain has
-   *     followed L1
+   *     followed L1, or if it reads L1 and a batch may not fit in a block
    */
   @Override
   public synchronized void attach(HotShotNode running) {
     if (node != null) {
       throw new IllegalStateException("a node is attached already");
     }
+    positions.requireCapacity(running.epochs());
     node = running;
     running.termination().thenAccept(ended -> ended.cause().ifPresent(this::onNodeFailed));
     decisions.start();

@@ -9,8 +9,10 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.ethereum.internal.shared.L1PositionSearch;
 import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.l1.L1Position;
@@ -42,10 +44,6 @@ final class Positions {
    */
   record Following(L1Source source, L1Rules rules) {
     static Following of(Genesis genesis, L1Source source, Verifier verifier) {
-      if (!source.equals(L1Source.NONE)) {
-        L1Step.Size largest = size(L1Entry.maxBytes(genesis.committee().size()));
-        L1Step.requireCapacity(genesis.limits(), largest, IllegalArgumentException::new);
-      }
       return new Following(source, new L1Rules(genesis, verifier));
     }
   }
@@ -89,6 +87,17 @@ final class Positions {
   /** Returns the size of a block that has an {@link L1Entry} of this length and no transactions. */
   static L1Step.Size size(int entryBytes) {
     return new L1Step.Size(2, entryBytes + OTHER_BYTES);
+  }
+
+  /**
+   * Throws if this node reads L1, and the largest batch would not fit in the latest epoch's blocks.
+   */
+  void requireCapacity(EpochHistory epochs) {
+    if (following.filter(it -> !it.source().equals(L1Source.NONE)).isPresent()) {
+      Membership latest = epochs.latest();
+      L1Step.Size largest = size(L1Entry.maxBytes(latest.genesis().committee().size()));
+      L1Step.requireCapacity(latest.limits(), largest, EngineException::new);
+    }
   }
 
   boolean isFollowing() {

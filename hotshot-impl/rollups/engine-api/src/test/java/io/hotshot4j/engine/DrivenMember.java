@@ -25,6 +25,7 @@ import io.hotshot4j.api.app.VoteContext;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.BlockLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Committee;
@@ -83,6 +84,9 @@ final class DrivenMember implements AutoCloseable {
 
   /** The lowest height that the node has. */
   volatile long prunedBelow;
+
+  /** The limits of the latest epoch, if they are not those of the genesis. */
+  Optional<BlockLimits> raised = Optional.empty();
 
   /** Set while the blocks that are built end their epoch. */
   Optional<NextEpoch> end = Optional.empty();
@@ -154,12 +158,20 @@ final class DrivenMember implements AutoCloseable {
         Proxy.newProxyInstance(
             getClass().getClassLoader(),
             new Class<?>[] {EpochHistory.class},
-            (_, method, _) -> {
-              if (!method.getName().equals("membership")) {
-                throw new UnsupportedOperationException(method.getName());
-              }
-              return Optional.of(Membership.of(genesis));
-            });
+            (_, method, _) ->
+                switch (method.getName()) {
+                  case "membership" -> Optional.of(Membership.of(genesis));
+                  case "latest" -> latestEpoch();
+                  default -> throw new UnsupportedOperationException(method.getName());
+                });
+  }
+
+  private Membership latestEpoch() {
+    BlockLimits limits = raised.orElse(genesis.limits());
+    return Membership.of(
+        genesis
+            .withMaxBlockBytes(limits.maxBlockBytes())
+            .withMaxTransactions(limits.maxTransactions()));
   }
 
   private static NodeStatus idleStatus() {

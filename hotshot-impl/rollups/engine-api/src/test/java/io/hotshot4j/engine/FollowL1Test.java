@@ -7,6 +7,7 @@ import static io.hotshot4j.engine.DrivenMember.millisOf;
 import static io.hotshot4j.engine.Expect.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.app.BlockDraft;
 import io.hotshot4j.api.app.ProposedBlock;
@@ -391,14 +392,22 @@ class FollowL1Test {
   void aSourceNeedsBlocksThatHoldTheLargestEntry() {
     for (Genesis small :
         List.of(leader.genesis.withMaxBlockBytes(65_536), leader.genesis.withMaxTransactions(1))) {
-      var builder = EngineApplication.builder(leader.connection, small, ForkSchedule.cancun());
+      leader.genesis = small;
 
-      assertFails(
-          IllegalArgumentException.class,
-          "following L1 needs",
-          () -> following(l1).accept(builder));
-      following(L1Source.NONE).accept(builder);
+      assertFails(EngineException.class, "following L1 needs", () -> leader.restart(following(l1)));
+      leader.restart(following(L1Source.NONE));
     }
+  }
+
+  @Test
+  void aSourceIsAcceptedOnceTheLimitsHaveBeenRaised() {
+    leader.raised = Optional.of(leader.genesis.limits());
+    leader.genesis = leader.genesis.withMaxBlockBytes(65_536);
+    Batches source = new Batches(leader.genesis);
+    leader.restart(following(source));
+    source.offer(7, 0);
+
+    assertTrue(executionOf(leader.lead(1)).l1Entry().isPresent());
   }
 
   @Test
