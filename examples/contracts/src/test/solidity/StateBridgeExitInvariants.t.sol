@@ -51,7 +51,7 @@ contract ExitWorld {
     State private chain;
     State[] private posted;
 
-    // What the bridge should know.
+    // The expected state of the bridge.
     uint256 private anchor;
     bool private isFrozen;
     uint64 private escapedAmount;

@@ -214,8 +214,7 @@ final class BlockSynchronizer {
         }
         // Also requests the single block during catch-up if the node is behind by fewer blocks than
         // there are members. Faulty leaders can cause such a gap, and the next view waits until it
-        // is
-        // closed.
+        // is closed.
         if (!byRanges || gap(top) < state.committee.size()) {
           want(missing.certificate(), state.now);
         }

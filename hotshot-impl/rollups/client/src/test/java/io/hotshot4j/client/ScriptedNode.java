@@ -72,7 +72,7 @@ final class ScriptedNode implements AutoCloseable {
   /** Whether it refuses everything. */
   volatile boolean fails;
 
-  /** What it makes of a true page of ends. */
+  /** Its forgery of a true page of ends. */
   volatile UnaryOperator<List<EpochEnd>> ends = UnaryOperator.identity();
 
   final AtomicInteger askedForEnds = new AtomicInteger();

@@ -34,7 +34,7 @@ final class ExitPayments implements Sender.Job<Funds> {
   private final List<Claim> claims;
   private final Optional<EthereumAddress> to;
 
-  /** What the escape pays, as last read before it. */
+  /** The amounts that the escape pays, as last read before it. */
   private long balanceGwei;
 
   /** Prepares the payment of what is due, to the owner unless {@code to} names another address. */

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a node does about its bridge's exit: the table, the warning, and the refusal of calls. */
+/** A node's handling of its bridge's exit: the table, the warning, and the refusal of calls. */
 class ExitWatchTest {
   private static final Counters<Account> CASH = OneMember.CASH;
   private static final Counters<Account> RENAMED = Counters.of("ether", Account.class);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 public abstract class TransportTck extends TransportFixture {
   private static final int MANY = 500;
 
-  /** What the engine adds to a block in a small committee. */
+  /** The bytes that the engine adds to a block in a small committee. */
   private static final int HEADER_BYTES = 64 << 10;
 
   @Test

@@ -37,7 +37,7 @@ class LedgerProgramTest {
   private static final Pattern JAVA =
       Pattern.compile("(?ms)/(\\w+\\.java) \\* -->\n```java\n(.*?)^```");
 
-  /** What a shell keeps for the next block. */
+  /** The data that a shell keeps for the next block. */
   private static final Pattern DEFINITION =
       Pattern.compile("(?ms)^(export|alias) .*?\n|^start\\(\\) \\{.*?^}\n");
 

@@ -25,7 +25,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
-/** What wallets ask of the first member over HTTP, with the Java and the JavaScript client. */
+/**
+ * The requests that wallets send to the first member over HTTP, with the Java and the JavaScript
+ * client.
+ */
 final class ClientRows {
   private static final String SCRIPT = "client.mjs";
 

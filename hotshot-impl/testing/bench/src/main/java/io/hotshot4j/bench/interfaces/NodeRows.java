@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** What a program asks of the node that it embeds. */
+/** The calls that a program makes to the node that it embeds. */
 final class NodeRows {
   private static final int PAGE = 100;
 

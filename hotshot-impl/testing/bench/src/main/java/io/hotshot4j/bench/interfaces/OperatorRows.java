@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** What operators do with whole chains and states. */
+/** Operators' tasks on whole chains and states. */
 final class OperatorRows {
   private OperatorRows() {}
 

@@ -28,7 +28,7 @@ public enum Row {
   /** The row's name in the table. */
   public final String title;
 
-  /** What its costs are divided by. */
+  /** The number by which its costs are divided. */
   public final String unit;
 
   /** Whether it writes files. */

@@ -6,7 +6,10 @@ import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import java.io.File;
 import java.util.List;
 
-/** What members need to found a network on the jars of release 8, as the base of a comparison. */
+/**
+ * The settings with which members found a network on the jars of release 8, as the base of a
+ * comparison.
+ */
 public final class Release8 {
   private static final int STATE_RULES = 3;
 

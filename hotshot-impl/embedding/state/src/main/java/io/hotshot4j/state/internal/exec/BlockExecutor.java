@@ -100,10 +100,12 @@ public final class BlockExecutor<R> {
   private @Nullable FailureStackLog stacks;
   private Workers workers = Workers.NONE;
 
-  /** What the last request has read, if the machine has postponed all its calls. */
+  /** The values that the last request has read, if the machine has postponed all its calls. */
   private Optional<List<Bytes>> postponedReads = Optional.empty();
 
-  /** What a step knows of its block. {@code onRead} learns that it depends on the block. */
+  /**
+   * The facts that a step knows of its block. {@code onRead} learns that it depends on the block.
+   */
   private record Info(
       Runnable onRead,
       BlockHeight height,

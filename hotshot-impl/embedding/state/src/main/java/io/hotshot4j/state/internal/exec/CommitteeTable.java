@@ -140,7 +140,9 @@ public final class CommitteeTable {
     return state.get(subject.named.prefix()).equals(Optional.of(value));
   }
 
-  /** What the state machine can choose, and where the choice and its approvals are stored. */
+  /**
+   * A setting that the state machine can choose, and where the choice and its approvals are stored.
+   */
   private enum Subject {
     COMMITTEE(KeySpace.COMMITTEE, KeySpace.APPROVALS),
     LIMITS(KeySpace.LIMITS, KeySpace.LIMIT_APPROVALS);

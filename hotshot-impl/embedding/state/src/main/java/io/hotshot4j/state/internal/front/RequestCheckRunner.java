@@ -116,8 +116,7 @@ final class RequestCheckRunner<R> {
             return rest.get();
           } catch (RuntimeException | Error e) {
             // Failure policy: a backend that cannot be read, or an error of the JVM, fails only
-            // this
-            // caller. The task must end normally, or its slot would stay in use.
+            // this caller. The task must end normally, or its slot would stay in use.
             return () -> listener.onCheckFailed(pending, e);
           } finally {
             onEnd.run();

@@ -34,8 +34,7 @@ public final class RequestFrontend<R> implements StateApplication.Host<R> {
   private static final long LINGER_MILLIS = 1;
 
   // Behind a backlog, the pause grows to this share of a call's wait, up to a limit. Each batch
-  // wakes
-  // several threads here and at the leaders, which costs more than checking a few calls.
+  // wakes several threads here and at the leaders, which costs more than checking a few calls.
   private static final long WAIT_PER_LINGER = 32;
   private static final long MAX_LINGER_MILLIS = 12;
 

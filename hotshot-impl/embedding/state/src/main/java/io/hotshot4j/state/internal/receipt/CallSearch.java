@@ -45,7 +45,7 @@ public final class CallSearch {
 
   private static final Pattern CURSOR = Pattern.compile("(\\d{1,18})-(\\d{1,9})");
 
-  /** What is known of each group of blocks, by the group's first height. */
+  /** The summary of each group of blocks, by the group's first height. */
   private final ConcurrentNavigableMap<Long, Fingerprints> fingerprints =
       new ConcurrentSkipListMap<>();
 

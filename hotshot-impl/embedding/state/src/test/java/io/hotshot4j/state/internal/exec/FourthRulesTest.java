@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What state rules version 4 changes, and that earlier rules stay as they were. */
+/** Tests the changes of state rules version 4, and that earlier rules stay as they were. */
 class FourthRulesTest {
   private static final Table<Owed, Long> OWED = Table.of("owed", Owed.class, Long.class);
   private static final Instant PRECISE = Instant.parse("2030-01-31T12:00:00.001999Z");

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * change at any time. A key is admitted only while it is in a valid line of that file. Thread-safe.
  */
 public final class ObserverList implements Predicate<PublicKey>, AutoCloseable {
-  /** What the help of an option says about the file. */
+  /** The text about the file in an option's help. */
   public static final String HELP =
       "File with the public keys of observers, one on each line, and # comments. Observers can read"
           + " the chain and submit transactions without a token. A changed file is reloaded within"

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The block sizes that a client carries, and those that its server relays. Thread-safe. */
 final class BlockSizes {
-  /** What a server that states no limits amounts to: it keeps those of the genesis. */
+  /** The limits of a server that states none, which are those of the genesis. */
   private static final EpochMessages.Limits UNSTATED = new EpochMessages.Limits(0, 0);
 
   // Written under the lock of this.

@@ -25,7 +25,7 @@ public record ServerIdentity(PublicKey key, Signature signature) {
   private static final String TAG = "hotshot4j/cdn/tls-key";
   private static final String ALGORITHM = "Ed25519";
 
-  /** What precedes an Ed25519 key in its X.509 encoding (RFC 8410), in hex. */
+  /** The bytes that precede an Ed25519 key in its X.509 encoding (RFC 8410), in hex. */
   private static final String X509_PREFIX = "302a300506032b6570032100";
 
   /** Returns what a server signs for a TLS key. It names no network, which may not exist yet. */

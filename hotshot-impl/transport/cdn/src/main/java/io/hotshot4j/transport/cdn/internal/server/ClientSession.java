@@ -34,7 +34,7 @@ final class ClientSession {
   private volatile KeyRole keyRole = KeyRole.UNKNOWN;
   private boolean contested;
 
-  // What a member has last named. Guarded by the lock of SharedServerState.
+  // A member's latest declaration. Guarded by the lock of SharedServerState.
   private KeyDigests named = KeyDigests.NONE;
   private @Nullable Epoch namedIn;
 
