@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.bench.load.Child;
 import io.hotshot4j.bench.load.LoadTransaction;
 import io.hotshot4j.bench.load.Outcomes;
+import io.hotshot4j.bench.load.Release8;
 import io.hotshot4j.bench.load.SocketTarget;
 import io.hotshot4j.bench.load.Workspace;
 import java.io.IOException;
@@ -34,7 +35,10 @@ final class EmbeddedNetwork implements Trips.Trip, Outcomes, AutoCloseable {
   EmbeddedNetwork(List<String> jars, List<String> flags) throws IOException {
     this.flags = flags;
     this.jars = jars;
-    String genesis = Connection.genesis(MEMBERS, Availability.ALL).encoded().toHex();
+    String genesis =
+        Release8.limitVersion(Connection.genesis(MEMBERS, Availability.ALL), jars)
+            .encoded()
+            .toHex();
     try {
       int cdn = start(Relay.class, genesis, Settings.TransportKind.cdn).readPort();
       for (int i = 0; i < MEMBERS; i++) {

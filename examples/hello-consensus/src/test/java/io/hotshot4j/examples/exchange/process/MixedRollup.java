@@ -19,6 +19,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -39,6 +41,9 @@ final class MixedRollup implements AutoCloseable {
 
   /** In the middle, so that each release has to post signatures of the other. */
   private static final int PAYER = 2;
+
+  private static final Pattern PENDING =
+      Pattern.compile("(?m)^hotshot_pool_transactions\\S* (\\S+)$");
 
   private final int firstPort = ProcessNetwork.firstOfFreePorts(3 * ALL);
   private final List<Program> processes = new ArrayList<>();
@@ -94,6 +99,23 @@ final class MixedRollup implements AutoCloseable {
 
   void stop(int node) {
     processes.get(node).stop(Eventually.LIMIT);
+  }
+
+  /** Holds consensus up until node 0 has so many pending transactions, by pausing two members. */
+  void gatherBacklog(int transactions, Runnable submit) {
+    List<Program> paused = processes.subList(2, 4);
+    paused.forEach(Program::pause);
+    try {
+      submit.run();
+      processes.getFirst().await("node 0 has a backlog", () -> pending(0) >= transactions);
+    } finally {
+      paused.forEach(Program::resume);
+    }
+  }
+
+  private double pending(int node) {
+    Matcher metric = PENDING.matcher(api(node).requiredText("/metrics"));
+    return metric.find() ? Double.parseDouble(metric.group(1)) : 0;
   }
 
   /** Starts a stopped node with this tree's packaged libraries, and waits until it is ready. */
@@ -197,6 +219,8 @@ final class MixedRollup implements AutoCloseable {
               "--protocol-version=4",
               "--operator-port=" + operatorPort(node),
               "--peer-observers=1",
+              "--min-transactions=8",
+              "--max-propose-time=50ms",
               "--retain=all"));
     } else {
       command.add("--first-start");

@@ -32,9 +32,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -57,7 +56,10 @@ class RollupUpgradeTest {
   /** The longest frame that the transports carry with blocks of 4 MiB. */
   private static final int FORMER_FRAME_BYTES = 7_488_000;
 
-  private static final int NOTE_BYTES = 1_000_000;
+  private static final int NOTE_BYTES = 950_000;
+
+  /** More than fit in a block, because some are forwarded to other leaders. */
+  private static final int NOTES = 20;
 
   @Test
   void everyMixDecidesAndSettlesAndEachCallRunsOnce(@TempDir Path directory) throws Exception {
@@ -175,26 +177,25 @@ class RollupUpgradeTest {
     BlockHeight fillABlock() {
       String note = "{\"Note\":{\"fee\":\"0\",\"text\":\"%s\"}}".formatted("x".repeat(NOTE_BYTES));
       Map<BlockHeight, Integer> bytes = new ConcurrentHashMap<>();
-      RollupClient single = clientOf(List.of(0)).build();
-      CompletableFuture<BlockHeight> filled = new CompletableFuture<>();
-      Runnable sender =
-          () -> {
-            while (!filled.isDone()) {
-              BlockHeight height = execute(single, client.signUnchecked(note));
-              if (bytes.merge(height, NOTE_BYTES, Integer::sum) > FORMER_FRAME_BYTES) {
-                filled.complete(height);
-              }
+      try (RollupClient single = clientOf(List.of(0)).build()) {
+        for (int attempt = 0; attempt < 6; attempt++) {
+          List<Request> notes =
+              Stream.generate(() -> client.signUnchecked(note)).limit(NOTES).toList();
+          try (ExecutorService senders = Executors.newVirtualThreadPerTaskExecutor()) {
+            rollup.gatherBacklog(
+                NOTES - 2,
+                () ->
+                    notes.forEach(it ->
+                        senders.execute(
+                            () -> bytes.merge(execute(single, it), NOTE_BYTES, Integer::sum))));
+          }
+          for (Map.Entry<BlockHeight, Integer> block : bytes.entrySet()) {
+            if (block.getValue() > FORMER_FRAME_BYTES) {
+              return block.getKey();
             }
-          };
-      // A leader's blocks double only while they are full, so one node gets a backlog.
-      try (single;
-          ExecutorService senders = Executors.newVirtualThreadPerTaskExecutor()) {
-        IntStream.range(0, 24)
-            .mapToObj(_ -> CompletableFuture.runAsync(sender, senders))
-            .forEach(it ->
-                it.whenComplete((_, failure) ->
-                    Optional.ofNullable(failure).ifPresent(filled::completeExceptionally)));
-        return filled.orTimeout(3, TimeUnit.MINUTES).join();
+          }
+        }
+        throw new ScenarioException("no block has exceeded the former frames");
       } finally {
         System.out.println("bytes of notes by height: " + new TreeMap<>(bytes));
       }

@@ -304,7 +304,7 @@ class SequencerGatewayTest {
   @Test
   void whatFitsInNoBlockIsRefusedBeforeTheStart() {
     SequencerGateway large = gateway(PoolLimits.defaults());
-    large.learned(GENESIS.withMaxBlockBytes(2000), GENESIS.committee().member(0).key());
+    large.submissions().learn(GENESIS.withMaxBlockBytes(2000).limits());
     assertEquals(SubmitResult.ACCEPTED, submit(large, ofLength(1992)));
     assertEquals(SubmitResult.TOO_LARGE, submit(large, ofLength(1993)));
   }

@@ -12,6 +12,7 @@ import java.util.List;
  */
 public final class Release8 {
   private static final int STATE_RULES = 3;
+  private static final int PROTOCOL_VERSION = 3;
 
   private Release8() {}
 
@@ -21,12 +22,17 @@ public final class Release8 {
         .anyMatch(entry -> new File(new File(entry).getParent(), "hotshot-api-0.8.0.jar").isFile());
   }
 
+  /** Returns a genesis with the newest protocol version that these jars can run. */
+  public static Genesis limitVersion(Genesis genesis, List<String> jars) {
+    return isIn(jars) ? genesis.withProtocolVersion(PROTOCOL_VERSION) : genesis;
+  }
+
   /** Returns a state machine's genesis in the newest form that these jars can run. */
   public static Genesis limitRules(Genesis genesis, List<String> jars) {
     int machineVersion = GenesisRulesAndMachineVersion.of(genesis).machineVersion();
     return isIn(jars)
         ? new GenesisRulesAndMachineVersion(STATE_RULES, machineVersion)
-            .applyTo(GenesisL1.unnamed(genesis))
+            .applyTo(GenesisL1.unnamed(limitVersion(genesis, jars)))
         : genesis;
   }
 }
