@@ -214,6 +214,10 @@ final class MixedRollup implements AutoCloseable {
                 "--peer-port=" + (firstPeerPort + node),
                 "--peers=127.0.0.1:" + firstPeerPort + ",127.0.0.1:" + (firstPeerPort + 1)));
     if (upgraded.contains(node)) {
+      // Without the optimizing compiler, a leader decodes too few large calls in its time.
+      command.addAll(
+          command.indexOf("-cp"),
+          List.of("@" + Program.launchers().resolve("jvm.options"), "-XX:TieredStopAtLevel=4"));
       command.addAll(
           List.of(
               "--protocol-version=4",

@@ -380,6 +380,9 @@ interface Scalar extends Shape {
     }
 
     private static String escape(String text) {
+      if (isPlain(text)) {
+        return text;
+      }
       StringBuilder out = new StringBuilder(wellFormed(text).length());
       for (int i = 0; i < text.length(); i++) {
         char c = text.charAt(i);
@@ -393,6 +396,9 @@ interface Scalar extends Shape {
     }
 
     private static String unescape(String text) {
+      if (isPlain(text)) {
+        return text;
+      }
       StringBuilder out = new StringBuilder();
       for (int i = 0; i < text.length(); ) {
         if (!needsEscape(text.charAt(i))) {
@@ -405,6 +411,16 @@ interface Scalar extends Shape {
         }
       }
       return out.toString();
+    }
+
+    /** Returns whether a string is its own encoding, as most are, and so needs no copy. */
+    private static boolean isPlain(String text) {
+      for (int i = 0; i < text.length(); i++) {
+        if (needsEscape(text.charAt(i))) {
+          return false;
+        }
+      }
+      return true;
     }
 
     private static boolean needsEscape(char c) {
