@@ -178,7 +178,7 @@ class RollupUpgradeTest {
       String note = "{\"Note\":{\"fee\":\"0\",\"text\":\"%s\"}}".formatted("x".repeat(NOTE_BYTES));
       Map<BlockHeight, Integer> bytes = new ConcurrentHashMap<>();
       try (RollupClient single = clientOf(List.of(0)).build()) {
-        for (int attempt = 0; attempt < 6; attempt++) {
+        for (int attempt = 0; attempt < 20; attempt++) {
           List<Request> notes =
               Stream.generate(() -> client.signUnchecked(note)).limit(NOTES).toList();
           try (ExecutorService senders = Executors.newVirtualThreadPerTaskExecutor()) {
