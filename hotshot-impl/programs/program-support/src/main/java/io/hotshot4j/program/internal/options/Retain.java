@@ -14,6 +14,8 @@ import picocli.CommandLine.TypeConversionException;
  * @param age the age of the oldest block, if that is the limit
  */
 public record Retain(long blocks, Optional<Duration> age) {
+  public static final Retain ALL = new Retain(NodeOptions.RETAIN_ALL, Optional.empty());
+
   public static final String HELP =
       "Blocks to retain, with their transactions: 'all', a number of recent blocks such as"
           + " 1000000 (at least 1000), or a duration such as 30d or 90min (at least 1h). Older blocks"
@@ -28,7 +30,7 @@ public record Retain(long blocks, Optional<Duration> age) {
     public Retain convert(String value) {
       String text = value.trim().toLowerCase(Locale.ROOT);
       if (text.equals("all")) {
-        return new Retain(NodeOptions.RETAIN_ALL, Optional.empty());
+        return ALL;
       }
       if (value.trim().matches("[0-9.]+\\s*M")) {
         throw new TypeConversionException(

@@ -170,6 +170,10 @@ final class RollupNode implements AutoCloseable {
           .ifPresentOrElse(
               age -> node.with(new AgeRetention(age)),
               () -> node.options(it -> it.withRetainedBlocks(retain.blocks())));
+      if (retain.equals(Retain.ALL)) {
+        // An empty archive then executes every block, instead of beginning at a snapshot.
+        node.engine(it -> it.retainedHistory((_, _) -> true));
+      }
     }
     return node.home(home)
         .readAhead(given.simulates)
