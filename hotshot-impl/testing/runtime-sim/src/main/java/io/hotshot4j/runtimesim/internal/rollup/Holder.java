@@ -32,6 +32,9 @@ abstract sealed class Holder permits User, ContractWallet {
   /** How long a request is valid, and how long its answer is awaited. */
   static final Duration LIFETIME = Duration.ofSeconds(40);
 
+  /** The most unpaid claims of a page that it leaves to its wallet. */
+  private static final int CLAIMS_IN_TURN = 4;
+
   final World world;
   final Dice dice;
   final Workload.Wallet account;
@@ -121,6 +124,7 @@ abstract sealed class Holder permits User, ContractWallet {
       Optional<Rollup<?>> node = world.anyReady();
       for (long from = 0; node.isPresent(); ) {
         List<Claim> page = node.get().claims("0x" + account.address().toHex(), from);
+        sendBacklog(page);
         for (Claim claim : page) {
           collect(claim);
           from = claim.withdrawal().index() + 1;
@@ -130,6 +134,25 @@ abstract sealed class Holder permits User, ContractWallet {
     } catch (RequestException | SimScheduler.Gone e) {
       trouble = e.toString();
     }
+  }
+
+  /**
+   * A wallet waits for L1's finality after each claim, so a burst of withdrawals would occupy it
+   * for longer than {@link World#PATIENCE}. Anyone may claim, so another account sends the later
+   * ones at once. The wallet still confirms each of them.
+   */
+  private void sendBacklog(List<Claim> page) {
+    List<Long> paid =
+        world.l1.latest().payments(world.bridge).stream().map(Ledger.Payment::index).toList();
+    page.stream()
+        .filter(it -> !paid.contains(it.withdrawal().index()))
+        .skip(CLAIMS_IN_TURN)
+        .forEach(this::sendWithoutWallet);
+  }
+
+  private void sendWithoutWallet(Claim claim) {
+    world.l1.transact(
+        World.address("deployer"), world.bridge, StateBridgeContract.claim(claim), BigInteger.ZERO);
   }
 
   private void collect(Claim claim) throws InterruptedException {
@@ -148,11 +171,7 @@ abstract sealed class Holder permits User, ContractWallet {
   /** Sends an earlier claim again, without the wallet's checks. */
   final void repeatClaim() {
     if (!claims.isEmpty()) {
-      world.l1.transact(
-          World.address("deployer"),
-          world.bridge,
-          StateBridgeContract.claim(dice.pick(List.copyOf(claims))),
-          BigInteger.ZERO);
+      sendWithoutWallet(dice.pick(List.copyOf(claims)));
       world.count("repeated claims");
     }
   }
