@@ -50,10 +50,15 @@ record Lulls(World world, Upgrades upgrades) {
     return Plan.SHORT_DELAY.dividedBy(2).minus(world.seconds(1, 120));
   }
 
-  /** Waits until the chain has recovered from the last event, and then for any time. */
+  /**
+   * Waits until the chain has recovered from the last event, and then for any time. A new anchor is
+   * not enough: all interruptions count as one while a message waits (B10 in doc/spec/bridges.md).
+   */
   private void awaitConfirmation() throws InterruptedException {
     long now = world.time.currentTimeMillis() / 1000;
-    world.await("a new anchor", () -> world.exit().orElseThrow().anchorTime() >= now);
+    world.await(
+        "a new anchor that has delivered the earlier messages",
+        () -> world.exit().orElseThrow().freezableAt() >= now + Plan.SHORT_DELAY.toSeconds());
     world.sleep(0, 60);
   }
 }

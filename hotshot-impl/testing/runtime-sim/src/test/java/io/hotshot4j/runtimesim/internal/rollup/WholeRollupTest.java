@@ -24,8 +24,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class WholeRollupTest {
+  /** A backlog of claims, and a message that waits from one lull until the next. */
+  private static final long[] REGRESSIONS = {1_799_549_700_000_048L, 1_799_549_700_000_214L};
+
   static LongStream seeds() {
-    return LongStream.range(Scenes.SEED, Scenes.SEED + 6);
+    return LongStream.concat(
+        LongStream.range(Scenes.SEED, Scenes.SEED + 6), LongStream.of(REGRESSIONS));
   }
 
   @ParameterizedTest(name = "seed {0}")
