@@ -61,6 +61,12 @@ public record Ruleset(
 
   /** Returns the first reason not to vote, if any. */
   public Optional<String> objectionToVote(Ballot ballot) {
-    return voting.stream().flatMap(rule -> rule.objection(ballot).stream()).findFirst();
+    for (VoteRule rule : voting) {
+      Optional<String> objection = rule.objection(ballot);
+      if (objection.isPresent()) {
+        return objection;
+      }
+    }
+    return Optional.empty();
   }
 }
