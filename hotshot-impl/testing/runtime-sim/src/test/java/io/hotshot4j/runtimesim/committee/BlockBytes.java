@@ -11,7 +11,6 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
-import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.BlockResponse;
@@ -103,8 +102,7 @@ public final class BlockBytes {
                 keys.stream()
                     .map(it -> Settlement.seat(new Member(it.publicKey(), 1), it))
                     .toList())
-            .withAvailability(new Availability(daCommittee))
-            .withProtocolVersion(SigningDomain.DA_SETTLEMENT_VERSION);
+            .withAvailability(new Availability(daCommittee));
     Dice dice = Dice.of(1);
     Universe universe = new Universe(dice.split(), null);
     universe.faults.heal();

@@ -241,7 +241,14 @@ final class Clients {
   }
 
   private void onFailure(Operation operation, @Nullable Throwable failure, FaultyBackend backend) {
-    if (failure instanceof RequestException known) {
+    if (failure instanceof RequestException busy
+        && busy.reason() == RequestException.Reason.BUSY
+        && cluster.raises) {
+      // Only blocks of a few calls can be overloaded. A definite refusal must have no effect.
+      if (!busy.isInDoubt()) {
+        answer(operation, Status.FAILED, OptionalLong.empty());
+      }
+    } else if (failure instanceof RequestException known) {
       Event event =
           switch (known.reason()) {
             // Under the second rules, the state does not tell an exception from a refusal.

@@ -84,7 +84,7 @@ final class Cluster {
   final LimitsChecker limits;
   final Attacks attacks = new Attacks();
   final Map<BlockHeight, Hash> chain = new HashMap<>();
-  private final boolean raises;
+  final boolean raises;
   private final int leaver;
   private final List<Server> servers = new ArrayList<>();
   private final Committee nextCommittee;
