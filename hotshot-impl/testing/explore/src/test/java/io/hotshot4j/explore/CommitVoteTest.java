@@ -96,8 +96,8 @@ class CommitVoteTest {
 
   @Test
   void rejectsVersionsThatCannotBeExplored() {
-    rejects("1 or 2, not 3", () -> THREE_VIEWS.withVersion(3));
-    rejects("set replaced", () -> THREE_VIEWS.across(Change.of(2, 0)));
+    rejects("1 to 4, not 5", () -> THREE_VIEWS.withVersion(5));
+    rejects("set replaced", () -> THREE_VIEWS.withVersion(4).across(Change.of(2, 0)));
     Bounds old = Bounds.of(3).withMutant(Mutant.COMMIT_VOTE_AFTER_TIMEOUT);
     rejects("set version=2", () -> new Explorer(old, System.out::println).run());
   }
