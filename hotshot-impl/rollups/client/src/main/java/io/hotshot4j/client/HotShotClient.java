@@ -317,11 +317,11 @@ public final class HotShotClient implements AutoCloseable {
 
   /**
    * Returns the length of the largest payload that fits into a block of the latest verified epoch.
-   * Nodes may accept less.
+   * Nodes may accept less. It sends no request, so call {@link #epochs} to learn of raised limits.
    */
   public int maxPayloadBytes() {
     // A block also holds the number of transactions and the length of each.
-    return epochs().latest().limits().maxBlockBytes()
+    return network.finality().epochs().latest().limits().maxBlockBytes()
         - 2 * Integer.BYTES
         - NamespacedTransaction.PREFIX_LENGTH;
   }

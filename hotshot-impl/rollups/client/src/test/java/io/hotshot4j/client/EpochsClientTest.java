@@ -124,6 +124,7 @@ class EpochsClientTest {
             .raise(new BlockLimits(8 << 20, 10_000))
             .add(large);
     try (HotShotClient client = HotShotClient.of(small, List.of(node(raised).uri()), TIMEOUTS)) {
+      assertEquals(1024 - 16, client.maxPayloadBytes(), "it asks no node");
       requireTruth(client, raised, 3);
       requireTruth(client, raised, 0);
       assertEquals((8 << 20) - 16, client.maxPayloadBytes());
