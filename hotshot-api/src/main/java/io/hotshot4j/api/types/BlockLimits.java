@@ -15,7 +15,7 @@ public record BlockLimits(int maxBlockBytes, int maxTransactions) {
   /**
    * The highest number to which {@link #maxTransactions} can be raised. A genesis may name more.
    */
-  public static final int MOST_TRANSACTIONS = 1_000_000;
+  public static final int MAX_TRANSACTIONS = 1_000_000;
 
   static final int ENCODED_LENGTH = 2 * Integer.BYTES;
 

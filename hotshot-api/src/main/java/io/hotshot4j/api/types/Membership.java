@@ -136,11 +136,10 @@ public final class Membership {
     if (!next.covers(limits)) {
       return Optional.of("limits can only rise, but %s would become %s".formatted(limits, next));
     }
-    if (next.maxTransactions()
-        > Math.max(limits.maxTransactions(), BlockLimits.MOST_TRANSACTIONS)) {
+    if (next.maxTransactions() > Math.max(limits.maxTransactions(), BlockLimits.MAX_TRANSACTIONS)) {
       return Optional.of(
           "the limit on transactions can rise to at most %d, not %d"
-              .formatted(BlockLimits.MOST_TRANSACTIONS, next.maxTransactions()));
+              .formatted(BlockLimits.MAX_TRANSACTIONS, next.maxTransactions()));
     }
     return protocolVersion() < SigningDomain.LIMITS_VERSION
         ? Optional.of(

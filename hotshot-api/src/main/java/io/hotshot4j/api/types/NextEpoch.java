@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the last block of an epoch declares about the next one: its committee, its protocol version,
+ * The next epoch, as the last block of an epoch declares it: its committee, its protocol version,
  * and its limits if they rise.
  *
  * <p>The encoding also names a certificate scheme, and has room for a registration per member:

@@ -129,7 +129,7 @@ class AdmissionTest {
     assertTrue(node.status().lastRejection().orElseThrow().contains("frame of 16777216 bytes"));
     assertEquals(
         Admission.BANNED,
-        engine.onFrame(peer(1), ByteBuffer.allocate(WireLimits.MOST_FRAME_BYTES + 1)));
+        engine.onFrame(peer(1), ByteBuffer.allocate(WireLimits.MAX_RAISED_FRAME_BYTES + 1)));
   }
 
   private HotShotNode startWithProblem(int index) {

@@ -165,7 +165,7 @@ public final class TypesFuzz {
                 "the limits fall to " + after);
             require(
                 after.maxBlockBytes() <= Genesis.MOST_BLOCK_BYTES
-                    && after.maxTransactions() <= BlockLimits.MOST_TRANSACTIONS,
+                    && after.maxTransactions() <= BlockLimits.MAX_TRANSACTIONS,
                 "the limits rise to " + after);
           }
         });

@@ -109,7 +109,7 @@ public final class Proposal {
   }
 
   /**
-   * Raises the number of transactions in a block, to at most {@link BlockLimits#MOST_TRANSACTIONS}.
+   * Raises the number of transactions in a block, to at most {@link BlockLimits#MAX_TRANSACTIONS}.
    */
   public Proposal maxTransactions(int count) {
     return raise(now -> now.withMaxTransactions(count));

@@ -84,7 +84,7 @@ class MeshLimitsTest {
     unidentified.awaitEnd(4_000);
     for (MeshTrafficLane lane : MeshTrafficLane.values()) {
       int longest =
-          lane == MeshTrafficLane.CONTROL ? MeshWireFormat.CONTROL_BYTES : FrameLimit.MOST_BYTES;
+          lane == MeshTrafficLane.CONTROL ? MeshWireFormat.CONTROL_BYTES : FrameLimit.MAX_BYTES;
       RawPeer member = join(1, lane);
       member.write(claim(longest + MeshWireFormat.PREFIX_BYTES + 1));
       member.awaitEnd(4_000);

@@ -91,7 +91,7 @@ public record NetworkComponents(
       return Optional.empty();
     }
     String reason = "frame of " + frame.remaining() + " bytes, at most " + limit + " allowed";
-    if (frame.remaining() > WireLimits.MOST_FRAME_BYTES) {
+    if (frame.remaining() > WireLimits.MAX_RAISED_FRAME_BYTES) {
       rejections.add(from, reason);
       return Optional.of(Admission.BANNED);
     }

@@ -31,7 +31,7 @@ public record WireLimits(int payloadBytes, int controlBytes, int firstPayloadByt
   private static final int MAX_CONTROL_BYTES = 8 << 20;
 
   /** The length that no frame exceeds, whatever the limits and the committee of its epoch are. */
-  public static final int MOST_FRAME_BYTES = Genesis.MOST_BLOCK_BYTES + MAX_CONTROL_BYTES;
+  public static final int MAX_RAISED_FRAME_BYTES = Genesis.MOST_BLOCK_BYTES + MAX_CONTROL_BYTES;
 
   /** Creates the limits of a first epoch. */
   public WireLimits(int payloadBytes, int controlBytes) {

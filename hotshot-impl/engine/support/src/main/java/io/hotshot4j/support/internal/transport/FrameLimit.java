@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** The maximum frame length of a transport, which rises with the size of blocks. Thread-safe. */
 public final class FrameLimit {
   /** The length for the largest blocks. A peer in a later epoch may send frames up to this long. */
-  public static final int MOST_BYTES = forBlocksOf(Genesis.MOST_BLOCK_BYTES);
+  public static final int MAX_BYTES = forBlocksOf(Genesis.MOST_BLOCK_BYTES);
 
   /** Enough for a block's header and the certificates of the largest committee. */
   private static final int ENVELOPE_BYTES = 4 << 20;

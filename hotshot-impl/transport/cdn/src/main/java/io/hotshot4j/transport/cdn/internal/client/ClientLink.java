@@ -176,7 +176,7 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
       accepted = true;
       decoder.trust(owner::longestFrame);
       if (lane == CdnTrafficLane.BULK) {
-        decoder.skipUpTo(CdnWireFormat.limitAfter(CdnWireFormat.MOST_PAYLOAD));
+        decoder.skipUpTo(CdnWireFormat.limitAfter(CdnWireFormat.MAX_RAISED_PAYLOAD));
       }
       owner.onAccepted(this, given);
     } else {

@@ -343,7 +343,7 @@ public final class RelayClient implements AutoCloseable {
   }
 
   private void deliver(ClientLink link, ByteBuf frame) throws DecodeException {
-    RelayHeader header = RelayHeader.of(frame, CdnWireFormat.MOST_PAYLOAD);
+    RelayHeader header = RelayHeader.of(frame, CdnWireFormat.MAX_RAISED_PAYLOAD);
     if (header.payloadLength() > transport.maxFrameLength()) {
       return; // Only a later epoch than this node's allows it.
     }

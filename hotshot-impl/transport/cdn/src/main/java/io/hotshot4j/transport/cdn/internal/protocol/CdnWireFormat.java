@@ -42,7 +42,7 @@ public final class CdnWireFormat {
   public static final int LIMIT_AFTER = limitAfter(MAX_PAYLOAD);
 
   /** The maximum payload length for the largest blocks that an epoch can allow. */
-  public static final int MOST_PAYLOAD = maxPayload(Genesis.MOST_BLOCK_BYTES);
+  public static final int MAX_RAISED_PAYLOAD = maxPayload(Genesis.MOST_BLOCK_BYTES);
 
   /**
    * The number of full blocks that a server's direct memory should hold. With less, the pool for

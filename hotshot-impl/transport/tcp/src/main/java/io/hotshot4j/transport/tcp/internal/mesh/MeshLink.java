@@ -340,7 +340,7 @@ final class MeshLink extends ChannelInboundHandlerAdapter implements ConnectionL
       decoder.trust(() -> MeshWireFormat.CONTROL_BYTES + MeshWireFormat.PREFIX_BYTES);
     } else {
       decoder.trust(() -> shared.frameLimit().bytes() + MeshWireFormat.PREFIX_BYTES);
-      decoder.skipUpTo(FrameLimit.MOST_BYTES + MeshWireFormat.PREFIX_BYTES);
+      decoder.skipUpTo(FrameLimit.MAX_BYTES + MeshWireFormat.PREFIX_BYTES);
     }
     if (purpose.isEmpty()) {
       sayHello(lane, Optional.of(hello.key()), statedEpoch);

@@ -145,7 +145,7 @@ public final class BroadcastAssembler {
   }
 
   public void onManifest(PeerId origin, Bytes body) throws DecodeException {
-    BroadcastManifest manifest = BroadcastManifest.decode(body, FrameLimit.MOST_BYTES);
+    BroadcastManifest manifest = BroadcastManifest.decode(body, FrameLimit.MAX_BYTES);
     if (!manifest.recipients().contains(self)) {
       throw new DecodeException("a manifest does not name its recipient");
     }
@@ -174,7 +174,7 @@ public final class BroadcastAssembler {
    * Used when this node does not know the sender as a member.
    */
   public void decline(PeerId origin, Bytes body) throws DecodeException {
-    BroadcastManifest manifest = BroadcastManifest.decode(body, FrameLimit.MOST_BYTES);
+    BroadcastManifest manifest = BroadcastManifest.decode(body, FrameLimit.MAX_BYTES);
     if (fits(manifest)) {
       askForWhole(origin, manifest);
     }

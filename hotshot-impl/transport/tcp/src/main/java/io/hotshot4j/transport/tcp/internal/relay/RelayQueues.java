@@ -206,7 +206,7 @@ public final class RelayQueues {
       throws DecodeException {
     int longest =
         RelayEnvelope.HEADER_BYTES
-            + (lane == MeshTrafficLane.BULK ? FrameLimit.MOST_BYTES : MeshWireFormat.CONTROL_BYTES);
+            + (lane == MeshTrafficLane.BULK ? FrameLimit.MAX_BYTES : MeshWireFormat.CONTROL_BYTES);
     if (envelope.length() > longest) {
       throw new DecodeException(
           "an envelope has " + envelope.length() + " bytes, and at most " + longest + " fit");

@@ -134,7 +134,7 @@ class PiecesTest {
     byte[] block = new byte[Genesis.MOST_BLOCK_BYTES];
     new Random(0).nextBytes(block);
     underWay.clear();
-    longest = FrameLimit.MOST_BYTES;
+    longest = FrameLimit.MAX_BYTES;
     splitter.send(ByteBuffer.wrap(block), RECIPIENTS);
     carry(sent -> sent.from().equals(ORIGIN) || sent.to().equals(LAST));
     assertEquals(0, wholeFrames);

@@ -154,7 +154,7 @@ class RelayQueuesTest implements RelayQueues.Links {
     longest = LONGEST;
     pass(1, 2, MeshTrafficLane.BULK, BLOCK, 1);
     assertEquals(List.of(LONGEST), lengths());
-    Bytes impossible = Bytes.wrap(new byte[FrameLimit.MOST_BYTES + RelayEnvelope.HEADER_BYTES + 1]);
+    Bytes impossible = Bytes.wrap(new byte[FrameLimit.MAX_BYTES + RelayEnvelope.HEADER_BYTES + 1]);
     assertThrows(DecodeException.class, () -> pass(1, 2, MeshTrafficLane.BULK, impossible, 1));
   }
 }
