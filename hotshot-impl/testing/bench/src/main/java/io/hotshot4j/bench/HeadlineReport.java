@@ -115,7 +115,10 @@ record HeadlineReport(Samples samples) {
     return missing;
   }
 
-  /** Returns the README's table, which has no figure of cold JVMs or of a disturbed start. */
+  /**
+   * Returns the README's table, which has no rate of cold JVMs and no figure of a disturbed start.
+   * Latencies are always given: on idle processors, even a little compiling is a large share.
+   */
   private String summary() {
     MarkdownTable table = new MarkdownTable();
     summary(table, "Rollup, wallet calls over HTTP", state, CallRun.RATE, "–");
@@ -137,17 +140,24 @@ record HeadlineReport(Samples samples) {
         missing().isEmpty()
             && ofAllStarts(OTHER_LOAD).stream()
                 .allMatch(load -> load <= Series.TOLERATED_OTHER_LOAD);
-    return "%s\nMedians of undisturbed, interleaved starts (%s each) with warm JVMs, on %s.\n"
+    return "%s\nMedians of undisturbed, interleaved starts (%s each), after a warm-up, on %s.\n"
         .formatted(table, (hasAll ? "" : "up to ") + samples.text(ROUNDS), samples.text("Machine"));
   }
 
   private void summary(MarkdownTable table, String title, Start own, String figure, Start peer) {
-    String other = wasCold(peer.key(figure)) ? "Not warm" : rounded(peer, figure);
+    String other = rounded(peer, figure);
+    if (wasCold(peer.key(figure))) {
+      other = "Not warm";
+    } else if (undisturbed(peer, figure).isEmpty()
+        && !samples.numbers(peer.key(figure)).isEmpty()) {
+      other = "No undisturbed start";
+    }
     summary(table, title, own, figure, other + (peer == etcd ? " (etcd)" : " (Aeron Cluster)"));
   }
 
   private void summary(MarkdownTable table, String title, Start own, String figure, String other) {
-    if (!wasCold(own.key(figure)) && !undisturbed(own, figure).isEmpty()) {
+    boolean isLatency = figure.equals(LONE) || figure.equals(STEADY);
+    if ((isLatency || !wasCold(own.key(figure))) && !undisturbed(own, figure).isEmpty()) {
       table
           .row()
           .cell("Load", title)

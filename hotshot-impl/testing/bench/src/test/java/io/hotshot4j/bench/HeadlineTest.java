@@ -96,7 +96,7 @@ class HeadlineTest {
         | Sequencer, latency when idle | 9.0 ms | 3.0 ms (etcd) |
         | Sequencer, latency at 100 tx/s | 80 ms | 2.0 ms (etcd) |
 
-        Medians of undisturbed, interleaved starts (3 each) with warm JVMs, on a laptop.
+        Medians of undisturbed, interleaved starts (3 each), after a warm-up, on a laptop.
 
         %safter
         """
@@ -187,6 +187,22 @@ class HeadlineTest {
     render();
     assertContains(read(RESULTS), "in memory, tx/s | Aeron Cluster | None: it was not warm |");
     assertContains(read(README), "| 100,000 tx/s | Not warm (Aeron Cluster) |");
+  }
+
+  @Test
+  void theReadmeSaysThatEveryStartOfAPeerWasDisturbed() throws IOException {
+    threeRounds();
+    rounds("aeronDurable: other load, %", 9, 9, 9);
+    render();
+    assertContains(read(README), "| 60,000 tx/s | No undisturbed start (Aeron Cluster) |");
+  }
+
+  @Test
+  void theReadmeKeepsALatencyWhateverTheCompilersShare() throws IOException {
+    threeRounds();
+    rounds("defaults: lone, JIT %", 25, 25, 25);
+    render();
+    assertContains(read(README), "latency when idle | 9.0 ms | 3.0 ms (etcd) |");
   }
 
   @Test
