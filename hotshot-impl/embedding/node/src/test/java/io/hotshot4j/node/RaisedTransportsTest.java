@@ -24,6 +24,7 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.runtime.HotShot;
 import io.hotshot4j.runtime.NextStart;
 import io.hotshot4j.storage.MemoryStorage;
@@ -44,7 +45,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -145,33 +145,28 @@ class RaisedTransportsTest {
     return mesh;
   }
 
-  private static void await(BooleanSupplier condition) throws InterruptedException {
-    while (!condition.getAsBoolean()) {
-      Thread.sleep(20);
-    }
-  }
-
-  private void raiseAndSyncANewNode(IntFunction<Transport> transports) throws InterruptedException {
+  private void raiseAndSyncANewNode(IntFunction<Transport> transports) {
     wanted = 1;
     Filler member = new Filler();
     start(0, member, transports.apply(0));
     start(1, new Filler(), transports.apply(1));
-    await(() -> member.largeBlocks.get() > 0);
+    Eventually.until("a member decides a large block", () -> member.largeBlocks.get() > 0);
 
     wanted = member.largeBlocks.get() + 3;
     Filler newcomer = new Filler();
     HotShotNode node = start(2, newcomer, transports.apply(2));
-    await(() -> newcomer.largeBlocks.get() >= wanted);
+    Eventually.until(
+        "the new node has all large blocks", () -> newcomer.largeBlocks.get() >= wanted);
     assertEquals(RAISED, node.epochStatus().membership().limits().maxBlockBytes());
   }
 
   @Test
-  void largeBlocksPassTheMeshAndReachANewNode() throws InterruptedException {
+  void largeBlocksPassTheMeshAndReachANewNode() {
     raiseAndSyncANewNode(this::mesh);
   }
 
   @Test
-  void largeBlocksPassTheCdnAndReachANewNode() throws InterruptedException, IOException {
+  void largeBlocksPassTheCdnAndReachANewNode() throws IOException {
     CdnServerOptions options =
         CdnServerOptions.of(0, 2).withStartDelay(Duration.ZERO).withGenesis(genesis);
     CdnServer server =
@@ -185,7 +180,7 @@ class RaisedTransportsTest {
   }
 
   @Test
-  void aTransportThatIgnoresTheLimitHoldsUpTheRaise() throws InterruptedException {
+  void aTransportThatIgnoresTheLimitHoldsUpTheRaise() {
     start(0, new Filler(), mesh(0));
     Transport fixed =
         new ForwardingTransport(mesh(1)) {
@@ -196,7 +191,7 @@ class RaisedTransportsTest {
   }
 
   @Test
-  void aTransportsProblemHoldsUpTheRaise() throws InterruptedException {
+  void aTransportsProblemHoldsUpTheRaise() {
     start(0, new Filler(), mesh(0));
     Transport limited =
         new ForwardingTransport(mesh(1)) {
@@ -208,12 +203,14 @@ class RaisedTransportsTest {
     assertHoldsUpTheRaise(limited, "its broker is too small for 8388608");
   }
 
-  private void assertHoldsUpTheRaise(Transport transport, String reason)
-      throws InterruptedException {
+  private void assertHoldsUpTheRaise(Transport transport, String reason) {
     HotShotNode node = start(1, new Filler(), transport);
-    await(() -> node.epochStatus().change().filter(it -> it.ready().size() == 1).isPresent());
+    Eventually.until(
+        "one member is ready",
+        () -> node.epochStatus().change().filter(it -> it.ready().size() == 1).isPresent());
     long height = node.status().decidedHeight().value();
-    await(() -> node.status().decidedHeight().value() > height + 3);
+    Eventually.until(
+        "more blocks are decided", () -> node.status().decidedHeight().value() > height + 3);
     String obstacle = node.epochStatus().change().orElseThrow().obstacle().orElseThrow();
     assertTrue(obstacle.contains(reason), obstacle);
     assertEquals(genesis.limits(), node.epochStatus().membership().limits());
