@@ -158,6 +158,12 @@ public final class BlockExecutor<R> {
     public PublicKey client() {
       return sender.orElseThrow(() -> new IllegalStateException("only a call has a client"));
     }
+
+    /** Returns only the height, because the text of a lambda differs between nodes. */
+    @Override
+    public String toString() {
+      return "block " + height();
+    }
   }
 
   /** A method of the state machine. */

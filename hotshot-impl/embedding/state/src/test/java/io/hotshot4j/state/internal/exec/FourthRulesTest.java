@@ -114,6 +114,13 @@ class FourthRulesTest {
     return chain.state.commitment();
   }
 
+  /** An event or a result may have this text, and members must agree on both. */
+  @Test
+  void aBlockHasTheSameTextOnEveryNode() {
+    Chain chain = new Chain(Chain.FOURTH, (_, _, block) -> Outcome.done("in " + block));
+    assertEquals("in block 1", chain.run("where").getFirst().result());
+  }
+
   @ParameterizedTest
   @CsvSource({
     "beginBlock, true",
