@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.cli.Converters;
+import io.hotshot4j.program.internal.cli.GenesisL1Arguments;
 import io.hotshot4j.program.internal.commands.NewGenesisProgram;
 import io.hotshot4j.program.internal.options.NodeConverters;
 import io.hotshot4j.settlement.Settlement;
@@ -53,6 +54,15 @@ final class GenesisProgram extends NewGenesisProgram {
               + " others store shares. [default: all members store all payloads]")
   private @Nullable Integer daCommittee;
 
+  @Option(
+      names = "--l1-chain-id",
+      paramLabel = "ID",
+      converter = GenesisL1Arguments.ChainId.class,
+      description =
+          "Chain id of the only L1 on which contracts for the network can be deployed, such as 1"
+              + " for Ethereum's main network. [default: any L1]")
+  private @Nullable Long l1ChainId;
+
   @Override
   protected Genesis genesis(List<Seat> seats) {
     if (daCommittee != null && daCommittee > seats.size()) {
@@ -60,7 +70,11 @@ final class GenesisProgram extends NewGenesisProgram {
           "--da-committee is %s, but must be at most the number of members, %s"
               .formatted(daCommittee, seats.size()));
     }
-    return Settlement.genesisWithoutL1(seats)
+    Genesis genesis =
+        l1ChainId == null
+            ? Settlement.genesisWithoutL1(seats)
+            : Settlement.genesis(seats, l1ChainId);
+    return genesis
         .withChainId(chainId)
         .withMaxTransactions(maxTransactions)
         .withMaxBlockBytes(maxBlockBytes)

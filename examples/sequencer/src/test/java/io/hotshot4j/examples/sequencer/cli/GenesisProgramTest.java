@@ -80,10 +80,17 @@ class GenesisProgramTest {
         GenesisFile.read(file));
   }
 
+  @Test
+  void namesTheOnlyL1() {
+    genesis("--chain-id 7 --l1-chain-id 1 ~/a.json ~/b.json");
+    assertEquals(Settlement.genesis(seats, 1).withChainId(7), GenesisFile.read(file));
+  }
+
   @ParameterizedTest
   @CsvSource({
     "--da-committee 2 ~/a.json, at most the number of members",
     "--max-block-size 17M ~/a.json, from 1M to 16M",
+    "--l1-chain-id 0 ~/a.json, from 1",
     "~/a.json ~/a.json, twice",
     "~/a/key.pem, an entry from",
     "~/absent.json, cannot read"
