@@ -36,6 +36,7 @@ final class AeronSettings {
    */
   private static final int DATA_MTU = 65_504;
 
+  private static final String INGRESS_CHANNEL = "aeron:udp?term-length=4m|mtu=" + DATA_MTU;
   private static final int SOCKET_BUFFER = 2 << 20;
   private static final String HOST = "localhost:";
 
@@ -128,7 +129,7 @@ final class AeronSettings {
         .clusterDir(clusterDirectory())
         .clusterMemberId(setup.index())
         .clusterMembers(members())
-        .ingressChannel("aeron:udp?term-length=4m|mtu=" + DATA_MTU)
+        .ingressChannel(INGRESS_CHANNEL)
         .logChannel("aeron:udp?term-length=" + LOG_TERM + "|mtu=" + DATA_MTU)
         .replicationChannel("aeron:udp?endpoint=" + HOST + "0")
         .snapshotChannel(SNAPSHOT)
@@ -149,7 +150,7 @@ final class AeronSettings {
   AeronCluster.Context client(EgressListener listener) {
     return new AeronCluster.Context()
         .aeronDirectoryName(clientDriverDirectory())
-        .ingressChannel("aeron:udp?term-length=4m|mtu=" + DATA_MTU)
+        .ingressChannel(INGRESS_CHANNEL)
         .ingressEndpoints(
             replicas(replica -> replica + "=" + HOST + setup.port(replica, INGRESS), ","))
         .egressChannel("aeron:udp?endpoint=" + HOST + "0|term-length=1m")
