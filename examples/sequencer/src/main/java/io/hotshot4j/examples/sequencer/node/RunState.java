@@ -148,12 +148,21 @@ final class RunState {
         .orElse(engine);
   }
 
+  /** Returns whether the node is ready, or is a removed member that has caught up. */
+  boolean followsChain() {
+    return readiness().ready() || hasReason(NodeReadiness.Reason.REMOVED);
+  }
+
+  private synchronized boolean hasReason(NodeReadiness.Reason reason) {
+    return node != null && node.readiness().reason() == reason;
+  }
+
   /**
    * Returns whether consensus is unready because its application is. The engine's explanation then
    * only repeats the application's last report, which may be outdated.
    */
-  private synchronized boolean isOnlyTheApplication() {
-    return node != null && node.readiness().reason() == NodeReadiness.Reason.APPLICATION_NOT_READY;
+  private boolean isOnlyTheApplication() {
+    return hasReason(NodeReadiness.Reason.APPLICATION_NOT_READY);
   }
 
   /**

@@ -487,7 +487,7 @@ final class Submissions {
    * remember only the blocks above it. If not, that height stays {@code awaited}.
    */
   private boolean knowsWhatIsDecided(long height) {
-    if (!state.readiness().ready()) {
+    if (!state.followsChain()) {
       awaited = NONE;
       return false;
     }

@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.NodeReadiness;
+import io.hotshot4j.api.NodeReadiness.Reason;
 import io.hotshot4j.api.NodeRemovedException;
 import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.SubmitResult;
@@ -110,6 +112,30 @@ class SequencerGatewayTest {
       node.decide();
       gateway.submissions().offerAgain();
       assertEquals(List.of(transaction(1, "a")), node.submitted);
+    }
+  }
+
+  /** It is never ready again, and has only minutes in which the members take its transactions. */
+  @Test
+  void aRemovedMemberHandsOverItsStoredTransactions(@TempDir Path directory) {
+    Path file = directory.resolve("accepted.log");
+    Transaction decided = transaction(1, "decided");
+    try (AcceptedLog log = AcceptedLog.open(file, PoolLimits.defaults(), _ -> false)) {
+      accept(log, decided, _ -> SubmitResult.ACCEPTED);
+      accept(log, transaction(1, "pending"), _ -> SubmitResult.ACCEPTED);
+    }
+    try (AcceptedLog log = AcceptedLog.open(file, PoolLimits.defaults(), decided.hash()::equals)) {
+      gateway.submissions().keepIn(log, _ -> Stored.WHOLE);
+      gateway.state().connected("connected");
+      node.readiness = Optional.of(NodeReadiness.of(Reason.CATCHING_UP, "behind"));
+      start();
+      gateway.submissions().offerAgain();
+      assertEquals(List.of(), node.submitted);
+
+      node.readiness = Optional.of(NodeReadiness.of(Reason.REMOVED, "its key was removed"));
+      gateway.submissions().offerAgain();
+      assertEquals(List.of(transaction(1, "pending")), node.submitted);
+      assertEquals(0, log.unfinished());
     }
   }
 
