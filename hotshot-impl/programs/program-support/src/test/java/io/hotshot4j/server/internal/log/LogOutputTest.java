@@ -157,7 +157,7 @@ class LogOutputTest {
     LOG.info("lost");
     LogOutput.flush();
     Files.delete(logs);
-    Files.createDirectory(logs);
+    Files.createDirectories(logs); // The writer thread may create it first, to report the loss.
     LOG.info("next");
     LogOutput.flush();
     assertTrue(Files.readString(logs.resolve("node.log")).contains("next"));
