@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs each scenario of {@code member-changes}. */
 @Tag("full")
-@Timeout(1200)
+@Timeout(2400) // The scenario "kills" takes 20 minutes beside another job on two cores.
 class MemberChangesLauncherTest {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path directory;
